@@ -595,7 +595,7 @@
           <environmentVariables>
             <PILEUS_SHORT_LIVED>yes</PILEUS_SHORT_LIVED>
           </environmentVariables>
-          <argLine>${test.compiler} -XX:+UseSerialGC -XX:MetaspaceSize=128m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dglass.platform=headless -Dprism.order=sw -Djavafx.animation.pulse=20 -Dtestfx.robot.write_sleep=0 -Dtestfx.robot.move_max_count=5</argLine>
+          <argLine>${test.compiler} -XX:+UseSerialGC -XX:MetaspaceSize=128m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dglass.platform=headless -Dprism.order=sw -Dtestfx.robot.write_sleep=0 -Dtestfx.robot.move_max_count=5</argLine>
         </configuration>
         <executions>
           <execution>

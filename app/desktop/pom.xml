@@ -12,9 +12,6 @@
 
   <properties>
     <jar.folder>${project.build.directory}/app</jar.folder>
-    <!-- the optimizing compiler takes more than it saves in a few minutes, but for one loop: without a display, windows copy
-         every pixel by it -->
-    <test.compiler>-XX:+UnlockDiagnosticVMOptions -XX:CompilerDirectivesFile=${project.basedir}/src/test/jvm/compiler.json</test.compiler>
   </properties>
 
   <dependencies>

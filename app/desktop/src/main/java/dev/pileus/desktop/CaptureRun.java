@@ -47,7 +47,10 @@ final class CaptureRun {
 
     void start() {
         if (options.measures()) {
-            Measurement.ofFirstMap(console.cluster().image(), lifetime);
+            Measurement.ofFirstMap(console.cluster().image(), stage.getScene());
+        } else if (options.tour().isEmpty()) {
+            // JavaFX then paints the snapshot only, and not the frames before it
+            stage.setIconified(true);
         }
         tasks.start(
                 "wait for the cluster",
@@ -93,7 +96,8 @@ final class CaptureRun {
 
     private void capture() {
         if (options.measures()) {
-            new Measurement(console.shell(), stage.getScene(), () -> end(ExitCode.OK)).start();
+            new Measurement(console.shell(), stage.getScene(), () -> end(ExitCode.OK), this::fail)
+                    .start();
             return;
         }
         if (options.tour().isPresent()) {

@@ -80,11 +80,21 @@ public final class CommandLineOptions {
             description = "Print what the window costs with the cluster that it shows, and end.")
     private boolean measures;
 
+    @Option(
+            names = "--socket-from-stdin",
+            hidden = true,
+            description = "Open the unix socket that standard input names, once it does.")
+    private boolean socketFromStdin;
+
     /// Nothing but `console` may stand without a dash, and a capture needs something to show.
     void check() {
-        if (captures() && target == null && spec != null) {
+        if (captures() && target == null && !socketFromStdin && spec != null) {
             throw new ParameterException(
                     spec.commandLine(), "--shot, --dump and --tour need --connect TARGET");
+        }
+        if (socketFromStdin && target != null && spec != null) {
+            throw new ParameterException(
+                    spec.commandLine(), "--sandbox and --connect exclude each other");
         }
         if (token != null && target == null && spec != null) {
             throw new ParameterException(spec.commandLine(), "--token needs --connect TARGET");
@@ -98,6 +108,10 @@ public final class CommandLineOptions {
 
     public Optional<Target> target() {
         return Optional.ofNullable(target);
+    }
+
+    boolean socketFromStdin() {
+        return socketFromStdin;
     }
 
     /// Secret.

@@ -98,14 +98,17 @@ final class Console {
         shell.clusters().open().set(Optional.empty());
     }
 
+    ShellWindow createWindow(Stage stage) {
+        return new ShellWindow(shell, settings, stage);
+    }
+
     /// Opens the window on a stage of its own.
     void open(Stage stage) {
-        open(stage, Optional.empty());
+        open(createWindow(stage), Optional.empty());
     }
 
     /// The same with what the command line named, and writes what it asked for.
-    void open(Stage stage, Optional<Startup.Start> first) {
-        var window = new ShellWindow(shell, settings, stage);
+    void open(ShellWindow window, Optional<Startup.Start> first) {
         // before the window opens: the cluster is read while that is drawn
         first.ifPresent(start -> {
             if (start instanceof Startup.Start.Connected(var connection, var remote)) {
@@ -124,7 +127,7 @@ final class Console {
             }
         });
         current.filter(_ -> options.captures())
-                .ifPresent(shown -> new CaptureRun(options, this, shown, stage).start());
+                .ifPresent(shown -> new CaptureRun(options, this, shown, window.stage()).start());
     }
 
     private void furnish(Clock clock) {

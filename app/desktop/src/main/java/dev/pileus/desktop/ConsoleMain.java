@@ -7,8 +7,10 @@ import dev.pileus.desktop.settings.Settings;
 import dev.pileus.desktop.settings.Settings.ConfigDirectory;
 import dev.pileus.desktop.shell.Notice;
 import dev.pileus.desktop.shell.Shell;
+import dev.pileus.desktop.shell.ShellWindow;
 import dev.pileus.desktop.theme.Tone;
 import dev.pileus.desktop.wizards.connect.ConnectServices;
+import dev.pileus.model.connections.Target;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.ZoneId;
@@ -61,8 +63,13 @@ public final class ConsoleMain {
         // JavaFX takes about as long to start as a cluster to answer
         var console = new FutureTask<>(() -> new Console(options, settings, services, clock));
         startScreen(options, clock, console);
+        var window = new FutureTask<>(() -> result(console).createWindow(new Stage()));
+        FxThread.run(window);
+        if (options.socketFromStdin()) {
+            FxThread.run(() -> result(window).prepare());
+        }
         var first = connect(options, services, clock);
-        FxThread.run(() -> open(result(console), first));
+        FxThread.run(() -> open(result(console), result(window), first));
     }
 
     private static void startScreen(CommandLineOptions options, Clock clock, Runnable task)
@@ -83,16 +90,26 @@ public final class ConsoleMain {
     private static Optional<Startup.Start> connect(
             CommandLineOptions options, ConnectServices services, Clock clock)
             throws StartException {
-        if (options.target().isEmpty()) {
+        var target = options.socketFromStdin() ? Optional.of(readSocket()) : options.target();
+        if (target.isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(
                 new Startup(services, clock)
                         .open(
-                                options.target().get(),
+                                target.get(),
                                 options.token(),
                                 options.spoken(),
                                 !options.captures()));
+    }
+
+    /// Lets the console start while a sandbox does.
+    private static Target readSocket() throws StartException {
+        var socket = IO.readln();
+        if (socket == null) {
+            throw new StartException("the sandbox did not start.");
+        }
+        return Target.parse("unix:" + socket);
     }
 
     private static <T> T result(FutureTask<T> done) {
@@ -103,9 +120,9 @@ public final class ConsoleMain {
         }
     }
 
-    private static void open(Console console, Optional<Startup.Start> first) {
+    private static void open(Console console, ShellWindow window, Optional<Startup.Start> first) {
         Thread.setDefaultUncaughtExceptionHandler(new UncaughtExceptions(console.shell()));
-        console.open(new Stage(), first);
+        console.open(window, first);
     }
 
     /// Exceptions that nobody caught: logged with their trace, told to the user without it, and the

@@ -10,17 +10,24 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.Locale;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.Supplier;
 import javafx.animation.AnimationTimer;
 import javafx.beans.value.ObservableValue;
 import javafx.event.Event;
 import javafx.scene.Node;
 import javafx.scene.Scene;
+import javafx.scene.control.Labeled;
+import javafx.scene.control.ListView;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextInputControl;
+import javafx.scene.control.skin.VirtualFlow;
 import javafx.scene.input.ScrollEvent;
 
 /// Prints what the window costs, for `./pileus bench console`: the time to the first map, the
@@ -29,7 +36,7 @@ final class Measurement {
     private static final int FRAMES = 120;
 
     /// Frames that are not counted: what is shown for the first time is loaded and compiled then.
-    private static final int WARM_UP = 30;
+    private static final int WARM_UP = 60;
 
     private static final double MILLION = 1e6;
     private static final double MEBIBYTE = 1 << 20;
@@ -41,10 +48,13 @@ final class Measurement {
     private final Shell shell;
     private final Scene scene;
     private final Runnable finished;
+    private final Consumer<String> failed;
     private final Deque<Phase> phases = new ArrayDeque<>();
 
     /// @param finished is run when all is printed
-    Measurement(Shell shell, Scene scene, Runnable finished) {
+    /// @param failed gets the reason when a figure would be meaningless
+    Measurement(Shell shell, Scene scene, Runnable finished, Consumer<String> failed) {
+        this.failed = failed;
         this.shell = shell;
         this.scene = scene;
         this.finished = finished;
@@ -54,29 +64,48 @@ final class Measurement {
     ///
     /// @param begin once, before the first frame
     /// @param move before each frame, with its number
-    private record Phase(String name, Runnable begin, IntConsumer move) {}
+    /// @param effect reads what the moves change in the window; a phase that changes nothing fails
+    private record Phase(String name, Runnable begin, IntConsumer move, Supplier<?> effect) {}
 
     void start() {
-        phases.add(new Phase("map, zooming", () -> show(View.Place.MAP), this::zoom));
         phases.add(
-                new Phase("instances, scrolling", () -> show(View.Place.INSTANCES), this::scroll));
-        phases.add(new Phase("instances, filtering", () -> {}, this::filter));
-        phases.add(new Phase("search", () -> {}, this::search));
+                new Phase(
+                        "map, zooming",
+                        () -> show(View.Place.MAP),
+                        this::zoom,
+                        () -> ((Labeled) node("#zoom")).getText()));
+        phases.add(
+                new Phase(
+                        "instances, scrolling",
+                        () -> show(View.Place.INSTANCES),
+                        this::scroll,
+                        () -> ((VirtualFlow<?>) table().lookup(".virtual-flow")).getPosition()));
+        phases.add(
+                new Phase(
+                        "instances, filtering",
+                        () -> {},
+                        frame -> type("#filter", "web-12345", frame),
+                        () -> table().getItems().size()));
+        phases.add(
+                new Phase(
+                        "search",
+                        () -> node("#search").requestFocus(),
+                        frame -> type("#search", "restart web-12345", frame),
+                        () -> ((ListView<?>) node("#search-hits")).getItems().size()));
         next();
     }
 
-    /// Says how long after the start of the program all members were on the map.
-    static void ofFirstMap(ObservableValue<ClusterImage> cluster, Lifetime lifetime) {
-        var first = lifetime.child();
-        first.follow(
-                cluster,
-                image -> {
-                    if (!image.members().isEmpty()) {
-                        first.close();
-                        FxThread.later(() -> {
+    /// Prints how long after the start of the JVM the first frame with all members was laid out.
+    static void ofFirstMap(ObservableValue<ClusterImage> cluster, Scene scene) {
+        scene.addPostLayoutPulseListener(
+                new Runnable() {
+                    @Override
+                    public void run() {
+                        if (!cluster.getValue().members().isEmpty()) {
+                            scene.removePostLayoutPulseListener(this);
                             double uptime = ManagementFactory.getRuntimeMXBean().getUptime();
                             say("time to the first map", uptime, "ms", GOAL_OF_THE_FIRST_MAP);
-                        });
+                        }
                     }
                 });
     }
@@ -98,13 +127,23 @@ final class Measurement {
 
     private void show(View.Place place) {
         shell.views().show(place);
+        scene.getRoot().applyCss();
     }
 
+    private Node node(String selector) {
+        return Objects.requireNonNull(scene.lookup(selector), selector);
+    }
+
+    private TableView<?> table() {
+        return (TableView<?>) node("#table-instances");
+    }
+
+    /// From the whole cluster to full cards and back, one notch of the wheel in each frame.
     private void zoom(int frame) {
-        var place = Optional.ofNullable(scene.lookup("#map")).orElse(scene.getRoot());
+        var place = node(".map-stage");
         double x = scene.getWidth() / 2;
-        double y = scene.getHeight() / 2;
-        double way = frame % 40 < 20 ? 40 : -40;
+        double y = scene.getHeight() / 3;
+        double way = frame % WARM_UP < WARM_UP / 2 ? 40 : -40;
         Event.fireEvent(
                 place,
                 new ScrollEvent(
@@ -132,24 +171,12 @@ final class Measurement {
     }
 
     private void scroll(int frame) {
-        if (scene.lookup("#table-instances") instanceof TableView<?> table) {
-            table.scrollTo(frame * table.getItems().size() / FRAMES);
-        }
+        table().scrollTo(frame * table().getItems().size() / (WARM_UP + FRAMES));
     }
 
-    /// One letter in ten frames, as a quick typist does it.
-    private void filter(int frame) {
-        type(scene.lookup("#filter"), "web-12", frame);
-    }
-
-    private void search(int frame) {
-        type(scene.lookup("#search"), "web-1234", frame);
-    }
-
-    private static void type(Node field, String text, int frame) {
-        if (field instanceof TextInputControl input && frame % 10 == 0) {
-            input.setText(text.substring(0, Math.min(text.length(), frame / 10 % 8 + 1)));
-        }
+    /// One letter in each frame: frames in which nothing happens would flatter the median.
+    private void type(String field, String text, int frame) {
+        ((TextInputControl) node(field)).setText(text.substring(0, frame % text.length() + 1));
     }
 
     private void next() {
@@ -163,17 +190,19 @@ final class Measurement {
         new Frames(phase).start();
     }
 
+    /// The process is measured as it is: nobody collects garbage for a user.
     private static void memory() {
+        status("VmRSS:").ifPresent(now -> say("memory of the process", now, "MiB", GOAL_OF_MEMORY));
+        status("VmHWM:").ifPresent(peak -> say("  at its peak", peak, "MiB"));
         System.gc();
         var used = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
-        say("memory in use", used / MEBIBYTE, "MiB");
-        resident().ifPresent(all -> say("memory of the process", all, "MiB", GOAL_OF_MEMORY));
+        say("  live objects", used / MEBIBYTE, "MiB");
     }
 
-    /// What the process has of the computer's memory, in MiB, where Linux tells.
-    private static OptionalDouble resident() {
+    /// An amount of memory of this process in MiB, where Linux tells.
+    private static OptionalDouble status(String field) {
         try (var lines = Files.lines(Path.of("/proc/self/status"))) {
-            return lines.filter(line -> line.startsWith("VmRSS:"))
+            return lines.filter(line -> line.startsWith(field))
                     .mapToDouble(line -> Long.parseLong(line.replaceAll("\\D", "")) / 1024.0)
                     .findFirst();
         } catch (IOException elsewhere) {
@@ -185,6 +214,7 @@ final class Measurement {
     private final class Frames extends AnimationTimer {
         private final Phase phase;
         private final double[] costs = new double[FRAMES];
+        private final Set<Object> effects = new HashSet<>();
         private int frame = -WARM_UP;
         private long before;
 
@@ -201,13 +231,18 @@ final class Measurement {
             before = spent;
             if (frame == FRAMES) {
                 stop();
+                if (effects.size() < 2) {
+                    failed.accept("'" + phase.name() + "' has changed nothing in the window");
+                    return;
+                }
                 Arrays.sort(costs);
                 say(phase.name(), costs[FRAMES / 2], "ms a frame", GOAL_OF_A_FRAME);
                 say("  slowest in twenty", costs[FRAMES * 19 / 20], "ms");
                 next();
                 return;
             }
-            phase.move().accept(Math.max(0, frame));
+            effects.add(phase.effect().get());
+            phase.move().accept(WARM_UP + frame);
             frame++;
         }
     }

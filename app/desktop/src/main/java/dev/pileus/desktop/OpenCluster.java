@@ -96,6 +96,7 @@ final class OpenCluster implements AutoCloseable {
         new SnapshotTab(context).addTo(inspector);
         var images = live.subscribe(update -> shown.show(update.image()));
         lifetime.atEnd(images::close);
+        shown.states().readFrom(live, lifetime);
         lifetime.atEnd(operations::close);
         lifetime.atEnd(history::close);
         new ActivityFeed(activity, shown).follow(operations, history, lifetime);

@@ -1,12 +1,14 @@
 package dev.pileus.desktop;
 
 import dev.pileus.desktop.i18n.Messages;
+import dev.pileus.desktop.theme.Icons;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Locale;
 import javafx.fxml.FXMLLoader;
 import javafx.scene.Parent;
 import javafx.util.Callback;
+import org.kordamp.ikonli.javafx.FontIcon;
 
 /// Every FXML file. Controllers are made by the caller and only handed in here, so that they can
 /// have constructors with what they need.
@@ -47,7 +49,13 @@ public enum Screens {
         var loader = new FXMLLoader(Screens.class.getResource(resource()), messages.bundle());
         loader.setControllerFactory(controllers);
         try {
-            return loader.load();
+            Parent root = loader.load();
+            for (var named : loader.getNamespace().values()) {
+                if (named instanceof FontIcon icon) {
+                    Icons.setFont(icon);
+                }
+            }
+            return root;
         } catch (IOException broken) {
             throw new UncheckedIOException(resource(), broken);
         }

@@ -12,13 +12,17 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import javafx.animation.AnimationTimer;
+import javafx.event.ActionEvent;
 import javafx.scene.Scene;
+import javafx.scene.canvas.Canvas;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Label;
 import javafx.scene.control.TabPane;
 import javafx.scene.control.TextInputControl;
+import javafx.scene.input.InputMethodEvent;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 
@@ -58,7 +62,7 @@ final class Tour {
     /// @param tab of the inspector; empty: the first
     /// @param action opened over the view or in a window of its own; empty: none
     /// @param typed by the ids of fields
-    /// @param presses ids of buttons, one after the other
+    /// @param presses ids of buttons, or of fields in which Enter is pressed, one after the other
     private record Shot(
             String name,
             View.Place view,
@@ -111,11 +115,19 @@ final class Tour {
                     new Shot("storage", View.Place.STORAGE).of(POOL).on("usage"),
                     new Shot("storage-new", View.Place.STORAGE)
                             .doing("pool.create")
-                            .typing(Map.of("#definition-name", "fast"))
+                            .typing(
+                                    Map.of(
+                                            "#definition-name",
+                                            "fast",
+                                            "#source-m1",
+                                            "/srv/fast",
+                                            "#source-m2",
+                                            "/mnt/nvme/fast"))
                             .pressing("#wizard-next"),
                     new Shot("volume-new", View.Place.STORAGE)
                             .of(POOL)
                             .on("volumes")
+                            .typing(Map.of("#volume-name", "data"))
                             .pressing("#volume-new"),
                     new Shot("network-new", View.Place.NETWORKS)
                             .doing("network.create")
@@ -134,10 +146,13 @@ final class Tour {
                             .doing("instance.stop"),
                     new Shot("instance-terminal", View.Place.INSTANCES)
                             .of(INSTANCE)
-                            .doing("instance.terminal"),
+                            .doing("instance.terminal")
+                            .typing(Map.of("#terminal-canvas", "clear\nhostname\nls -l /\n")),
                     new Shot("instance-files", View.Place.INSTANCES)
                             .of(INSTANCE)
-                            .doing("instance.files"),
+                            .doing("instance.files")
+                            .typing(Map.of("#files-path", "/etc"))
+                            .pressing("#files-path"),
                     new Shot("images", View.Place.IMAGES),
                     new Shot("profiles", View.Place.PROFILES)
                             .of(new Entity.Profile("default", "default")),
@@ -153,7 +168,8 @@ final class Tour {
                 for (var button : shot.presses()) {
                     steps.add(new Step(DRESSING, () -> press(button)));
                 }
-                steps.add(new Step(OPENING, () -> {}));
+                // a button may have opened the form
+                steps.add(new Step(OPENING, () -> fill(shot)));
                 for (var theme : Theme.values()) {
                     steps.add(new Step(DRESSING, () -> shell.look().show(theme)));
                     steps.add(new Step(DRESSING, () -> draw(shot.name(), language, theme)));
@@ -185,12 +201,7 @@ final class Tour {
 
     /// Dots stand where something is still being read.
     private boolean isReading() {
-        return otherWindow()
-                .map(Window::getScene)
-                .orElse(scene)
-                .getRoot()
-                .lookupAll(".label")
-                .stream()
+        return front().getRoot().lookupAll(".label").stream()
                 .anyMatch(node -> node instanceof Label label && "…".equals(label.getText()));
     }
 
@@ -216,19 +227,37 @@ final class Tour {
                     .filter(tab -> ("inspector-tab-" + shot.tab()).equals(tab.getId()))
                     .forEach(tabs.getSelectionModel()::select);
         }
-        shot.typed()
-                .forEach((field, text) -> {
-                    if (scene.lookup(field) instanceof TextInputControl input) {
-                        input.setText(text);
-                        input.end();
-                    }
-                });
+        shot.typed().forEach(this::type);
+    }
+
+    private void type(String id, String text) {
+        switch (front().lookup(id)) {
+            case TextInputControl input -> {
+                input.setText(text);
+                input.end();
+            }
+            case Canvas terminal ->
+                    terminal.fireEvent(
+                            new InputMethodEvent(
+                                    InputMethodEvent.INPUT_METHOD_TEXT_CHANGED,
+                                    List.of(),
+                                    text,
+                                    0));
+            case null, default -> {} // on another page of the wizard
+        }
     }
 
     private void press(String id) {
-        if (scene.lookup(id) instanceof ButtonBase button) {
+        var control = Objects.requireNonNull(front().lookup(id), id);
+        if (control instanceof ButtonBase button) {
             button.fire();
+        } else {
+            control.fireEvent(new ActionEvent());
         }
+    }
+
+    private Scene front() {
+        return otherWindow().map(Window::getScene).orElse(scene);
     }
 
     /// Where terminals and files are.
@@ -242,8 +271,7 @@ final class Tour {
     private void draw(String name, Language language, Theme theme) {
         var ending = theme == Theme.DARK ? "-dark.png" : ".png";
         try {
-            Picture.of(otherWindow().map(Window::getScene).orElse(scene))
-                    .write(folder.resolve(language.code()).resolve(name + ending));
+            Picture.of(front()).write(folder.resolve(language.code()).resolve(name + ending));
         } catch (IOException unwritable) {
             throw new UncheckedIOException(unwritable);
         }

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.StreamSupport;
+import javafx.scene.control.CheckBox;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -34,6 +35,26 @@ class BtrfsPoolIT {
         try (var devices = Files.newDirectoryStream(Path.of("/dev"), "loop[0-9]*")) {
             return Files.readString(Path.of("/proc/filesystems")).contains("btrfs")
                     && StreamSupport.stream(devices.spliterator(), false).count() >= 3;
+        }
+    }
+
+    @Test
+    void wipingIsShownAndHasToBeAcknowledged(IncusCluster incus) throws Exception {
+        try (var window =
+                LiveConsole.on(incus, settings, image -> !image.definitions().pools().isEmpty())) {
+            window.run("pool.create");
+            window.type("#definition-name", POOL.name());
+            window.choose("#definition-type", "btrfs");
+            window.click("#wizard-next");
+            window.type("#source-m1", "/dev/none");
+            window.click("#source-wipe-m1");
+            window.click("#grid-fill-down");
+            assertThat(((CheckBox) window.node("#source-wipe-m3")).isSelected()).isTrue();
+
+            window.click("#wizard-next");
+            window.awaitSaid("Erase everything on m1:/dev/none, m2:/dev/none, m3:/dev/none");
+            assertThat(window.node("#plan-run").isDisabled()).isTrue();
+            window.photograph("pool-wipe");
         }
     }
 

@@ -70,17 +70,21 @@ class DefinitionsIT {
             window.type("#definition-settings", "user.rack=7");
             window.photograph("pool-common-" + cluster.getClass().getSimpleName());
             window.click("#wizard-next");
+            await("the keyboard in the grid")
+                    .atMost(TIMEOUT)
+                    .until(() -> window.shows("#source-m1:focused"));
             window.type("#source-m1", "relative");
             window.awaitSaid("A folder, from the root: /srv/pool");
             for (var member : members) {
                 window.type("#source-" + member, disks.resolve(member).toString());
             }
             window.photograph("pool-members-" + cluster.getClass().getSimpleName());
-            window.click("#wizard-next");
+            window.click("#source-m1");
+            robot.push(KeyCode.ENTER);
             window.awaitSaid("New storage pool fast");
             window.photograph("pool-plan-" + cluster.getClass().getSimpleName());
             window.click("#plan-run");
-            window.awaitNotice("The storage pool is not created");
+            window.awaitNotice("The storage pool is not created on " + late + ";");
 
             var right = Files.createDirectories(disks.resolve("other")).toString();
             window.dismissNotices();
@@ -203,6 +207,19 @@ class DefinitionsIT {
     @Test
     void profilesAndProjectsOnIncus(IncusCluster incus) throws Exception {
         profilesAndProjects(incus);
+    }
+
+    /// LXD 5.0 knows fewer features.
+    @Test
+    void createsAProjectOnLxd(LxdCluster lxd) throws Exception {
+        try (var window = open(lxd)) {
+            window.run("project.create");
+            window.type("#creation-name", "blue");
+            window.click("#wizard-next");
+            window.awaitNotice("blue");
+        }
+        assertThat(lxd.client("project", "get", "blue", "features.images")).isEqualTo("true");
+        lxd.client("project", "delete", "blue");
     }
 
     @Test

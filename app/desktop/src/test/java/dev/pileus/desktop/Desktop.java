@@ -26,6 +26,7 @@ public final class Desktop implements BeforeAllCallback {
     public void beforeAll(ExtensionContext context) throws Exception {
         FxToolkit.registerPrimaryStage();
         Platform.setImplicitExit(false);
+        UnpaintedFrames.install();
         // most of what a test waits for is there with the next frame
         Awaitility.setDefaultPollDelay(Duration.ZERO);
     }

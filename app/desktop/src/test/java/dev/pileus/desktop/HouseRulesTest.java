@@ -1,7 +1,9 @@
 package dev.pileus.desktop;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.targetOwner;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -15,6 +17,7 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import dev.pileus.desktop.theme.Icons;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -24,6 +27,7 @@ import javafx.application.Platform;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.NullMarked;
+import org.kordamp.ikonli.javafx.FontIcon;
 
 /// The walls inside the house that Maven cannot keep. Each rule says why it stands.
 @AnalyzeClasses(packages = "dev.pileus", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -54,6 +58,15 @@ class HouseRulesTest {
                     .dependOnClassesThat()
                     .resideInAnyPackage("dev.pileus.model..", "dev.pileus.desktop..", "javafx..")
                     .because("the client also serves the engine, where no screen is");
+
+    @ArchTest
+    static final ArchRule iconsHaveTheirFontAtOnce =
+            noClasses()
+                    .that()
+                    .doNotBelongToAnyOf(Icons.class)
+                    .should()
+                    .callConstructorWhere(targetOwner(type(FontIcon.class)))
+                    .because("JavaFX would open every installed font in search of the glyph");
 
     @ArchTest
     static final ArchRule modelKnowsNoJavaFx =

@@ -85,6 +85,7 @@ class InstanceMoveIT {
         window.click("#plan-run");
         window.awaitNotice("c1 is on m1 now, but did not start there.");
         window.dismissNotices();
+        cluster.awaitStopped("c1");
         Files.createDirectory(folder);
         cluster.client("start", "c1");
         window.awaitImage(

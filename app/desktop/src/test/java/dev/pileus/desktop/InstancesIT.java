@@ -178,6 +178,7 @@ class InstancesIT {
         try (var window = open(cluster)) {
             create(window, "web", "raw.lxc=lxc.mount.entry=/nope mnt none bind 0 0");
             window.awaitNotice("web did not start.");
+            cluster.awaitStopped("web");
             await("Incus has cleaned up after the start in vain")
                     .atMost(TIMEOUT)
                     .ignoreExceptionsInstanceOf(CommandFailedException.class)

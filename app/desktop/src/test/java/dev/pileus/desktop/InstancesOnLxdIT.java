@@ -24,6 +24,24 @@ class InstancesOnLxdIT {
     @TempDir private Path settings;
 
     @Test
+    void foreseesThePlaceWithinAGroup(LxdCluster lxd) throws Exception {
+        lxd.tidy();
+        lxd.client("cluster", "group", "create", "edge");
+        lxd.client("cluster", "group", "assign", "m2", "default,edge");
+        try (var window =
+                LiveConsole.on(
+                        lxd, settings, image -> image.isRead() && image.groups().size() > 1)) {
+            window.run("instance.create");
+            window.choose("#instance-target", "@edge");
+            assertThat(window.texts("#wizard", ".field-note"))
+                    .anyMatch(note -> note.contains("m2"));
+        } finally {
+            lxd.client("cluster", "group", "assign", "m2", "default");
+            lxd.client("cluster", "group", "delete", "edge");
+        }
+    }
+
+    @Test
     void comeAndGo(LxdCluster lxd) throws Exception {
         lxd.tidy();
         try (var window =
@@ -38,13 +56,13 @@ class InstancesOnLxdIT {
                     TIMEOUT,
                     image -> image.instance(WEB).filter(Instance::isRunning).isPresent());
 
-            lxd.client("config", "set", "web", "security.protection.delete", "true");
+            lxd.client("config", "set", "web", "security.protection.delete", "yes");
             window.awaitImage(
                     "its protection",
                     TIMEOUT,
                     image ->
                             image.instance(WEB).orElseThrow().expandedConfig().values().stream()
-                                    .anyMatch("true"::equals));
+                                    .anyMatch("yes"::equals));
             window.act("instance.delete", new Entity.Instance("default", "web"));
             window.awaitSaid("web: protected against deletion.");
             assertThat(window.node("#plan-run").isDisabled()).isTrue();

@@ -6,7 +6,6 @@ import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Product;
 import dev.pileus.client.remotes.ClientEnvironment;
 import dev.pileus.client.remotes.FoundRemotes;
-import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.actions.Entity;
 import dev.pileus.desktop.i18n.Language;
 import dev.pileus.desktop.i18n.Phrase;
@@ -31,13 +30,11 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javafx.scene.Node;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Labeled;
-import javafx.scene.control.MenuItem;
 import javafx.scene.control.TabPane;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
@@ -176,27 +173,48 @@ final class LiveConsole extends TestWindow {
 
     /// As if picked from the menu of something, as soon as it is offered there.
     void act(String action, Entity entity) {
-        awaitShown(action, () -> FxThread.ask(() -> offered(action, entity)).isPresent());
-        Desktop.act(() -> offered(action, entity).orElseThrow().run().accept(entity));
+        awaitShown(action, () -> FxThread.ask(() -> runIfOffered(action, entity)));
         Desktop.settle();
     }
 
-    private Optional<Action> offered(String action, Entity entity) {
-        return console.shell().actions().offeredFor(entity).stream()
-                .filter(each -> each.id().equals(action))
-                .findFirst();
+    private boolean runIfOffered(String id, Entity entity) {
+        var action =
+                console.shell().actions().offeredFor(entity).stream()
+                        .filter(each -> each.id().equals(id))
+                        .findFirst();
+        action.ifPresent(one -> one.run().accept(entity));
+        return action.isPresent();
     }
 
     /// Picks an item of the menu that is open.
     void pick(String item) {
-        Desktop.act(() ->
+        awaitShown(item, () -> FxThread.ask(() -> fireIfOpen(item)));
+        Desktop.settle();
+    }
+
+    /// Opens a menu and picks an item; again if the menu's row is replaced in between.
+    void pick(String button, String item) {
+        awaitShown(
+                item,
+                () -> {
+                    click(button);
+                    return FxThread.ask(() -> fireIfOpen(item));
+                });
+        Desktop.settle();
+    }
+
+    private static boolean fireIfOpen(String id) {
+        var item =
                 Window.getWindows().stream()
                         .filter(ContextMenu.class::isInstance)
                         .flatMap(menu -> ((ContextMenu) menu).getItems().stream())
-                        .filter(one -> item.equals(one.getId()))
-                        .toList()
-                        .forEach(MenuItem::fire));
-        Desktop.settle();
+                        .filter(one -> id.equals(one.getId()))
+                        .findFirst();
+        item.ifPresent(one -> {
+            one.getParentPopup().hide();
+            one.fire();
+        });
+        return item.isPresent();
     }
 
     /// Opens a page of the inspector.

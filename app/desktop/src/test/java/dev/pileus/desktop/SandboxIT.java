@@ -6,18 +6,23 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.pileus.api.Json;
 import dev.pileus.testkit.Command;
 import dev.pileus.testkit.RealPileus;
+import dev.pileus.trust.Fingerprint;
+import dev.pileus.trust.ServerTrust;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
+import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -70,7 +75,32 @@ class SandboxIT {
                 .containsOnly("Online");
         assertThat(map.path("cards")).extracting(SandboxIT::firstBadge).contains("leader", "voter");
         assertThat(map.path("pills").path("quorum").asString()).contains("3 of 3");
+        assertThat(cipherSuite()).isEqualTo("TLS_CHACHA20_POLY1305_SHA256");
         assertThat(ImageIO.read(picture.toFile()).getWidth()).isGreaterThan(1000);
+    }
+
+    /// Members of a sandbox run without the compiler that makes AES fast.
+    private String cipherSuite() throws Exception {
+        try (var file = Files.newInputStream(home.resolve("box/m1/cluster.crt"))) {
+            var certificate =
+                    (X509Certificate)
+                            CertificateFactory.getInstance("X.509").generateCertificate(file);
+            var sockets = ServerTrust.pinned(Fingerprint.of(certificate)).socketFactory();
+            try (var socket =
+                    (SSLSocket) sockets.createSocket(InetAddress.getLoopbackAddress(), port)) {
+                return socket.getSession().getCipherSuite();
+            }
+        }
+    }
+
+    @Test
+    void theConsoleEndsWhenTheSandboxCannotStart() {
+        var shown = run("--sandbox", "--members", "99", "--dir", home.resolve("box").toString());
+
+        assertThat(shown.exitCode()).isNotZero();
+        assertThat(shown.errors())
+                .contains("--members takes a number", "the sandbox did not start");
+        assertThat(shown.output()).isEmpty();
     }
 
     /// Nothing but the README's first command: a table, a picture, and how to see it live.

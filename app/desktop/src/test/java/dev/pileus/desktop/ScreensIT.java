@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.desktop.i18n.Language;
 import dev.pileus.desktop.i18n.Messages;
+import dev.pileus.desktop.theme.Icons;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
 /// Every FXML file opens in every language, and its controller finds all that it names. Controllers
 /// are not made here: each feature's own tests do that.
@@ -39,6 +41,20 @@ class ScreensIT {
             assertThat(Stream.of(Screens.values()).map(Screens::resource))
                     .containsExactlyInAnyOrderElementsOf(found);
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void namesItsIconsSoThatTheyGetTheirFont(Screens screen) throws IOException {
+        assertThat(Files.readString(FILES.resolve(screen.resource().substring(1))))
+                .doesNotContainPattern("<FontIcon (?![^>]*fx:id)");
+    }
+
+    @Test
+    void iconsHaveTheirFontBeforeTheyAreStyled() {
+        var icon = FxThread.ask(() -> Icons.of(MaterialDesignC.CLOSE));
+
+        assertThat(icon.getStyle()).contains("'" + icon.getFont().getFamily() + "'");
     }
 
     @ParameterizedTest

@@ -56,14 +56,12 @@ class VolumesIT {
             window.awaitSaid("m1 · not in use");
             window.photograph("pool-volumes-" + product);
             cluster.client("storage", "volume", "set", "default", "data", "user.note=kept");
-            window.click("#volume-data");
-            window.pick("menu-volume-snapshot");
+            window.pick("#volume-data", "menu-volume-snapshot");
             window.type("#volume-name", "before");
             window.click("#wizard-next");
             window.awaitNotice("There is a snapshot “before” of data.");
             window.dismissNotices();
-            window.click("#volume-data");
-            window.pick("menu-volume-revert");
+            window.pick("#volume-data", "menu-volume-revert");
             window.click("#wizard-next");
             window.awaitSaid("Everything that changed in it since then is lost.");
             window.click("#plan-run");
@@ -80,8 +78,7 @@ class VolumesIT {
                 movesAVolume(window, cluster);
             }
             window.dismissNotices();
-            window.click("#volume-data");
-            window.pick("menu-volume-forget");
+            window.pick("#volume-data", "menu-volume-forget");
             window.click("#wizard-next");
             window.click("#plan-run");
             window.awaitNotice("The snapshot “before” of data is deleted.");
@@ -90,15 +87,23 @@ class VolumesIT {
             window.type("#search", "delete data");
             window.click("#search-hits .list-cell");
             window.click("#plan-run");
-            window.awaitSaid("No volumes of their own.");
+            window.awaitSaid("No custom volumes yet.");
+            window.click("#nav-storage");
+            window.awaitSaid(" % · m");
             window.openTab("usage");
             window.photograph("pool-usage-" + product);
         }
     }
 
     private static void resizesAVolume(LiveConsole window, RealCluster cluster) {
-        window.click("#volume-data");
-        window.pick("menu-volume-resize");
+        cluster.client(
+                "query",
+                "-X",
+                "PATCH",
+                "-d",
+                "{\"description\": \"ledgers\"}",
+                "/1.0/storage-pools/default/volumes/custom/data");
+        window.pick("#volume-data", "menu-volume-resize");
         window.type("#volume-size", "much");
         assertThat(window.node("#wizard-next").isDisabled()).isTrue();
         window.type("#volume-size", "2GiB");
@@ -107,20 +112,20 @@ class VolumesIT {
         window.dismissNotices();
         assertThat(cluster.client("storage", "volume", "get", "default", "data", "size"))
                 .isEqualTo("2GiB");
+        assertThat(cluster.client("storage", "volume", "show", "default", "data"))
+                .contains("description: ledgers");
         window.awaitSaid("m1 · not in use · 2GiB");
     }
 
     private static void givesAVolumeToAnInstance(LiveConsole window, RealCluster cluster) {
         cluster.client("init", "--empty", "holder", "--target", "m1");
         window.awaitImage("the instance", TIMEOUT, image -> !image.instances().isEmpty());
-        window.click("#volume-data");
-        window.pick("menu-volume-attach");
+        window.pick("#volume-data", "menu-volume-attach");
         window.click("#wizard-next");
         window.awaitNotice("default/holder has “data” now.");
         window.dismissNotices();
-        window.awaitSaid("m1 · used by 1 thing");
-        window.click("#volume-data");
-        window.pick("menu-volume-detach");
+        window.awaitSaid("m1 · used by holder");
+        window.pick("#volume-data", "menu-volume-detach");
         window.click("#wizard-next");
         window.awaitNotice("default/holder no longer has “data”.");
         window.dismissNotices();
@@ -144,8 +149,7 @@ class VolumesIT {
 
     /// There is one of the same name at first.
     private static void movesAVolume(LiveConsole window, RealCluster cluster) {
-        window.click("#volume-data");
-        window.pick("menu-volume-move");
+        window.pick("#volume-data", "menu-volume-move");
         cluster.client("storage", "volume", "create", "default", "data", "--target", "m2");
         window.dismissNotices();
         window.click("#wizard-next");
@@ -156,8 +160,7 @@ class VolumesIT {
         window.awaitSaid("m2 · not in use");
         assertThat(window.says("data/before")).isFalse();
         window.dismissNotices();
-        window.click("#volume-data");
-        window.pick("menu-volume-copy");
+        window.pick("#volume-data", "menu-volume-copy");
         window.click("#wizard-next");
         window.awaitNotice("There is a copy of “data” now: default/data-copy.");
         assertThat(cluster.client("storage", "volume", "list", "default", "-f", "csv", "-c", "nL"))

@@ -68,6 +68,29 @@ public record Instance(
         snapshots = snapshots == null ? null : Absent.list(snapshots);
     }
 
+    public Instance withState(@Nullable InstanceState current) {
+        return new Instance(
+                name,
+                project,
+                type,
+                status,
+                statusCode,
+                location,
+                architecture,
+                description,
+                ephemeral,
+                stateful,
+                profiles,
+                config,
+                devices,
+                expandedConfig,
+                expandedDevices,
+                createdAt,
+                lastUsedAt,
+                current,
+                snapshots);
+    }
+
     /// What `PUT` replaces.
     public InstanceUpdate writable() {
         return new InstanceUpdate(

@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpsServer;
 import dev.pileus.api.Json;
 import dev.pileus.trust.ClientCertificates;
 import dev.pileus.trust.ClientIdentity;
+import dev.pileus.trust.IdentityFiles;
 import dev.pileus.trust.files.AtomicFile;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -53,6 +54,7 @@ public final class LargeCluster {
                                 IntStream.rangeClosed(1, instances)
                                         .mapToObj(number -> instance(number, members))
                                         .toList()),
+                        answer("/1.0/instances/NAME/state", state()),
                         answer("/1.0/resources", Map.of("cpu", Map.of("total", 32))));
     }
 
@@ -89,8 +91,9 @@ public final class LargeCluster {
         }
     }
 
-    /// The file is there when the server answers.
+    /// The connections are there when the server answers. A console that has saved one has a key.
     private static void save(Path folder, int port, ClientIdentity identity) throws IOException {
+        IdentityFiles.in(folder).save(identity);
         var connection =
                 Map.of(
                         "name", "large",
@@ -194,8 +197,14 @@ public final class LargeCluster {
                 Map.of("root", Map.of("type", "disk", "path", "/", "pool", "default")));
     }
 
+    private static Map<String, Object> state() {
+        var address = Map.of("family", "inet", "address", "10.0.0.2", "scope", "global");
+        return Map.of("network", Map.of("eth0", Map.of("addresses", List.of(address))));
+    }
+
     private void answer(HttpExchange exchange) throws IOException {
-        var body = answers.getOrDefault(exchange.getRequestURI().getPath(), envelope(List.of()));
+        var path = exchange.getRequestURI().getPath().replaceFirst("/web-\\d+/", "/NAME/");
+        var body = answers.getOrDefault(path, envelope(List.of()));
         exchange.getRequestBody().readAllBytes();
         exchange.sendResponseHeaders(200, body.length);
         try (var output = exchange.getResponseBody()) {

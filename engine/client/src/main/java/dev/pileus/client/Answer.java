@@ -1,57 +1,67 @@
 package dev.pileus.client;
 
-import dev.pileus.api.Envelope;
 import dev.pileus.api.Json;
 import dev.pileus.api.Operation;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import okio.Buffer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.util.JsonParserDelegate;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectReader;
 
 /// A server's `sync` or `async` envelope, read into the shapes that the caller expects.
 ///
+/// @param json the whole envelope, well-formed; it is not consumed
 /// @param etag empty when the server sent none
-record Answer(Endpoint endpoint, ApiRequest request, Envelope envelope, String etag) {
+record Answer(Endpoint endpoint, ApiRequest request, boolean isAsync, Buffer json, String etag) {
+    private static final ObjectReader READER =
+            Json.mapper().reader().without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+
     <T> T as(Class<T> shape) {
-        var metadata = envelope.metadata();
-        if (metadata == null || !metadata.isObject()) {
-            throw unreadable("an object was expected", null);
-        }
-        return read(metadata, shape);
+        return metadata(parser -> {
+            if (!parser.hasToken(JsonToken.START_OBJECT)) {
+                throw unreadable("an object was expected", null);
+            }
+            return READER.forType(shape).<T>readValue(parser);
+        });
     }
 
     <T> Versioned<T> versioned(Class<T> shape) {
         return new Versioned<>(as(shape), etag);
     }
 
-    /// Servers send `null` for some empty lists.
     <T> List<T> listOf(Class<T> shape) {
-        var metadata = envelope.metadata();
-        if (metadata == null || metadata.isNull()) {
-            return List.of();
-        }
-        if (!metadata.isArray()) {
-            throw unreadable("a list was expected", null);
-        }
-        return elements(metadata, shape);
+        return metadata(parser -> elements(new StringSharingParser(parser), shape));
     }
 
     /// The elements of an array, or those of all arrays in an object: operations come as a map of
     /// lists.
     <T> List<T> flattened(Class<T> shape) {
-        var metadata = envelope.metadata();
-        if (metadata == null || !metadata.isObject()) {
-            return listOf(shape);
-        }
-        return metadata.valueStream()
-                .filter(JsonNode::isArray)
-                .flatMap(list -> elements(list, shape).stream())
-                .toList();
+        return metadata(parser -> {
+            if (!parser.hasToken(JsonToken.START_OBJECT)) {
+                return elements(parser, shape);
+            }
+            var all = new ArrayList<T>();
+            while (parser.nextName() != null) {
+                if (parser.nextToken() == JsonToken.START_ARRAY) {
+                    all.addAll(elements(parser, shape));
+                } else {
+                    parser.skipChildren();
+                }
+            }
+            return List.copyOf(all);
+        });
     }
 
     /// What a call that may or may not run in the background came to.
     Accepted accepted() {
-        return envelope.isAsync() ? new Accepted.Running(as(Operation.class)) : new Accepted.Done();
+        return isAsync ? new Accepted.Running(as(Operation.class)) : new Accepted.Done();
     }
 
     /// For work that was accepted and failed later.
@@ -59,16 +69,38 @@ record Answer(Endpoint endpoint, ApiRequest request, Envelope envelope, String e
         return new ClientException(failure, endpoint, request.toString(), null);
     }
 
-    private <T> List<T> elements(JsonNode array, Class<T> shape) {
-        return array.valueStream()
-                .filter(element -> !element.isNull())
-                .map(element -> read(element, shape))
-                .toList();
+    /// Servers send `null`, or no metadata, for some empty lists.
+    private <T> List<T> elements(JsonParser parser, Class<T> shape) {
+        if (parser.hasToken(JsonToken.VALUE_NULL) || parser.hasToken(JsonToken.END_OBJECT)) {
+            return List.of();
+        }
+        if (!parser.hasToken(JsonToken.START_ARRAY)) {
+            throw unreadable("a list was expected", null);
+        }
+        var reader = READER.forType(shape);
+        var elements = new ArrayList<T>();
+        while (parser.nextToken() != JsonToken.END_ARRAY) {
+            if (!parser.hasToken(JsonToken.VALUE_NULL)) {
+                Optional.<T>ofNullable(reader.readValue(parser)).ifPresent(elements::add);
+            }
+        }
+        return List.copyOf(elements);
     }
 
-    private <T> T read(JsonNode node, Class<T> shape) {
-        try {
-            return Json.mapper().treeToValue(node, shape);
+    /// Binds from the bytes: a tree of 20,000 instances would be many times their size.
+    ///
+    /// @param reader gets the parser at the metadata, or at the envelope's end if there is none
+    private <T> T metadata(Function<JsonParser, T> reader) {
+        try (var parser = READER.createParser(json.copy().inputStream())) {
+            parser.nextToken();
+            for (var name = parser.nextName(); name != null; name = parser.nextName()) {
+                parser.nextToken();
+                if (name.equals("metadata")) {
+                    break;
+                }
+                parser.skipChildren();
+            }
+            return reader.apply(parser);
         } catch (JacksonException e) {
             throw unreadable(e.getOriginalMessage(), e);
         }
@@ -77,5 +109,30 @@ record Answer(Endpoint endpoint, ApiRequest request, Envelope envelope, String e
     private ClientException unreadable(String detail, @Nullable Throwable cause) {
         return new ClientException(
                 new Failure.Unreadable(detail), endpoint, request.toString(), cause);
+    }
+
+    /// Returns the same object for a string that it has met recently. Most values in a long list
+    /// repeat: projects, states, descriptions of images, and whatever comes from profiles.
+    private static final class StringSharingParser extends JsonParserDelegate {
+        private static final int SLOTS = 2048;
+
+        private final @Nullable String[] recent = new String[SLOTS];
+
+        StringSharingParser(JsonParser parser) {
+            super(parser);
+        }
+
+        @Override
+        public @Nullable String getString() {
+            var text = super.getString();
+            if (text == null) {
+                return null;
+            }
+            int slot = Math.floorMod(text.hashCode(), SLOTS);
+            if (!text.equals(recent[slot])) {
+                recent[slot] = text;
+            }
+            return recent[slot];
+        }
     }
 }

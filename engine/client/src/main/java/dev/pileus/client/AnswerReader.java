@@ -7,6 +7,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Locale;
 import okhttp3.Response;
+import okio.Buffer;
+import okio.ForwardingSource;
+import okio.Okio;
+import okio.Source;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.exc.JacksonIOException;
@@ -28,7 +32,8 @@ final class AnswerReader {
     }
 
     Answer read(Response response) throws IOException {
-        var envelope = envelope(response);
+        var json = new Buffer();
+        var envelope = envelope(response, json);
         if (envelope.isError()) {
             var status = envelope.errorCode() == 0 ? response.code() : envelope.errorCode();
             throw failed(refusal(status, envelope.error()), null);
@@ -37,21 +42,40 @@ final class AnswerReader {
             throw failed(notAServer(response, "JSON of another kind"), null);
         }
         var etag = response.header("ETag");
-        return new Answer(endpoint, request, envelope, etag == null ? "" : etag);
+        return new Answer(endpoint, request, envelope.isAsync(), json, etag == null ? "" : etag);
     }
 
-    private Envelope envelope(Response response) throws IOException {
-        try (InputStream body = new LimitedInput(response.body().byteStream(), LIMIT)) {
-            var envelope = Json.mapper().readValue(body, Envelope.class);
-            if (envelope == null) {
+    /// What says whether there is an answer; the metadata is skipped.
+    private record Head(String type, int errorCode, String error) {}
+
+    /// Returns the envelope without its metadata, and leaves all of its bytes in `json`.
+    private Envelope envelope(Response response, Buffer json) throws IOException {
+        try (InputStream body = new LimitedInput(copying(response.body().source(), json), LIMIT)) {
+            var head = Json.mapper().readValue(body, Head.class);
+            if (head == null) {
                 throw failed(notAServer(response, "an empty answer"), null);
             }
-            return envelope;
+            return new Envelope(head.type(), "", 0, "", head.errorCode(), head.error(), null);
         } catch (JacksonIOException e) {
             throw broken(e);
         } catch (JacksonException e) {
             throw failed(notAServer(response, "no JSON envelope"), e);
         }
+    }
+
+    private static InputStream copying(Source source, Buffer copy) {
+        var tee =
+                new ForwardingSource(source) {
+                    @Override
+                    public long read(Buffer sink, long wanted) throws IOException {
+                        long count = super.read(sink, wanted);
+                        if (count > 0) {
+                            sink.copyTo(copy.outputStream(), sink.size() - count, count);
+                        }
+                        return count;
+                    }
+                };
+        return Okio.buffer(tee).inputStream();
     }
 
     /// A failure to read, not a fault of the JSON.

@@ -53,7 +53,7 @@ final class Calls {
     /// A change that most servers make at once: waits where one makes it in the background.
     void change(ApiRequest request) {
         var answer = send(request);
-        if (answer.envelope().isAsync()) {
+        if (answer.isAsync()) {
             new OperationCalls(this).finish(answer, timeouts.total());
         }
     }

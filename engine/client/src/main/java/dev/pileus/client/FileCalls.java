@@ -16,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executors;
@@ -36,8 +37,9 @@ public final class FileCalls {
     private static final int AT_ONCE = 16;
 
     private static final List<String> PRODUCTS = List.of("X-Incus-", "X-LXD-");
-    private static final Entry UNKNOWN = new Entry("", "", "", "", Instant.EPOCH);
-    private static final Entry FOLDER = new Entry("directory", "0755", "0", "0", Instant.EPOCH);
+    private static final Entry UNKNOWN =
+            new Entry("", "", "", "", Instant.EPOCH, OptionalLong.empty());
+    private static final Entry FOLDER = ownedByRoot("directory", "0755");
 
     /// `2026-11-20 15:43:53 +0000 UTC`, as Go writes it.
     private static final DateTimeFormatter MODIFIED =
@@ -58,7 +60,14 @@ public final class FileCalls {
     /// @param type `file`, `directory` or `symlink`
     /// @param mode as `0644`
     /// @param modified the epoch where the server does not tell
-    public record Entry(String type, String mode, String owner, String group, Instant modified) {
+    /// @param size of a regular file in bytes; empty where the server does not tell
+    public record Entry(
+            String type,
+            String mode,
+            String owner,
+            String group,
+            Instant modified,
+            OptionalLong size) {
         public boolean isFolder() {
             return type.equals("directory");
         }
@@ -98,8 +107,20 @@ public final class FileCalls {
                                     header(response, "mode"),
                                     header(response, "uid"),
                                     header(response, "gid"),
-                                    modified(header(response, "modified"))));
+                                    modified(header(response, "modified")),
+                                    size(response)));
         }
+    }
+
+    private static Entry ownedByRoot(String type, String mode) {
+        return new Entry(type, mode, "0", "0", Instant.EPOCH, OptionalLong.empty());
+    }
+
+    private static OptionalLong size(Response response) {
+        var length = Objects.requireNonNullElse(response.header("Content-Length"), "");
+        return header(response, "type").equals("file") && length.matches("\\d{1,18}")
+                ? OptionalLong.of(Long.parseLong(length))
+                : OptionalLong.empty();
     }
 
     private static Instant modified(String said) {
@@ -172,15 +193,7 @@ public final class FileCalls {
         new Transfer(calls, file("POST", path))
                 .put(
                         Transfer.file(source, progress),
-                        headers(
-                                stat(path)
-                                        .orElseGet(() ->
-                                                new Entry(
-                                                        "file",
-                                                        mode(source),
-                                                        "0",
-                                                        "0",
-                                                        Instant.EPOCH))));
+                        headers(stat(path).orElseGet(() -> ownedByRoot("file", mode(source)))));
     }
 
     /// Windows has no such rights.

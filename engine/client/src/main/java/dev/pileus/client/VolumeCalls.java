@@ -1,6 +1,11 @@
 package dev.pileus.client;
 
+import dev.pileus.api.ClusterMember;
 import dev.pileus.api.ConfigUpdate;
+import dev.pileus.api.Operation;
+import dev.pileus.api.Product;
+import dev.pileus.api.Project;
+import dev.pileus.api.Server;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.api.StorageVolume.NewVolume;
 import dev.pileus.api.VolumeSnapshot;
@@ -97,6 +102,21 @@ public final class VolumeCalls {
                         .body(Map.of("restore", snapshot)));
     }
 
+    /// Sets the size, such as `10GiB`. The description is sent again: a `PATCH` without one erases
+    /// it.
+    public void resize(String pool, StorageVolume volume, String size) {
+        var request =
+                volume("GET", volume.project(), pool, volume.name())
+                        .query("target", volume.location());
+        var description = calls.send(request).as(StorageVolume.class).description();
+        change(
+                volume.project(),
+                pool,
+                volume.location(),
+                volume.name(),
+                new ConfigUpdate(description, Map.of("size", size)));
+    }
+
     public Accepted deleteSnapshot(String pool, StorageVolume volume, String snapshot) {
         return calls.send(snapshots("DELETE", pool, volume, snapshot)).accepted();
     }
@@ -126,6 +146,14 @@ public final class VolumeCalls {
     /// @param target the member that gets it
     public Accepted copy(
             String pool, StorageVolume volume, String place, String name, String target) {
+        boolean leavesMember = !volume.location().isEmpty() && !volume.location().equals(target);
+        if (leavesMember && !volume.project().equals(Project.DEFAULT)) {
+            var server = calls.send(ApiRequest.root("GET")).as(Server.class);
+            if (server.product() != Product.PILEUS) {
+                var creation = volumes("POST", volume.project(), place).query("target", target);
+                return pull(pool, volume, creation, name, server.environment().certificate());
+            }
+        }
         var source =
                 new NewVolume.Source(
                         "copy", volume.name(), pool, volume.location(), "", false, false);
@@ -140,6 +168,54 @@ public final class VolumeCalls {
         return calls.send(
                         volumes("POST", volume.project(), place).query("target", target).body(copy))
                 .accepted();
+    }
+
+    /// Has the target pull a volume as it would from another server. A plain copy between members
+    /// of Incus 6.0.4 reads from the default project if the source names none, and is refused if it
+    /// names one.
+    ///
+    /// @param certificate of the cluster, as PEM
+    private Accepted pull(
+            String pool,
+            StorageVolume volume,
+            ApiRequest creation,
+            String name,
+            String certificate) {
+        var home =
+                calls.send(ApiRequest.of("GET", "cluster", "members", volume.location()))
+                        .as(ClusterMember.class);
+        var offer =
+                volume("POST", volume.project(), pool, volume.name())
+                        .query("target", volume.location())
+                        .body(Map.of("name", volume.name(), "pool", pool, "migration", true));
+        var sending = calls.send(offer).as(Operation.class);
+        var source =
+                Map.of(
+                        "type",
+                        "migration",
+                        "mode",
+                        "pull",
+                        "operation",
+                        home.url() + "/1.0/operations/" + sending.id(),
+                        "certificate",
+                        certificate,
+                        "secrets",
+                        sending.metadata());
+        var copy =
+                Map.of(
+                        "name",
+                        name,
+                        "type",
+                        StorageVolume.CUSTOM,
+                        "content_type",
+                        volume.contentType(),
+                        "description",
+                        volume.description(),
+                        "config",
+                        volume.config(),
+                        "source",
+                        source);
+        return calls.send(creation.body(copy)).accepted();
     }
 
     /// Deletes it on the member that holds it.

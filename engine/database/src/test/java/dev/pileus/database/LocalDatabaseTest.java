@@ -46,6 +46,41 @@ class LocalDatabaseTest {
     }
 
     @Test
+    void aRepeatedQuerySeesAChangedSchema() {
+        run("CREATE TABLE things (a)");
+        run("INSERT INTO things VALUES (1)");
+        assertThat(things().columns()).containsExactly("a");
+
+        run("ALTER TABLE things ADD COLUMN b DEFAULT 2");
+
+        assertThat(things().only().number("b")).isEqualTo(2);
+    }
+
+    /// Replicas differ in which statements they have prepared before, and must agree all the same.
+    @Test
+    void aRepeatedWriteHasTheOutcomeOfANewOne() {
+        var insert = "INSERT INTO things VALUES (?, ?)";
+        var withoutTable = run(insert, 1, 2);
+        run("CREATE TABLE things (a UNIQUE, b)");
+        var withoutArguments = run(insert);
+        run(insert, 1, 2);
+
+        assertThat(run(insert)).isEqualTo(withoutArguments);
+        assertThat(run(insert, 1, 2)).isInstanceOf(WriteOutcome.BrokenConstraint.class);
+        assertThat(run(insert, 3, 4)).isInstanceOf(WriteOutcome.Applied.class);
+        run("DROP TABLE things");
+        assertThat(run(insert, 1, 2)).isEqualTo(withoutTable);
+    }
+
+    private WriteOutcome run(String sql, Object... arguments) {
+        return database.write(Batch.builder().run(sql, arguments).build());
+    }
+
+    private Rows things() {
+        return database.read(reader -> reader.select("SELECT * FROM things"));
+    }
+
+    @Test
     void holdsEveryTypeOfValue() {
         database.write(
                 Batch.builder()

@@ -25,7 +25,7 @@ import java.util.Optional;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
-/// The workload from which the JVM learns what a member does in its first minutes: two members in
+/// The workload from which the JVM learns what a member does in its first minutes: three members in
 /// one process form a cluster, run a container where they can, answer what clients ask first, and
 /// stop. The build runs it with `-XX:AOTCacheOutput`; members never do.
 public final class StartupTraining {
@@ -44,28 +44,23 @@ public final class StartupTraining {
         var folder = Path.of(arguments[0]);
         try (var first = Daemon.start(DaemonOptions.in(folder.resolve("m1")));
                 var second = Daemon.start(DaemonOptions.in(folder.resolve("m2")));
+                var third = Daemon.start(DaemonOptions.in(folder.resolve("m3")));
                 var cluster = ServerClient.open(ClientSettings.unix(first.socket()));
                 var joiner = ServerClient.open(ClientSettings.unix(second.socket()))) {
             var address = freeAddress();
             cluster.server()
                     .change(cluster.server().get(""), Map.of("core.https_address", address), "");
             finish(cluster, cluster.cluster().bootstrap("m1"));
-            var token = cluster.joinTokens().create("m2").encode();
-            var certificate = cluster.server().get().environment().certificate();
-            finish(
-                    joiner,
-                    joiner.cluster()
-                            .join(
-                                    new ClusterJoin(
-                                            "m2",
-                                            freeAddress(),
-                                            address,
-                                            certificate,
-                                            token,
-                                            List.of())));
+            join(cluster, address, second, "m2");
+            join(cluster, address, third, "m3");
+            cluster.groups().create("web", "", List.of());
+            cluster.members()
+                    .change(
+                            "m2",
+                            member -> member.withFailureDomain("rack").withGroups(List.of("web")));
             var pool = new NewStoragePool("default", "dir", "", Map.of());
-            cluster.storagePools().define("m1", pool);
-            cluster.storagePools().define("m2", pool);
+            List.of("m1", "m2", "m3")
+                    .forEach(member -> cluster.storagePools().define(member, pool));
             cluster.storagePools().create(pool);
             if (Files.isExecutable(BUSYBOX) && System.getProperty("user.name").equals("root")) {
                 importImage(cluster, folder.resolve("image.tar"));
@@ -76,6 +71,16 @@ public final class StartupTraining {
                 read(cluster);
                 read(joiner);
             }
+        }
+    }
+
+    private static void join(ServerClient cluster, String address, Daemon daemon, String name)
+            throws IOException {
+        var token = cluster.joinTokens().create(name).encode();
+        var certificate = cluster.server().get().environment().certificate();
+        var join = new ClusterJoin(name, freeAddress(), address, certificate, token, List.of());
+        try (var joiner = ServerClient.open(ClientSettings.unix(daemon.socket()))) {
+            finish(joiner, joiner.cluster().join(join));
         }
     }
 
@@ -137,7 +142,14 @@ public final class StartupTraining {
     private static void read(ServerClient client) {
         var members = client.members().list();
         members.forEach(member -> client.members().state(member.serverName()));
+        members.forEach(member -> client.server().resources(member.serverName()));
         client.groups().list();
+        client.storagePools().list();
+        client.networks().listAll();
+        client.images().listAll();
+        client.internal().imageHolders();
+        client.profiles().listAll();
+        client.projects().list();
         client.instances().list();
         client.certificates().list();
         client.warnings().list();

@@ -250,6 +250,13 @@ class RouteWalkIT {
                 all.put(path, friend.get(path + "?recursion=1").body());
             }
         }
+        // the interfaces of the host come and go with other tests
+        var networks = friend.get("/1.0/networks?recursion=1").metadata().valueStream();
+        all.put(
+                "/1.0/networks",
+                networks.filter(network -> network.path("managed").asBoolean())
+                        .toList()
+                        .toString());
         return all;
     }
 }

@@ -2,6 +2,8 @@ package dev.pileus.testkit;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.pileus.api.ClusterMember;
+import dev.pileus.api.Json;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,10 +17,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.type.TypeReference;
 
 /// The daemon of one member: a process that can be ended and started again in the same state
 /// directory.
@@ -34,6 +39,7 @@ final class DaemonProcess {
     private final List<String> command;
     private final Map<String, String> environment;
     private @Nullable Process process;
+    private @Nullable Instant restartedAt;
 
     DaemonProcess(Peer peer, Path root, String name) {
         this.name = name;
@@ -67,6 +73,7 @@ final class DaemonProcess {
         builder.redirectOutput(stateDir.resolveSibling(name + ".out").toFile());
         builder.environment().clear();
         builder.environment().putAll(environment);
+        restartedAt = process == null ? null : Instant.now();
         try {
             process = builder.start();
         } catch (IOException e) {
@@ -125,8 +132,29 @@ final class DaemonProcess {
         }
     }
 
+    /// Returns the members as this daemon sees them.
+    List<ClusterMember> clusterMembers() {
+        try {
+            var answer = get("/1.0/cluster/members?recursion=1");
+            if (!answer.isOk()) {
+                throw new IOException(answer.body());
+            }
+            return Json.mapper()
+                    .readerFor(new TypeReference<List<ClusterMember>>() {})
+                    .at("/metadata")
+                    .readValue(answer.body());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// Returns when the daemon was last started again; empty in its first run.
+    synchronized Optional<Instant> restartedAt() {
+        return Optional.ofNullable(restartedAt);
+    }
+
     /// Asks without the stock client, of which each call would take a process.
-    Answer get(String path) throws IOException {
+    private Answer get(String path) throws IOException {
         try (var channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
             channel.connect(UnixDomainSocketAddress.of(socket()));
             channel.write(ascii("GET %s HTTP/1.0\r\nHost: unix.socket\r\n\r\n".formatted(path)));

@@ -1,9 +1,12 @@
 package dev.pileus.testkit;
 
+import dev.pileus.api.Json;
+import dev.pileus.testkit.Command.CommandFailedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -98,6 +101,27 @@ enum Peer {
     /// Whether a cluster of it can have containers; ours does without where it has to.
     boolean runsInstances() {
         return this != PILEUS || ContainerTools.missing().isEmpty();
+    }
+
+    /// Returns whether a cluster has heard from a member since its daemon was started.
+    boolean hasHeard(RealCluster cluster, String member, Instant start) {
+        try {
+            if (this == PILEUS) { // which does not store heartbeats
+                return Files.readString(cluster.root().resolve(member + ".out"))
+                        .contains("Announced its start");
+            }
+            var query = "SELECT heartbeat FROM nodes WHERE name = '%s'".formatted(member);
+            var body =
+                    Json.mapper().writeValueAsString(Map.of("database", "global", "query", query));
+            var answer =
+                    Json.mapper()
+                            .readTree(
+                                    cluster.client(
+                                            "query", "-X", "POST", "/internal/sql", "-d", body));
+            return Instant.parse(answer.findPath("rows").at("/0/0").asString()).isAfter(start);
+        } catch (IOException | CommandFailedException notReady) {
+            return false;
+        }
     }
 
     List<String> daemonCommand(Path stateDir, Path logFile) {

@@ -3,7 +3,6 @@ package dev.pileus.testkit;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.ClusterMember;
-import dev.pileus.api.Json;
 import dev.pileus.api.MemberStatus;
 import java.io.Closeable;
 import java.io.IOException;
@@ -16,11 +15,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.core.type.TypeReference;
 
 /// A cluster of real daemons on 127.0.0.1, with a storage pool `default` (dir) and an image
 /// `busybox`. It lives in one directory and leaves nothing behind when closed; a shutdown hook
@@ -135,18 +134,7 @@ public abstract sealed class RealCluster implements AutoCloseable
     ///
     /// @throws UncheckedIOException when the first member that is up does not tell
     public List<ClusterMember> clusterMembers() {
-        try {
-            var answer = firstUp().get("/1.0/cluster/members?recursion=1");
-            if (!answer.isOk()) {
-                throw new IOException(answer.body());
-            }
-            return Json.mapper()
-                    .readerFor(new TypeReference<List<ClusterMember>>() {})
-                    .at("/metadata")
-                    .readValue(answer.body());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return firstUp().clusterMembers();
     }
 
     /// One of [#clusterMembers()].
@@ -193,6 +181,16 @@ public abstract sealed class RealCluster implements AutoCloseable
         var words = new ArrayList<String>(List.of("launch", IMAGE, name, "--target", member, "-q"));
         words.addAll(List.of(more));
         client(words.toArray(String[]::new));
+    }
+
+    /// Waits until an instance is stopped. After a start has failed, Incus reports the container as
+    /// running until it has cleaned up, and refuses to start it meanwhile.
+    public void awaitStopped(String instance) {
+        await(instance + " stopped")
+                .atMost(STATUS_WITHIN)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(POLL_INTERVAL)
+                .until(() -> client("list", instance, "-f", "csv", "-c", "s").equals("STOPPED"));
     }
 
     /// Orderly (SIGTERM); containers keep running.
@@ -261,12 +259,17 @@ public abstract sealed class RealCluster implements AutoCloseable
         daemon.start();
     }
 
-    /// Waits until every member is Online in the eyes of the cluster.
+    /// Waits until every member is Online and has been heard since its restart. Before that it is
+    /// Online by an old heartbeat, and may still turn Offline.
     public void awaitOnline() {
-        awaitMembers(
-                "online",
-                members ->
-                        members.stream().allMatch(one -> one.condition() == MemberStatus.ONLINE));
+        awaitMembers("online", members -> members.stream().allMatch(this::staysOnline));
+    }
+
+    private boolean staysOnline(ClusterMember member) {
+        var name = member.serverName();
+        var restart = Optional.ofNullable(daemons.get(name)).flatMap(DaemonProcess::restartedAt);
+        return member.condition() == MemberStatus.ONLINE
+                && restart.map(time -> peer.hasHeard(this, name, time)).orElse(true);
     }
 
     /// Waits until a member has a status in the eyes of the cluster. Offline takes a little longer

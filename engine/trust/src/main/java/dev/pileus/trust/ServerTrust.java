@@ -42,21 +42,18 @@ public sealed interface ServerTrust {
     /// Certificates that can be replaced by others while connections are open: a cluster may change
     /// its own under a client that stays.
     final class Renewable implements ServerTrust {
-        private final Optional<AuthorityTrustManager> authorities;
+        private final boolean needsAuthority;
         private volatile Set<Fingerprint> expected;
 
         /// @param first empty: an authority of this machine vouches for the servers
         private Renewable(Optional<Fingerprint> first) {
             this.expected = first.map(Set::of).orElse(Set.of());
-            this.authorities =
-                    first.isPresent()
-                            ? Optional.empty()
-                            : Optional.of(AuthorityTrustManager.ofThisMachine());
+            this.needsAuthority = first.isEmpty();
         }
 
         /// Whether an authority vouched for the servers at the beginning.
         public boolean needsAuthority() {
-            return authorities.isPresent();
+            return needsAuthority;
         }
 
         /// Accepts these from the next handshake on, and no others but those that an authority
@@ -76,8 +73,9 @@ public sealed interface ServerTrust {
                 @Override
                 void check(X509Certificate[] chain, String authType)
                         throws UntrustedCertificateException {
-                    if (authorities.isPresent() && !isPinned(chain[0])) {
-                        authorities.get().check(chain, authType);
+                    if (needsAuthority && !isPinned(chain[0])) {
+                        // read on first use, and then cached by the JDK
+                        AuthorityTrustManager.ofThisMachine().check(chain, authType);
                     } else {
                         new PinnedSetTrustManager(expected).check(chain, authType);
                     }

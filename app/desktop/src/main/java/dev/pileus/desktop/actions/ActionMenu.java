@@ -1,9 +1,9 @@
 package dev.pileus.desktop.actions;
 
 import dev.pileus.desktop.i18n.Messages;
+import dev.pileus.desktop.theme.Icons;
 import java.util.List;
 import javafx.scene.control.MenuItem;
-import org.kordamp.ikonli.javafx.FontIcon;
 
 /// Actions as the items of a menu, the same in every view.
 public final class ActionMenu {
@@ -21,7 +21,7 @@ public final class ActionMenu {
                         .map(messages::text)
                         .map(why -> messages.text("actions.hindered", title(action, messages), why))
                         .orElseGet(() -> title(action, messages));
-        var item = new MenuItem(title, new FontIcon(action.icon()));
+        var item = new MenuItem(title, Icons.of(action.icon()));
         item.setDisable(hindrance.isPresent());
         item.setId("menu-" + action.id().replace('.', '-'));
         if (action.danger()) {

@@ -42,8 +42,8 @@ public final class Actions {
 
     /// Runs an action if it is offered now.
     public void run(String id, Entity entity) {
-        offeredFor(entity).stream()
-                .filter(one -> one.id().equals(id))
+        all.stream()
+                .filter(one -> one.id().equals(id) && one.offered().test(entity))
                 .findFirst()
                 .ifPresent(one -> one.run().accept(entity));
     }

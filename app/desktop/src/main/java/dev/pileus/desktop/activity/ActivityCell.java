@@ -6,6 +6,7 @@ import dev.pileus.desktop.activity.ActivityController.ActivityLine;
 import dev.pileus.desktop.i18n.Messages;
 import dev.pileus.desktop.shell.Problem;
 import dev.pileus.desktop.shell.Shell;
+import dev.pileus.desktop.theme.Icons;
 import java.util.Optional;
 import javafx.geometry.HPos;
 import javafx.scene.Node;
@@ -18,7 +19,6 @@ import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import org.jspecify.annotations.Nullable;
-import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
 /// One line of the pane. Cells are used again for other lines.
@@ -89,7 +89,7 @@ final class ActivityCell extends ListCell<ActivityLine> {
         private final Label detail = new Label();
         private final Label left = new Label();
         private final ProgressBar progress = new ProgressBar();
-        private final Button cancel = new Button("", new FontIcon(MaterialDesignC.CLOSE));
+        private final Button cancel = new Button("", Icons.of(MaterialDesignC.CLOSE));
         private final GridPane node = new GridPane();
         private Optional<OngoingWork> shown = Optional.empty();
 

@@ -1,8 +1,10 @@
 package dev.pileus.desktop.cluster;
 
+import dev.pileus.api.Project;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.actions.Entity;
 import dev.pileus.desktop.i18n.Messages;
+import dev.pileus.desktop.search.Search.Ranking;
 import dev.pileus.desktop.search.Search.SearchHit;
 import dev.pileus.desktop.search.Search.SearchSource;
 import dev.pileus.desktop.search.SearchQuery;
@@ -11,10 +13,15 @@ import dev.pileus.desktop.shell.View;
 import dev.pileus.model.join.ExpectedMember;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.kordamp.ikonli.Ikon;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignD;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
@@ -27,6 +34,9 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 public final class EntitySource implements SearchSource {
     /// So that actions on something found stand after the thing itself.
     private static final int FURTHER = 1;
+
+    /// Those whose thing was named only in part, after those of the selection.
+    private static final int PARTLY_NAMED = 5;
 
     /// And those whose thing was not named, after all else.
     private static final int NAMELESS = 100;
@@ -73,6 +83,12 @@ public final class EntitySource implements SearchSource {
                         new Kind(MaterialDesignF.FOLDER_OUTLINE, View.Place.PROJECTS);
                 case Entity.Image _ ->
                         new Kind(MaterialDesignP.PACKAGE_VARIANT_CLOSED, View.Place.IMAGES);
+                case Entity.Operation _ ->
+                        new Kind(MaterialDesignP.PROGRESS_CLOCK, View.Place.OPERATIONS);
+                case Entity.Warning _ ->
+                        new Kind(MaterialDesignA.ALERT_OUTLINE, View.Place.WARNINGS);
+                case Entity.Certificate _ ->
+                        new Kind(MaterialDesignC.CERTIFICATE_OUTLINE, View.Place.CERTIFICATES);
                 default -> new Kind(MaterialDesignS.SERVER, View.Place.MEMBERS);
             };
         }
@@ -83,9 +99,9 @@ public final class EntitySource implements SearchSource {
         if (query.isEmpty()) {
             return Stream.empty();
         }
-        return things.apply(messages)
-                .flatMap(thing ->
-                        Stream.concat(itself(thing, query), deeds(thing, query, messages)));
+        var scan = new Scan(query, messages);
+        things.apply(messages).forEach(scan::add);
+        return scan.ranking.stream();
     }
 
     private static Stream<Thing> things(ClusterImage image, Messages messages) {
@@ -146,43 +162,81 @@ public final class EntitySource implements SearchSource {
         return Stream.of(pools, networks, images, profiles, projects).flatMap(things -> things);
     }
 
-    private Stream<SearchHit> itself(Thing thing, SearchQuery query) {
-        var name = thing.name();
-        return query.distance(name).stream()
-                .mapToObj(distance ->
+    /// One pass over all things for one query. Some words may name the thing, the others the
+    /// action.
+    private final class Scan {
+        private final SearchQuery query;
+        private final Messages messages;
+        private final Ranking ranking = new Ranking();
+
+        /// By the words that a thing's name leaves over, which are the same for most things.
+        private final Map<SearchQuery, List<Match>> matches = new HashMap<>();
+
+        private record Match(Action action, String title, int distance) {}
+
+        Scan(SearchQuery query, Messages messages) {
+            this.query = query;
+            this.messages = messages;
+        }
+
+        void add(Thing thing) {
+            var rest = query.without(thing.name());
+            if (rest.isEmpty()) {
+                addItself(thing);
+            } else if (isInChosenProject(thing.entity())) {
+                int further = query.hasWord(thing.name()) ? 0 : PARTLY_NAMED;
+                for (var match : matches.computeIfAbsent(rest, this::actionsMatching)) {
+                    addAction(thing, match, match.distance() + further);
+                }
+            }
+        }
+
+        private void addItself(Thing thing) {
+            int distance = query.distance(thing.name()).orElseThrow();
+            if (ranking.accepts(distance)) {
+                var icon = Kind.of(thing.entity()).icon();
+                ranking.add(
                         new SearchHit(
-                                Kind.of(thing.entity()).icon(),
-                                name,
+                                icon,
+                                shell.projects().qualify(thing.name(), thing.entity().project()),
                                 thing.detail(),
                                 distance,
                                 () -> show(thing)));
-    }
-
-    /// Some words may name the thing, the others what is to be done to it.
-    private Stream<SearchHit> deeds(Thing thing, SearchQuery query, Messages messages) {
-        var rest = query.without(thing.name());
-        if (rest.isEmpty() || isSelected(thing)) {
-            return Stream.empty();
+            }
         }
-        int further = rest.equals(query) ? NAMELESS : FURTHER;
-        return shell.actions().all().stream()
-                .flatMap(action -> deed(action, thing, rest, further, messages));
-    }
 
-    /// Titles are compared first: whether an action is offered takes a look at the cluster.
-    private Stream<SearchHit> deed(
-            Action action, Thing thing, SearchQuery rest, int further, Messages messages) {
-        var title = messages.text(action.title());
-        // nobody types the dots that announce a dialog
-        return rest.distance(title.replace("…", "")).stream()
-                .filter(_ -> action.offered().test(thing.entity()))
-                .mapToObj(distance ->
+        /// Whether an action is offered is asked last: that takes a look at the cluster.
+        private void addAction(Thing thing, Match match, int distance) {
+            var action = match.action();
+            var entity = thing.entity();
+            if (ranking.accepts(distance) && action.offered().test(entity) && !isSelected(thing)) {
+                ranking.add(
                         new SearchHit(
                                 action.icon(),
-                                title,
-                                thing.entity().name(),
-                                distance + further,
-                                () -> shell.perform(action, thing.entity())));
+                                match.title(),
+                                shell.projects().qualify(thing.name(), entity.project()),
+                                distance,
+                                () -> shell.perform(action, entity)));
+            }
+        }
+
+        private List<Match> actionsMatching(SearchQuery rest) {
+            int further = rest.equals(query) ? NAMELESS : FURTHER;
+            var found = new ArrayList<Match>();
+            for (var action : shell.actions().all()) {
+                var title = messages.text(action.title());
+                // nobody types the dots that announce a dialog
+                rest.distance(title.replace("…", ""))
+                        .ifPresent(distance ->
+                                found.add(new Match(action, title, distance + further)));
+            }
+            return found;
+        }
+    }
+
+    /// Other kinds may belong to the default project and be used by the chosen one.
+    private boolean isInChosenProject(Entity entity) {
+        return !(entity instanceof Entity.Instance) || shell.projects().shows(entity.project());
     }
 
     /// What is selected is found with its actions elsewhere already.
@@ -194,16 +248,26 @@ public final class EntitySource implements SearchSource {
         show(thing.entity(), shell);
     }
 
-    /// Selects something, in its own view unless the map shows it.
-    public static void show(Entity entity, Shell shell) {
-        boolean onMap =
-                shell.views().shown().get().map(View::place).equals(Optional.of(View.Place.MAP));
+    /// Returns whether a view shows things of that kind.
+    public static boolean appearsIn(Entity entity, View view) {
         boolean isOnMap =
                 switch (entity) {
                     case Entity.Member _, Entity.ExpectedMember _, Entity.Instance _ -> true;
                     default -> false;
                 };
-        if (!onMap || !isOnMap) {
+        return view.place() == Kind.of(entity).home()
+                || (isOnMap && view.place() == View.Place.MAP);
+    }
+
+    /// Selects something, in its own view unless the map shows it.
+    public static void show(Entity entity, Shell shell) {
+        // images, profiles, networks and volumes of the default project may serve the chosen one
+        boolean mayBeShared =
+                !(entity instanceof Entity.Instance) && entity.project().equals(Project.DEFAULT);
+        if (!mayBeShared && !shell.projects().shows(entity.project())) {
+            shell.projects().chosen().set(entity.project());
+        }
+        if (shell.views().shown().get().filter(view -> appearsIn(entity, view)).isEmpty()) {
             shell.views().show(Kind.of(entity).home());
         }
         // volumes are listed with their pool

@@ -13,10 +13,15 @@ public final class ShownCluster {
     private final ReadOnlyObjectWrapper<ClusterImage> image =
             new ReadOnlyObjectWrapper<>(ClusterImage.nothing());
     private final AtomicReference<@Nullable ClusterImage> next = new AtomicReference<>();
+    private final InstanceStates states = new InstanceStates(image.getReadOnlyProperty());
 
     /// Changes on the screen's thread only. [ClusterImage#nothing()] until something is known.
     public ReadOnlyObjectProperty<ClusterImage> image() {
         return image.getReadOnlyProperty();
+    }
+
+    public InstanceStates states() {
+        return states;
     }
 
     /// Takes a new image; on any thread.

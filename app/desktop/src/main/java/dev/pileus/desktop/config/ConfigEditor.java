@@ -64,6 +64,10 @@ public final class ConfigEditor implements Content {
     /// @param conflict whether somebody else was faster
     private record Draft(String text, Versioned<String> present, boolean conflict) {}
 
+    boolean isChanged() {
+        return draft.isPresent();
+    }
+
     @Override
     public Node open(Messages messages, Lifetime lifetime) {
         return new Page<>(document, messages, lifetime).node();
@@ -106,6 +110,7 @@ public final class ConfigEditor implements Content {
             reload.setOnAction(_ -> load());
             mine.textProperty().addListener((_, _, _) -> check());
             agreement.setWrapText(true);
+            Form.show(false, agreement);
             agreement.setId("config-agreement");
             agreement.selectedProperty().addListener(_ -> check());
             var page = new VBox(8, versions, remark, agreement, buttons());

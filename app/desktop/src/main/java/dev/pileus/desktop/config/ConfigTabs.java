@@ -8,7 +8,6 @@ import dev.pileus.api.Profile.ProfileUpdate;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Versioned;
 import dev.pileus.desktop.Lifetime;
-import dev.pileus.desktop.Tasks;
 import dev.pileus.desktop.actions.Entity;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.i18n.Phrase;
@@ -27,15 +26,13 @@ public final class ConfigTabs {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private final ServerApi server;
-    private final Tasks tasks;
-    private final Supplier<Optional<Phrase>> question;
+    private final ClusterContext context;
 
     private final Map<Entity, ConfigEditor> editors = new HashMap<>();
 
     public ConfigTabs(ClusterContext context) {
         this.server = context.server();
-        this.tasks = context.tasks();
-        this.question = context.plans()::productionQuestion;
+        this.context = context;
     }
 
     /// Adds them to the inspector while the connection lasts. What was typed and not sent outlives
@@ -51,7 +48,14 @@ public final class ConfigTabs {
     }
 
     private ConfigEditor editor(Entity entity) {
-        return new ConfigEditor(document(entity).orElseThrow(), tasks, question);
+        var editor =
+                new ConfigEditor(
+                        document(entity).orElseThrow(),
+                        context.tasks(),
+                        context.plans()::productionQuestion);
+        var loss = Phrase.of("config.unfinished", entity.name());
+        context.shell().unfinished().add(loss, editor::isChanged, context.lifetime());
+        return editor;
     }
 
     private Optional<YamlDocument<?>> document(Entity entity) {

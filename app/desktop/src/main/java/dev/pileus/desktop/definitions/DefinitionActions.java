@@ -1,6 +1,7 @@
 package dev.pileus.desktop.definitions;
 
 import dev.pileus.api.ConfigKeys;
+import dev.pileus.api.Image;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.client.ClientException;
 import dev.pileus.desktop.actions.Action;
@@ -10,6 +11,7 @@ import dev.pileus.desktop.definitions.DefinitionRequest.Kind;
 import dev.pileus.desktop.definitions.DefinitionRequest.Share;
 import dev.pileus.desktop.i18n.Phrase;
 import dev.pileus.desktop.shell.ClusterEntry;
+import dev.pileus.desktop.wizards.ValueWorkflow;
 import dev.pileus.model.connections.ConnectionBook;
 import dev.pileus.model.connections.Connector;
 import dev.pileus.model.connections.SavedConnection;
@@ -19,10 +21,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignD;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
 /// What menus, inspector, command palette and keys offer for storage pools, networks, images,
 /// profiles and projects.
@@ -74,6 +78,43 @@ public final class DefinitionActions {
                                         ? Optional.of(Phrase.of("definitions.delete.kept"))
                                         : Optional.empty())
                         .dangerous());
+        offerAlias(false);
+        offerAlias(true);
+    }
+
+    private void offerAlias(boolean removes) {
+        var word = removes ? "remove" : "add";
+        context.offer(
+                Action.of(
+                        "alias." + word,
+                        Phrase.of("definitions.do.alias." + word),
+                        MaterialDesignT.TAG_OUTLINE,
+                        entity ->
+                                entity instanceof Entity.Image image
+                                        && !(removes && aliases(image).isEmpty()),
+                        entity -> askAlias((Entity.Image) entity, removes)));
+    }
+
+    private List<String> aliases(Entity.Image image) {
+        return definitions().image(image.project(), image.fingerprint()).stream()
+                .flatMap(found -> found.aliases().stream())
+                .map(Image.Alias::name)
+                .toList();
+    }
+
+    private void askAlias(Entity.Image image, boolean removes) {
+        Function<String, ImageNaming> plan =
+                alias -> new ImageNaming(image, alias, removes, context.commands());
+        context.<String>ask(
+                done ->
+                        new ValueWorkflow(
+                                context.tasks(),
+                                Phrase.of("definitions.aliases.of", image.name()),
+                                plan.apply("").text("run"),
+                                Phrase.of("definitions.name"),
+                                removes ? aliases(image) : List.of(),
+                                done),
+                (alias, edit) -> context.plans().run(image, plan.apply(alias), edit));
     }
 
     private void create(String id, String word, Runnable run) {
@@ -243,7 +284,7 @@ public final class DefinitionActions {
                 done ->
                         new ProfileOrProjectWorkflow(
                                 project,
-                                definitions(),
+                                context.image(),
                                 definitions().home(context.project(), "features.profiles"),
                                 context.commands(),
                                 context.tasks(),

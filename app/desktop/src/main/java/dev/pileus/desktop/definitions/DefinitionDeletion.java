@@ -12,6 +12,7 @@ import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterDefinitions;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /// Deletes storage pools, networks, images, profiles or projects. Servers keep what is in use.
@@ -94,6 +95,11 @@ record DefinitionDeletion(Map<Entity, Integer> users, StockCommands commands) im
     }
 
     @Override
+    public String effectHead() {
+        return "definitions.project";
+    }
+
+    @Override
     public boolean goesOnAfterFailure() {
         return true;
     }
@@ -118,8 +124,12 @@ record DefinitionDeletion(Map<Entity, Integer> users, StockCommands commands) im
                 .map(entity ->
                         new Step(
                                 entity.name(),
-                                Phrase.of("definitions.delete.run"),
-                                Phrase.verbatim(""),
+                                Phrase.of(
+                                        "definitions.delete.kind."
+                                                + entity.getClass()
+                                                        .getSimpleName()
+                                                        .toLowerCase(Locale.ROOT)),
+                                Phrase.verbatim(entity.project()),
                                 command(entity),
                                 new Delete(entity)))
                 .toList();

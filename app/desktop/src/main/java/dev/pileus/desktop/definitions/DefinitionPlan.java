@@ -2,6 +2,7 @@ package dev.pileus.desktop.definitions;
 
 import dev.pileus.api.MemberStatus;
 import dev.pileus.client.ClientException;
+import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
 import dev.pileus.desktop.definitions.DefinitionRequest.Presence;
 import dev.pileus.desktop.i18n.Messages;
@@ -15,7 +16,10 @@ import dev.pileus.model.store.MemberImage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /// Creates a storage pool or network: defined on each member that lacks it, then created on all.
 /// Made anew from what the cluster has by now, it does only what is left.
@@ -102,9 +106,35 @@ record DefinitionPlan(
                             Phrase.of("definitions.step.create"),
                             settings(wanted.config()),
                             wanted.command(commands, ""),
-                            new Create(wanted, common())));
+                            new Create(
+                                    wanted,
+                                    common(),
+                                    Stream.concat(presence.members().stream(), missing.stream())
+                                            .sorted()
+                                            .toList())));
         }
         return steps;
+    }
+
+    @Override
+    public boolean isDestructive() {
+        return acknowledgement().isPresent();
+    }
+
+    @Override
+    public Optional<Phrase> acknowledgement() {
+        var wiped =
+                wanted.members().entrySet().stream()
+                        .filter(member -> "true".equals(member.getValue().get("source.wipe")))
+                        .map(member ->
+                                member.getKey()
+                                        + ":"
+                                        + member.getValue().getOrDefault("source", ""))
+                        .sorted()
+                        .toList();
+        return wiped.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Phrase.of("definitions.wipes", Phrase.firstOf(wiped, 4, ", ")));
     }
 
     @Override
@@ -169,10 +199,49 @@ record DefinitionPlan(
         }
     }
 
-    private record Create(DefinitionRequest wanted, Map<String, String> common) implements Task {
+    private record Create(
+            DefinitionRequest wanted, Map<String, String> common, List<String> members)
+            implements Task {
+        private static final int AT_ONCE = 8;
+        private static final int NAMED = 10;
+
         @Override
         public void run(ServerApi server) {
-            wanted.create(server, common);
+            try {
+                wanted.create(server, common);
+            } catch (ClientException failure) {
+                if (members.isEmpty() || !(failure.failure() instanceof Failure.Refused)) {
+                    throw failure;
+                }
+                throw new FailedException(resultByMember(server), FailedException.wordsOf(failure));
+            }
+        }
+
+        /// The refusal does not always say which member it came from.
+        private Phrase resultByMember(ServerApi server) {
+            var unready =
+                    members.stream()
+                            .gather(
+                                    Gatherers.mapConcurrent(
+                                            AT_ONCE,
+                                            member ->
+                                                    Optional.of(member)
+                                                            .filter(_ -> !isReady(server, member))))
+                            .flatMap(Optional::stream)
+                            .toList();
+            return Phrase.of(
+                    "definitions." + wanted.kind().word + ".partial",
+                    Phrase.firstOf(unready, NAMED, ", "),
+                    members.size() - unready.size(),
+                    members.size());
+        }
+
+        private boolean isReady(ServerApi server, String member) {
+            try {
+                return wanted.shareOf(server, member).isCreated();
+            } catch (ClientException unreachable) {
+                return false;
+            }
         }
     }
 }

@@ -18,6 +18,7 @@ import dev.pileus.desktop.inspector.Inspector;
 import dev.pileus.desktop.theme.Tone;
 import dev.pileus.model.history.History;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
 import java.util.List;
 import java.util.Map;
@@ -111,7 +112,9 @@ public final class DefinitionTabs {
         private final Map<List<?>, List<Phrase>> known = new ConcurrentHashMap<>();
 
         List<Phrase> of(String member, StoragePool pool) {
-            return known.computeIfAbsent(List.of(member, pool), _ -> read(member, pool));
+            return known.computeIfAbsent(
+                    List.of(member, pool.name(), pool.status(), pool.config(), pool.locations()),
+                    _ -> read(member, pool));
         }
 
         private List<Phrase> read(String member, StoragePool pool) {
@@ -287,11 +290,25 @@ public final class DefinitionTabs {
     private Node leases(Entity.Network network, Messages messages, Lifetime shown) {
         return DetailPage.of(
                 list(
-                        ClusterImage::instances,
-                        () -> context.server().networks().leases(network.project(), network.name()),
+                        image -> List.of(image.instances(), image.definitions().networks()),
+                        () -> leases(network),
                         DefinitionTabs::lease,
                         messages.text("definitions.leases.none"),
                         shown));
+    }
+
+    /// Servers list only the instances of the project that is asked for.
+    private List<NetworkLease> leases(Entity.Network network) {
+        var users =
+                context.image().definitions().network(network.project(), network.name()).stream()
+                        .flatMap(found -> found.usedBy().stream())
+                        .flatMap(url -> InstanceKey.ofUrl(url).stream());
+        return Stream.concat(Stream.of(network.project()), users.map(InstanceKey::project))
+                .distinct()
+                .flatMap(project ->
+                        context.server().networks().leases(project, network.name()).stream())
+                .distinct()
+                .toList();
     }
 
     private static Node lease(NetworkLease lease) {

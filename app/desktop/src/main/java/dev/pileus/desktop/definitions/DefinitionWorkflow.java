@@ -182,7 +182,10 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
                 .section(Phrase.of("definitions.settings"))
                 .lines("definition-settings", settings, 4)
                 .note(this::settingsNote, settings, type)
-                .changing("definition-keys", () -> Optional.of(keys(messages)), type);
+                .changing(
+                        "definition-keys",
+                        () -> Optional.of(keys(messages)).filter(_ -> !options(false).isEmpty()),
+                        type);
         return form.node();
     }
 

@@ -5,6 +5,7 @@ import dev.pileus.api.ImageAlias;
 import dev.pileus.api.Instance;
 import dev.pileus.api.NewImage;
 import dev.pileus.client.Accepted;
+import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.desktop.i18n.Phrase;
 import dev.pileus.desktop.plan.StepPlan;
@@ -13,12 +14,16 @@ import dev.pileus.model.connections.Connector;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.plan.StockCommands;
+import dev.pileus.model.store.ClientSource;
+import dev.pileus.model.store.Trouble.TroubleException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.DoubleConsumer;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
@@ -27,12 +32,22 @@ import java.util.stream.Stream;
 ///
 /// @param source a file of this computer, or `SERVER/ALIAS` of a public server
 /// @param alias may be empty
-record ImageImport(Source source, String project, String alias, StockCommands commands)
+/// @param uploaded the fingerprint, once the image has arrived: a retry then only names it
+record ImageImport(
+        Source source,
+        String project,
+        String alias,
+        StockCommands commands,
+        AtomicReference<String> uploaded)
         implements StepPlan {
     private static final Duration TIMEOUT = Duration.ofHours(6);
 
     /// As many digits as the stock clients show.
     private static final int SHORT = 12;
+
+    ImageImport(Source source, String project, String alias, StockCommands commands) {
+        this(source, project, alias, commands, new AtomicReference<>(""));
+    }
 
     /// Where an image comes from.
     sealed interface Source {
@@ -96,7 +111,7 @@ record ImageImport(Source source, String project, String alias, StockCommands co
                         Phrase.of("definitions.import.run"),
                         Phrase.verbatim(alias),
                         command,
-                        new Fetch(source, project, alias)));
+                        new Fetch(source, project, alias, uploaded)));
     }
 
     private String[] files(Path path, Optional<Path> rootfs) {
@@ -127,7 +142,7 @@ record ImageImport(Source source, String project, String alias, StockCommands co
     /// their fingerprints.
     static List<String> names(SavedConnection cluster, Connector connector) {
         try (var opened = open(cluster, connector)) {
-            return opened.api().images().listAll().stream()
+            return imagesOf(opened).stream()
                     .flatMap(image ->
                             image.aliases().isEmpty()
                                     ? Stream.of(image.fingerprint().substring(0, SHORT))
@@ -138,6 +153,14 @@ record ImageImport(Source source, String project, String alias, StockCommands co
         }
     }
 
+    private static List<Image> imagesOf(ClusterConnection cluster) {
+        try {
+            return new ClientSource(cluster.api()).images();
+        } catch (TroubleException failure) {
+            throw new FailedException(Phrase.verbatim(failure.trouble().words()));
+        }
+    }
+
     private static ClusterConnection open(SavedConnection cluster, Connector connector) {
         if (connector.open(cluster) instanceof Opening.Opened(var opened)) {
             return opened;
@@ -145,7 +168,9 @@ record ImageImport(Source source, String project, String alias, StockCommands co
         throw new FailedException(Phrase.of("definitions.image.silent", cluster.name()));
     }
 
-    private record Fetch(Source source, String project, String alias) implements Task {
+    private record Fetch(
+            Source source, String project, String alias, AtomicReference<String> uploaded)
+            implements Task {
         @Override
         public void run(ServerApi server) {
             run(server, _ -> {});
@@ -153,6 +178,11 @@ record ImageImport(Source source, String project, String alias, StockCommands co
 
         @Override
         public void run(ServerApi server, DoubleConsumer share) {
+            var arrived = Objects.requireNonNull(uploaded.get());
+            if (!arrived.isEmpty()) {
+                name(server, arrived);
+                return;
+            }
             switch (source) {
                 case Source.File(var path, var rootfs) -> {
                     var size =
@@ -196,7 +226,7 @@ record ImageImport(Source source, String project, String alias, StockCommands co
             try (var opened = open(cluster, connector)) {
                 var images = opened.api().images();
                 var image =
-                        meant(images.listAll(), wanted)
+                        meant(imagesOf(opened), wanted)
                                 .orElseThrow(() ->
                                         new FailedException(
                                                 Phrase.of(
@@ -230,8 +260,19 @@ record ImageImport(Source source, String project, String alias, StockCommands co
             var ended = Task.finish(server, accepted, TIMEOUT);
             if (ended.isPresent() && !alias.isEmpty()) {
                 var fingerprint = ended.get().text("fingerprint");
+                uploaded.set(fingerprint);
+                name(server, fingerprint);
+            }
+        }
+
+        private void name(ServerApi server, String fingerprint) {
+            try {
                 var type = server.images().get(project, fingerprint).value().type();
                 server.images().name(project, new ImageAlias(alias, "", fingerprint, type));
+            } catch (ClientException refusal) {
+                throw new FailedException(
+                        Phrase.of("definitions.import.unnamed", alias),
+                        FailedException.wordsOf(refusal));
             }
         }
     }

@@ -87,7 +87,7 @@ final class KnownVolumes {
     }
 
     /// Those of a pool, of the project that is shown or of all; blocks.
-    List<Entity.Volume> read(String pool) {
+    List<StorageVolume> read(String pool) {
         var image = context.image();
         var shown = context.shell().projects();
         var home = home(image);
@@ -98,7 +98,7 @@ final class KnownVolumes {
                                 shown.shows(volume.project()) || volume.project().equals(home))
                         .forEach(volume -> found.put(entity(pool, volume), volume));
         remember(pool, found);
-        return List.copyOf(found.keySet());
+        return List.copyOf(found.values());
     }
 
     static Entity.Volume entity(String pool, StorageVolume volume) {

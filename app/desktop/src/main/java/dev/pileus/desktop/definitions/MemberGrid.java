@@ -299,7 +299,7 @@ final class MemberGrid {
             if (column.isSwitch()) {
                 var box = new CheckBox();
                 box.setId(id);
-                box.setSelected(value.get().equals(ON));
+                drawn.follow(value, now -> box.setSelected(now.equals(ON)));
                 box.setOnAction(_ -> value.set(box.isSelected() ? ON : ""));
                 size(box, column);
                 return box;

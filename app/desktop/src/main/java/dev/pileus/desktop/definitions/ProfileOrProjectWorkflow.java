@@ -10,6 +10,7 @@ import dev.pileus.desktop.wizards.Form.Note;
 import dev.pileus.desktop.wizards.FormWorkflow;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterDefinitions;
+import dev.pileus.model.store.ClusterImage;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,7 @@ final class ProfileOrProjectWorkflow extends FormWorkflow {
     /// @param finished gets what the user wants
     ProfileOrProjectWorkflow(
             boolean ofProject,
-            ClusterDefinitions present,
+            ClusterImage image,
             String within,
             StockCommands commands,
             Tasks tasks,
@@ -45,13 +46,16 @@ final class ProfileOrProjectWorkflow extends FormWorkflow {
                 Phrase.of(ofProject ? "definitions.projects.new" : "definitions.profile.new"),
                 Phrase.of(ofProject ? "definitions.projects.run" : "definitions.profile.run"));
         this.ofProject = ofProject;
-        this.present = present;
+        this.present = image.definitions();
         this.commands = commands;
         this.finished = finished;
         project.set(within);
         // what the stock servers turn on by themselves
         for (var feature : List.of("images", "profiles", "storage.volumes", "storage.buckets")) {
             features.put(feature, new SimpleBooleanProperty(true));
+        }
+        if (!image.server().has("storage_buckets")) {
+            features.remove("storage.buckets");
         }
         features.put("networks", new SimpleBooleanProperty(false));
         watch(List.of(name, description, project));

@@ -1,6 +1,5 @@
 package dev.pileus.desktop.definitions;
 
-import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.InstanceUpdate;
 import dev.pileus.api.Product;
 import dev.pileus.api.StorageVolume;
@@ -9,15 +8,17 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.desktop.i18n.Phrase;
 import dev.pileus.desktop.plan.StepPlan;
 import dev.pileus.model.plan.StockCommands;
+import dev.pileus.model.plan.VolumeMove;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// Creates a custom volume, or does something with one.
 ///
@@ -51,6 +52,21 @@ record VolumeChange(
 
         String word() {
             return name().toLowerCase(Locale.ROOT);
+        }
+
+        /// A volume moves only while it is unused and lies on one member of several. LXD 5.0 moves
+        /// none.
+        boolean isPossible(StorageVolume volume, ClusterImage image) {
+            return switch (this) {
+                case MOVE ->
+                        volume.usedBy().isEmpty()
+                                && !volume.location().isEmpty()
+                                && image.members().size() > 1
+                                && VolumeMove.isPossibleOn(image.server());
+                case DETACH -> !volume.usedBy().isEmpty();
+                case RESIZE -> image.server().product() != Product.PILEUS;
+                default -> true;
+            };
         }
 
         boolean isOfSnapshot() {
@@ -93,98 +109,70 @@ record VolumeChange(
     }
 
     private String command() {
-        var project = volume.project();
         var name = volume.name();
-        var place = pool + "/" + name;
+        var home = volume.location();
+        boolean lxd = commands.product() == Product.LXD;
         return switch (kind) {
-            case CREATE ->
-                    commands.of(
-                            "storage volume create",
-                            pool,
-                            project,
-                            Stream.of(
-                                            Stream.of(name),
-                                            volume.config().entrySet().stream()
-                                                    .map(one ->
-                                                            one.getKey() + "=" + one.getValue()),
-                                            volume.hasFiles()
-                                                    ? Stream.<String>of()
-                                                    : Stream.of("--type", volume.contentType()),
-                                            Stream.of("--target", target))
-                                    .flatMap(words -> words)
-                                    .toArray(String[]::new));
-            case ATTACH ->
-                    commands.of(
-                            "storage volume attach",
-                            pool,
-                            project,
-                            name,
-                            instance(target).name(),
-                            path);
-            case DETACH ->
-                    commands.of(
-                            "storage volume detach", pool, project, name, instance(target).name());
-            case RESIZE ->
-                    commands.of(
-                            "storage volume set",
-                            pool,
-                            project,
-                            Stream.concat(
-                                            Stream.of(name, "size=" + target),
-                                            volume.location().isEmpty()
-                                                    ? Stream.of()
-                                                    : Stream.of("--target", volume.location()))
-                                    .toArray(String[]::new));
+            case CREATE -> createCommand();
+            case ATTACH, DETACH -> deviceCommand();
+            case RESIZE -> command("set", home, List.of(name, "size=" + target));
             case REVERT ->
-                    commands.of(
-                            commands.product() == Product.LXD
-                                    ? "storage volume restore"
-                                    : "storage volume snapshot restore",
-                            pool,
-                            project,
-                            name,
-                            target);
+                    command(lxd ? "restore" : "snapshot restore", home, List.of(name, target));
             case FORGET ->
-                    commands.product() == Product.LXD
-                            ? commands.of(
-                                    "storage volume delete", pool, project, name + "/" + target)
-                            : commands.of(
-                                    "storage volume snapshot delete", pool, project, name, target);
+                    lxd
+                            ? command("delete", home, List.of(name + "/" + target))
+                            : command("snapshot delete", home, List.of(name, target));
             case SNAPSHOT ->
-                    commands.of(
-                            commands.product() == Product.LXD
-                                    ? "storage volume snapshot"
-                                    : "storage volume snapshot create",
-                            pool,
-                            project,
-                            name,
-                            target);
-            case COPY, MOVE ->
-                    commands.of(
-                            "storage volume " + kind.word(),
-                            place,
-                            project,
-                            Stream.concat(
-                                            Stream.of(
-                                                    commands.named(
-                                                            kind == Kind.COPY ? path : place)),
-                                            target.isEmpty()
-                                                    ? Stream.of()
-                                                    : Stream.of(
-                                                            "--target",
-                                                            volume.location(),
-                                                            "--destination-target",
-                                                            target))
-                                    .toArray(String[]::new));
-            case DELETE ->
-                    commands.of(
-                            "storage volume delete",
-                            pool,
-                            project,
-                            name,
-                            "--target",
-                            volume.location());
+                    command(lxd ? "snapshot" : "snapshot create", home, List.of(name, target));
+            case COPY, MOVE -> copyCommand();
+            case DELETE -> command("delete", home, List.of(name));
         };
+    }
+
+    /// @param member empty on a shared pool, and on a server that stands alone
+    private String command(String verbs, String member, List<String> arguments) {
+        var words = new ArrayList<>(arguments);
+        if (!member.isEmpty()) {
+            words.addAll(List.of("--target", member));
+        }
+        return commands.of(
+                "storage volume " + verbs, pool, volume.project(), words.toArray(String[]::new));
+    }
+
+    private String createCommand() {
+        var words = new ArrayList<>(List.of(volume.name()));
+        volume.config().forEach((key, value) -> words.add(key + "=" + value));
+        if (!volume.hasFiles()) {
+            words.addAll(List.of("--type", volume.contentType()));
+        }
+        return command("create", target, words);
+    }
+
+    /// In the project of the instance, which may use the volumes of the default one.
+    private String deviceCommand() {
+        var instance = instance(target);
+        var words = new ArrayList<>(List.of(volume.name(), instance.name()));
+        if (kind == Kind.ATTACH && volume.hasFiles()) {
+            words.add(path);
+        }
+        return commands.of(
+                "storage volume " + kind.word(),
+                pool,
+                instance.project(),
+                words.toArray(String[]::new));
+    }
+
+    private String copyCommand() {
+        var source = pool + "/" + volume.name();
+        var words = new ArrayList<>(List.of(commands.named(kind == Kind.COPY ? path : source)));
+        if (!target.isEmpty() && !volume.location().isEmpty()) {
+            words.addAll(List.of("--target", volume.location(), "--destination-target", target));
+        }
+        return commands.of(
+                "storage volume " + kind.word(),
+                source,
+                volume.project(),
+                words.toArray(String[]::new));
     }
 
     static InstanceKey instance(String target) {
@@ -217,13 +205,7 @@ record VolumeChange(
                                         NewVolume.Source.NONE));
                 case ATTACH -> attach(server);
                 case DETACH -> detach(server);
-                case RESIZE ->
-                        volumes.change(
-                                volume.project(),
-                                pool,
-                                volume.location(),
-                                volume.name(),
-                                new ConfigUpdate("", Map.of("size", target)));
+                case RESIZE -> volumes.resize(pool, volume, target);
                 case REVERT -> volumes.restore(pool, volume, target);
                 case FORGET ->
                         Task.finish(server, volumes.deleteSnapshot(pool, volume, target), TIMEOUT);
@@ -232,13 +214,13 @@ record VolumeChange(
                 case COPY -> {
                     int slash = path.indexOf('/');
                     var copy =
-                            volumes.copy(
-                                    pool,
-                                    volume,
-                                    path.substring(0, slash),
-                                    path.substring(slash + 1),
-                                    target);
-                    Task.finish(server, copy, TIMEOUT);
+                            VolumeWorkflow.fresh(
+                                            volume.project(),
+                                            path.substring(slash + 1),
+                                            "",
+                                            volume.contentType())
+                                    .on(target);
+                    Task.finishCopy(server, pool, volume, path.substring(0, slash), copy, TIMEOUT);
                 }
                 case MOVE -> Task.finishMove(server, pool, volume, target, TIMEOUT);
                 case DELETE -> volumes.delete(pool, volume);

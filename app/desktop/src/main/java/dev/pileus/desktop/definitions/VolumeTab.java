@@ -1,7 +1,7 @@
 package dev.pileus.desktop.definitions;
 
-import dev.pileus.api.Product;
 import dev.pileus.api.StorageVolume;
+import dev.pileus.desktop.FxThread;
 import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.actions.ActionMenu;
@@ -13,16 +13,20 @@ import dev.pileus.desktop.i18n.Messages;
 import dev.pileus.desktop.i18n.Phrase;
 import dev.pileus.desktop.inspector.DetailPage;
 import dev.pileus.desktop.shell.Content;
+import dev.pileus.desktop.theme.Icons;
 import dev.pileus.model.history.History;
-import dev.pileus.model.plan.VolumeMove;
 import dev.pileus.model.store.InstanceKey;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.beans.binding.Bindings;
+import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
+import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignD;
 
@@ -30,10 +34,12 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignD;
 final class VolumeTab {
     private final ClusterContext context;
     private final KnownVolumes volumes;
+    private final VolumeSelection selection;
 
     VolumeTab(ClusterContext context, History history) {
         this.context = context;
         this.volumes = new KnownVolumes(context, history);
+        this.selection = new VolumeSelection(context, volumes);
     }
 
     /// Offers new volumes, and what can be done to those that there are.
@@ -49,6 +55,7 @@ final class VolumeTab {
                 .filter(kind -> kind != Kind.CREATE)
                 .map(this::action)
                 .forEach(context::offer);
+        selection.offer();
         context.shell()
                 .search()
                 .add(new EntitySource(context.shell(), _ -> volumes.things()), context.lifetime());
@@ -67,27 +74,16 @@ final class VolumeTab {
         var action =
                 Action.of(
                         "volume." + kind.word(),
-                        Phrase.of("definitions.volume." + kind.word() + ".run"),
+                        Phrase.of(
+                                "actions.dialog",
+                                Phrase.of("definitions.volume." + kind.word() + ".run")),
                         MaterialDesignD.DATABASE_OUTLINE,
                         entity ->
                                 volumes.find(entity)
-                                        .filter(volume -> isPossible(kind, volume))
+                                        .filter(volume -> kind.isPossible(volume, context.image()))
                                         .isPresent(),
                         entity -> ask(kind, (Entity.Volume) entity));
         return kind == Kind.DELETE ? action.dangerous() : action;
-    }
-
-    /// What is in use is not moved, and a server alone has nowhere to move it to. LXD 5.0 cannot.
-    private boolean isPossible(Kind kind, StorageVolume volume) {
-        return switch (kind) {
-            case MOVE ->
-                    volume.usedBy().isEmpty()
-                            && context.image().members().size() > 1
-                            && VolumeMove.isPossibleOn(context.image().server());
-            case DETACH -> !volume.usedBy().isEmpty();
-            case RESIZE -> context.image().server().product() != Product.PILEUS;
-            default -> true;
-        };
     }
 
     /// Draws the page of a pool.
@@ -108,30 +104,47 @@ final class VolumeTab {
                                 context.cluster().image(),
                                 volumes.lastEvent(),
                                 context.shell().projects().chosen()),
-                        () -> volumes.read(pool.name()),
-                        volume -> line(volume, messages),
+                        () -> {
+                            var found = volumes.read(pool.name());
+                            FxThread.later(selection::prune);
+                            return found;
+                        },
+                        volume -> line(KnownVolumes.entity(pool.name(), volume), volume, messages),
                         messages.text("definitions.volumes.none"));
-        return DetailPage.of(create, list);
+        return DetailPage.of(new HBox(8, create, selection.menu(messages, shown)), list);
     }
 
-    private Node line(Entity.Volume entity, Messages messages) {
+    private Node line(Entity.Volume entity, StorageVolume volume, Messages messages) {
         var name = new Label(new InstanceKey(entity.project(), entity.name()).title());
         name.getStyleClass().add("fact-value");
-        var volume = volumes.find(entity);
-        int users = volume.map(one -> one.usedBy().size()).orElse(0);
-        var size = volume.map(one -> one.config().getOrDefault("size", "")).orElse("");
+        var users =
+                volume.usedBy().stream().map(url -> url.replaceAll("\\?.*|[^?]*/", "")).toList();
+        var use =
+                messages.text(
+                        Phrase.of(
+                                "definitions.volume.use",
+                                users.size(),
+                                Phrase.firstOf(users, 3, ", ")));
         var place =
-                messages.text("definitions.volume.place", entity.location(), users)
-                        + (size.isEmpty() ? "" : " · " + size)
-                        + volume.filter(one -> !one.hasFiles())
-                                .map(one -> " · " + one.contentType())
-                                .orElse("");
-        var menu = new MenuButton();
+                Stream.of(
+                                volume.location(),
+                                use,
+                                volume.config().getOrDefault("size", ""),
+                                volume.hasFiles() ? "" : volume.contentType())
+                        .filter(part -> !part.isEmpty())
+                        .collect(Collectors.joining(" · "));
+        var menu = new MenuButton("", Icons.of(MaterialDesignD.DOTS_HORIZONTAL));
+        menu.getStyleClass().addAll("tool", "no-arrow");
         menu.setId("volume-" + entity.name());
         menu.setAccessibleText(messages.text("definitions.volume.menu", entity.name()));
-        var actions = context.shell().actions().offeredFor(entity);
-        menu.getItems().setAll(ActionMenu.items(actions, entity, messages));
-        return DetailPage.row(new VBox(name, DetailPage.remark(place)), menu);
+        menu.setOnShowing(_ -> {
+            var actions = context.shell().actions().offeredFor(entity);
+            menu.getItems().setAll(ActionMenu.items(actions, entity, messages));
+        });
+        var title =
+                new HBox(8, selection.checkBox(entity), new VBox(name, DetailPage.remark(place)));
+        title.setAlignment(Pos.CENTER_LEFT);
+        return DetailPage.row(title, menu);
     }
 
     private void ask(Kind kind, Entity.Volume entity) {
@@ -155,8 +168,7 @@ final class VolumeTab {
 
     /// @param snapshots to choose from
     private void ask(Kind kind, String pool, StorageVolume volume, List<String> snapshots) {
-        // several volumes of a pool can be worked on at the same time
-        var subject = KnownVolumes.entity(pool, volume);
+
         context.<VolumeChange>ask(
                 done ->
                         new VolumeWorkflow(
@@ -169,6 +181,7 @@ final class VolumeTab {
                                 context.tasks(),
                                 done),
                 (change, edit) -> {
+                    var subject = KnownVolumes.entity(pool, change.volume());
                     if (change.isDestructive()) {
                         context.plans().propose(subject, () -> change, edit);
                     } else {

@@ -7,7 +7,9 @@ import dev.pileus.api.StorageVolume;
 import dev.pileus.desktop.Tasks;
 import dev.pileus.desktop.definitions.VolumeChange.Kind;
 import dev.pileus.desktop.i18n.Phrase;
+import dev.pileus.desktop.theme.Tone;
 import dev.pileus.desktop.wizards.Form;
+import dev.pileus.desktop.wizards.Form.Note;
 import dev.pileus.desktop.wizards.FormWorkflow;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.plan.VolumeMove;
@@ -23,6 +25,9 @@ import javafx.beans.property.StringProperty;
 
 /// What a volume is called, who gets it, or where an instance finds it.
 final class VolumeWorkflow extends FormWorkflow {
+    private static final String NAME = "[^/\\s]+";
+    private static final String SIZE = "[1-9]\\d*([kMGTPE]i?B)?";
+
     private final Kind kind;
     private final String pool;
     private final StorageVolume volume;
@@ -51,8 +56,17 @@ final class VolumeWorkflow extends FormWorkflow {
             Consumer<VolumeChange> finished) {
         super(
                 tasks,
-                Phrase.of("definitions.volume." + kind.word() + ".title", volume.name(), "", pool),
-                Phrase.of("definitions.volume." + kind.word() + ".run"));
+                kind.isOfSnapshot()
+                        ? Phrase.of("instances.snapshots.choose", volume.name())
+                        : Phrase.of(
+                                "definitions.volume." + kind.word() + ".title",
+                                volume.name(),
+                                "",
+                                pool),
+                Phrase.of(
+                        kind.isOfSnapshot()
+                                ? "wizard.plan"
+                                : "definitions.volume." + kind.word() + ".run"));
         this.kind = kind;
         this.pool = pool;
         this.volume = volume;
@@ -130,12 +144,14 @@ final class VolumeWorkflow extends FormWorkflow {
     protected void fill(Form form) {
         if (kind == Kind.CREATE || kind == Kind.SNAPSHOT || kind == Kind.COPY) {
             form.section(Phrase.of("definitions.name"))
-                    .text("volume-name", name, Phrase.verbatim(""));
+                    .text("volume-name", name, Phrase.verbatim(""))
+                    .note(() -> check(name, NAME, "definitions.pool.name.bad"), name);
         }
         if (kind == Kind.RESIZE
                 || (kind == Kind.CREATE && image.server().product() != Product.PILEUS)) {
             form.section(Phrase.of("definitions.volume.size"))
-                    .text("volume-size", size, Phrase.verbatim("10GiB"));
+                    .text("volume-size", size, Phrase.verbatim("10GiB"))
+                    .note(() -> check(size, SIZE, "definitions.value.size"), size);
         }
         if (kind == Kind.CREATE && image.server().product() != Product.PILEUS) {
             form.section(Phrase.of("definitions.volume.content"))
@@ -158,8 +174,14 @@ final class VolumeWorkflow extends FormWorkflow {
         // virtual machines find their disks without a path
         if (kind == Kind.ATTACH && volume.hasFiles()) {
             form.section(Phrase.of("definitions.volume.path"))
-                    .code("volume-path", path, Phrase.verbatim("/srv/data"));
+                    .code("volume-path", path, Phrase.verbatim("/srv/data"))
+                    .note(() -> check(path, "/.*", "definitions.value.path"), path);
         }
+    }
+
+    private static Note check(StringProperty typed, String pattern, String key) {
+        boolean valid = typed.get().isBlank() || typed.get().strip().matches(pattern);
+        return new Note(Tone.DANGER, valid ? Phrase.verbatim("") : Phrase.of(key));
     }
 
     /// What is chosen.
@@ -174,8 +196,8 @@ final class VolumeWorkflow extends FormWorkflow {
     @Override
     protected boolean isComplete() {
         return switch (kind) {
-            case CREATE, SNAPSHOT, COPY -> name.get().strip().matches("[^/\\s]+");
-            case RESIZE -> size.get().strip().matches("[1-9]\\d*([kMGTPE]i?B)?");
+            case CREATE, SNAPSHOT, COPY -> name.get().strip().matches(NAME);
+            case RESIZE -> size.get().strip().matches(SIZE);
             case ATTACH -> !target.get().isEmpty() && path.get().strip().startsWith("/");
             default -> !target.get().isEmpty();
         };

@@ -1,6 +1,5 @@
 package dev.pileus.desktop.elsewhere;
 
-import dev.pileus.api.Network;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.desktop.Lifetime;
@@ -19,8 +18,10 @@ import dev.pileus.model.connections.Connector;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.connections.Target;
+import dev.pileus.model.store.ClientSource;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.Trouble.TroubleException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -179,7 +180,7 @@ public final class OtherClusters implements SearchSource {
     private static Stream<Named> ifTold(Supplier<Stream<Named>> part) {
         try {
             return part.get();
-        } catch (ClientException untold) {
+        } catch (ClientException | TroubleException untold) {
             return Stream.empty();
         }
     }
@@ -203,17 +204,19 @@ public final class OtherClusters implements SearchSource {
     }
 
     private static Stream<Named> networks(ServerApi server) {
-        return server.networks().listAll().stream()
-                .filter(Network::managed)
-                .map(network -> new Named(new Entity.Network(network.project(), network.name())));
+        return new ClientSource(server)
+                .networks().stream()
+                        .map(network ->
+                                new Named(new Entity.Network(network.project(), network.name())));
     }
 
     private static Stream<Named> images(ServerApi server) {
-        return server.images().listAll().stream()
-                .map(image ->
-                        new Named(
-                                new Entity.Image(image.project(), image.fingerprint()),
-                                ImageTexts.name(image)));
+        return new ClientSource(server)
+                .images().stream()
+                        .map(image ->
+                                new Named(
+                                        new Entity.Image(image.project(), image.fingerprint()),
+                                        ImageTexts.name(image)));
     }
 
     /// It is selected as soon as its cluster is read.

@@ -26,6 +26,10 @@ public final class Messages {
     private final Moments moments;
     private final Quantities quantities;
     private final Map<String, ResourceBundle> bundles = new ConcurrentHashMap<>();
+    private final Map<String, MessageFormat> formats = new ConcurrentHashMap<>();
+
+    /// Texts without arguments, by key: tables ask for the same few in every row.
+    private final Map<String, String> constants = new ConcurrentHashMap<>();
 
     /// The texts in a language.
     ///
@@ -53,7 +57,9 @@ public final class Messages {
     /// A text. One that is missing is shown as its key and logged; tests keep that from happening.
     public String text(String key, Object... arguments) {
         try {
-            return new MessageFormat(pattern(key), language.locale()).format(arguments);
+            return arguments.length == 0
+                    ? constants.computeIfAbsent(key, this::format)
+                    : format(key, arguments);
         } catch (MissingResourceException missing) {
             LOG.error("No text for {}", key, missing);
             return key;
@@ -77,8 +83,16 @@ public final class Messages {
         }
     }
 
-    private String pattern(String key) {
-        return bundle(feature(key)).getString(key);
+    private String format(String key, Object... arguments) {
+        var format =
+                formats.computeIfAbsent(
+                        key,
+                        _ ->
+                                new MessageFormat(
+                                        bundle(feature(key)).getString(key), language.locale()));
+        synchronized (format) {
+            return format.format(arguments);
+        }
     }
 
     private static String feature(String key) {

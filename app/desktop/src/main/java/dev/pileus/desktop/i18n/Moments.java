@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
-import java.time.format.FormatStyle;
 
 /// Dates, times of day and durations as people say them.
 public final class Moments {
@@ -15,14 +14,10 @@ public final class Moments {
 
     private final Messages messages;
     private final Clock clock;
-    private final DateTimeFormatter dateAndTime;
 
     Moments(Messages messages, Clock clock) {
         this.messages = messages;
         this.clock = clock;
-        this.dateAndTime =
-                DateTimeFormatter.ofLocalizedDateTime(FormatStyle.MEDIUM, FormatStyle.SHORT)
-                        .withLocale(messages.language().locale());
     }
 
     public Instant now() {
@@ -46,9 +41,9 @@ public final class Moments {
         return DateTimeFormatter.ISO_LOCAL_DATE.format(local(moment));
     }
 
-    /// `Nov 20, 2026, 3:41 PM` or as the language has it.
+    /// `2026-11-20 15:41`, in every language.
     public String full(Instant moment) {
-        return dateAndTime.format(local(moment));
+        return DATE_AND_TIME.format(local(moment));
     }
 
     /// The largest unit alone, but for the hours of a day's work: `41 days`, `2 h 41 min`, `12 s`.

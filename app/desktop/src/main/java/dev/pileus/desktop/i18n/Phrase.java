@@ -2,6 +2,7 @@ package dev.pileus.desktop.i18n;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -22,6 +23,22 @@ public sealed interface Phrase {
         return new Verbatim(text);
     }
 
+    /// The first of many names, and how many more there are.
+    static Phrase firstOf(List<String> names, int most, String between) {
+        return names.size() <= most
+                ? verbatim(String.join(between, names))
+                : new Joined(
+                        between,
+                        List.of(
+                                verbatim(String.join(between, names.subList(0, most))),
+                                more(names.size() - most)));
+    }
+
+    /// Ends a list that leaves so many out.
+    static Phrase more(int count) {
+        return of("shell.more", count);
+    }
+
     /// A text of the bundles.
     record Keyed(String key, List<Object> arguments) implements Phrase {
         public Keyed {
@@ -30,8 +47,9 @@ public sealed interface Phrase {
 
         @Override
         public String in(Messages messages) {
-            return messages.text(
-                    key, arguments.stream().map(part -> said(part, messages)).toArray());
+            var parts = new Object[arguments.size()];
+            Arrays.setAll(parts, index -> said(arguments.get(index), messages));
+            return messages.text(key, parts);
         }
 
         private static Object said(Object part, Messages messages) {

@@ -13,8 +13,8 @@ import javafx.scene.control.MenuButton;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 
-/// What can be done to the inspected thing: the first three as buttons, all in the menu. Where
-/// nothing can be done, their place goes too.
+/// What can be done to the inspected thing: up to three as buttons, all in the menu. Where nothing
+/// can be done, their place goes too.
 final class ActionButtons {
     private static final int BUTTONS = 3;
 
@@ -59,11 +59,12 @@ final class ActionButtons {
         place.getParent().setVisible(!offered.isEmpty());
         place.getParent().setManaged(!offered.isEmpty());
         menu.getItems().setAll(ActionMenu.items(all, entity, messages));
-        place.getChildren()
-                .setAll(offered.stream().limit(BUTTONS).map(one -> button(one, entity)).toList());
+        // a destructive action ends the row
+        long harmless = all.stream().takeWhile(action -> !action.danger()).count();
+        var first = offered.stream().limit(Math.min(BUTTONS, harmless + 1)).toList();
+        place.getChildren().setAll(first.stream().map(one -> button(one, entity)).toList());
         var reasons =
-                offered.stream()
-                        .limit(BUTTONS)
+                first.stream()
                         .map(Offer::hindrance)
                         .filter(why -> !why.isEmpty())
                         .distinct()

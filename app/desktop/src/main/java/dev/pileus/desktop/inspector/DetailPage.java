@@ -6,13 +6,17 @@ import dev.pileus.desktop.Tasks;
 import dev.pileus.desktop.actions.Entity;
 import dev.pileus.desktop.i18n.Phrase;
 import dev.pileus.desktop.shell.Content;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
+import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.HBox;
@@ -45,24 +49,65 @@ public final class DetailPage {
             Supplier<List<T>> read,
             Function<T, Node> row,
             String none) {
-        var list = new VBox(8, new Label("…"));
+        var rows = new Rows<>(row, none);
+        var list = rows.box;
         var reading =
                 new LatestTask<Object, List<T>>(
                         tasks,
                         "read a list",
                         shown,
                         _ -> read.get(),
-                        found ->
-                                list.getChildren()
-                                        .setAll(
-                                                found.isEmpty()
-                                                        ? List.of(remark(none))
-                                                        : found.stream().map(row).toList()),
+                        rows::show,
                         failure ->
                                 list.getChildren()
                                         .setAll(remark(String.valueOf(failure.getMessage()))));
         shown.follow(cause, _ -> reading.take(cause));
         return list;
+    }
+
+    /// A long list is drawn a page at a time: there may be a line for each of 20,000 instances.
+    private static final class Rows<T> {
+        private static final int PAGE = 100;
+
+        private final VBox box = new VBox(8, new Label("…"));
+        private final Function<T, Node> row;
+        private final String none;
+        private int limit = PAGE;
+
+        /// An unchanged value keeps its node, and with it an open menu or a pressed button.
+        private final Map<T, Node> nodes = new HashMap<>();
+
+        Rows(Function<T, Node> row, String none) {
+            this.row = row;
+            this.none = none;
+        }
+
+        void show(List<T> all) {
+            var shown = all.stream().limit(limit).distinct().toList();
+            nodes.keySet().retainAll(new HashSet<>(shown));
+            var wanted = shown.stream().map(value -> nodes.computeIfAbsent(value, row)).toList();
+            arrange(all.isEmpty() ? List.of(remark(none)) : wanted);
+            if (all.size() > limit) {
+                var more = new Hyperlink("+" + (all.size() - limit) + " …");
+                more.setOnAction(_ -> {
+                    limit += PAGE;
+                    show(all);
+                });
+                box.getChildren().add(more);
+            }
+        }
+
+        private void arrange(List<Node> wanted) {
+            var children = box.getChildren();
+            children.retainAll(wanted);
+            for (int index = 0; index < wanted.size(); index++) {
+                var node = wanted.get(index);
+                if (children.indexOf(node) != index) {
+                    children.remove(node);
+                    children.add(index, node);
+                }
+            }
+        }
     }
 
     /// A line of a list.

@@ -2,11 +2,13 @@ package dev.pileus.desktop.inspector;
 
 import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.Tasks;
+import dev.pileus.desktop.actions.Entity;
 import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.desktop.i18n.Messages;
 import dev.pileus.desktop.inspector.DetailPage.DetailTab;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.shell.Shell;
+import java.util.List;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import javafx.collections.FXCollections;
@@ -41,7 +43,12 @@ public final class Inspector implements Content {
         var book =
                 new PageBook(shell, messages, tasks, tabs, openTab, lifetime, place.getChildren());
         lifetime.follow(shell.selection().entity(), book::turnTo);
-        lifetime.follow(cluster.image(), book::update);
+        var states = cluster.states();
+        states.watch(
+                () -> shell.selection().entity().get().map(Entity::all).orElse(List.of()).stream(),
+                lifetime);
+        lifetime.follow(shell.selection().entity(), _ -> states.update());
+        lifetime.follow(states.image(), book::update);
         lifetime.follow(shell.actions().all(), book::refresh);
         return place;
     }

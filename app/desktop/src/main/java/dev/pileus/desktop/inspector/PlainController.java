@@ -3,6 +3,7 @@ package dev.pileus.desktop.inspector;
 import dev.pileus.desktop.actions.Actions;
 import dev.pileus.desktop.actions.Entity;
 import dev.pileus.desktop.i18n.Messages;
+import dev.pileus.desktop.theme.Tone;
 import javafx.fxml.FXML;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
@@ -41,6 +42,9 @@ final class PlainController {
 
     void show(PlainPage page) {
         page.tone().paint(dot);
+        // grey would read as "stopped" on things that have no state
+        dot.setVisible(page.tone() != Tone.NEUTRAL);
+        dot.setManaged(dot.isVisible());
         name.setText(messages.text(page.title()));
         status.setText(messages.text(page.status()));
         lines.show(page.facts());

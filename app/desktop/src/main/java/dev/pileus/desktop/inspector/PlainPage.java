@@ -22,6 +22,7 @@ import dev.pileus.model.operations.OperationWork;
 import dev.pileus.model.store.ClusterImage;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -82,19 +83,18 @@ record PlainPage(Phrase title, Tone tone, Phrase status, List<Fact> facts) {
                 Tone.NEUTRAL,
                 Phrase.verbatim(""),
                 List.of(
-                        Fact.of(
+                        lines(
                                 "inspector.several.names",
-                                several.stream()
-                                        .map(Entity::name)
-                                        .collect(Collectors.joining("\n")))));
+                                several.stream().map(Entity::name).toList())));
     }
 
     private static PlainPage of(ClusterGroup group, ClusterImage image) {
         var members = group.members().stream().sorted().toList();
+        var names = new HashSet<>(members);
         var silent = States.silent(image);
         var instances =
                 image.instances().stream()
-                        .filter(instance -> members.contains(instance.location()))
+                        .filter(instance -> names.contains(instance.location()))
                         .count();
         return new PlainPage(
                 Phrase.verbatim(group.name()),
@@ -115,7 +115,7 @@ record PlainPage(Phrase title, Tone tone, Phrase status, List<Fact> facts) {
                 joined(Phrase.verbatim(pool.driver()), States.definition(pool.status())),
                 List.of(
                         Fact.of("inspector.group.members", sorted(pool.locations())),
-                        Fact.of("inspector.users", users(pool.usedBy())),
+                        users(pool.usedBy()),
                         Fact.of("inspector.description", pool.description())));
     }
 
@@ -133,7 +133,7 @@ record PlainPage(Phrase title, Tone tone, Phrase status, List<Fact> facts) {
                                 network.config().getOrDefault("ipv6.address", "")),
                         Fact.of("inspector.group.members", sorted(network.locations())),
                         Fact.of("inspector.project", network.project()),
-                        Fact.of("inspector.users", users(network.usedBy())),
+                        users(network.usedBy()),
                         Fact.of("inspector.description", network.description())));
     }
 
@@ -162,10 +162,10 @@ record PlainPage(Phrase title, Tone tone, Phrase status, List<Fact> facts) {
         return new PlainPage(
                 Phrase.verbatim(profile.name()),
                 Tone.NEUTRAL,
-                Phrase.verbatim(profile.project()),
+                Phrase.of("inspector.profile.status", profile.project()),
                 List.of(
                         Fact.of("views.column.devices", sorted(profile.devices().keySet())),
-                        Fact.of("inspector.users", users(profile.usedBy())),
+                        users(profile.usedBy()),
                         Fact.of("inspector.description", profile.description())));
     }
 
@@ -175,16 +175,17 @@ record PlainPage(Phrase title, Tone tone, Phrase status, List<Fact> facts) {
                 Tone.NEUTRAL,
                 Phrase.verbatim(""),
                 List.of(
-                        Fact.of("inspector.users", users(project.usedBy())),
+                        users(project.usedBy()),
                         Fact.of("inspector.description", project.description())));
     }
 
-    /// Servers name them by URL: `/1.0/instances/web?project=p`.
-    private static String users(List<String> urls) {
-        return urls.stream()
-                .map(url -> url.replaceFirst("^/1\\.0/", "").replace("?project=", " · "))
-                .sorted()
-                .collect(Collectors.joining("\n"));
+    private static Fact users(List<String> urls) {
+        return new Fact("inspector.users", UsedByLines.lines(urls));
+    }
+
+    /// A label with thousands of lines would take seconds to lay out.
+    private static Fact lines(String key, List<String> lines) {
+        return new Fact(key, Phrase.firstOf(lines, 100, "\n"));
     }
 
     private static String sorted(Collection<String> names) {

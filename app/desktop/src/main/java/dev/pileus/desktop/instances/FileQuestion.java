@@ -3,10 +3,13 @@ package dev.pileus.desktop.instances;
 import dev.pileus.desktop.i18n.Messages;
 import dev.pileus.desktop.i18n.Phrase;
 import dev.pileus.desktop.wizards.Form;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
@@ -14,12 +17,14 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 
-/// What the files tab asks above its table, one question at a time.
+/// What the files tab asks below its table, one question at a time.
 final class FileQuestion {
     private final Messages messages;
+    private final Supplier<Optional<Phrase>> production;
     private final HBox node = new HBox(8);
 
-    FileQuestion(Messages messages) {
+    FileQuestion(Messages messages, Supplier<Optional<Phrase>> production) {
+        this.production = production;
         this.messages = messages;
         node.setId("files-question");
         node.setAlignment(Pos.CENTER_LEFT);
@@ -46,7 +51,7 @@ final class FileQuestion {
         name.setOnAction(_ -> {
             ask();
             if (!name.getText().isBlank()) {
-                answered.accept(name.getText());
+                beforeChange(() -> answered.accept(name.getText()));
             }
         });
         name.setOnKeyPressed(key -> {
@@ -66,10 +71,31 @@ final class FileQuestion {
         sure.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(sure, Priority.ALWAYS);
         var keep = button("keep", () -> {});
-        var confirm = button("confirm", delete);
+        var confirm = button("confirm", () -> beforeChange(delete));
         confirm.getStyleClass().add("dangerous");
         ask(sure, confirm, keep);
         keep.requestFocus();
+    }
+
+    /// Runs a change at once, or on a production cluster when the user has confirmed it.
+    void beforeChange(Runnable change) {
+        var question = production.get();
+        if (question.isEmpty()) {
+            change.run();
+            return;
+        }
+        var agreement = new CheckBox(messages.text(question.get()));
+        agreement.setId("files-agreement");
+        agreement.setMaxWidth(Double.MAX_VALUE);
+        HBox.setHgrow(agreement, Priority.ALWAYS);
+        var proceed = button("proceed", change);
+        proceed.disableProperty().bind(agreement.selectedProperty().not());
+        ask(agreement, proceed, button("cancel", () -> {}));
+        agreement.requestFocus();
+    }
+
+    void dismiss() {
+        ask();
     }
 
     private Button button(String word, Runnable run) {

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -39,6 +40,7 @@ final class FileTransfer {
     /// @param sure whether what is there already may be replaced
     /// @return why nothing was brought; empty when all was
     Optional<Phrase> upload(List<Path> sources, String folder, boolean sure) throws IOException {
+        var replaced = new ArrayList<String>();
         for (var source : sources) {
             var target = within(folder, name(source));
             var present = files.stat(files.follow(target));
@@ -51,9 +53,14 @@ final class FileTransfer {
                                         : "instances.files.file",
                                 target));
             }
-            if (present.isPresent() && !sure) {
-                return Optional.of(Phrase.of("instances.files.replace", target));
-            }
+            present.ifPresent(_ -> replaced.add(target));
+        }
+        if (!replaced.isEmpty() && !sure) {
+            return Optional.of(
+                    Phrase.of(
+                            "instances.files.replace",
+                            Phrase.firstOf(replaced, 10, ", "),
+                            replaced.size()));
         }
         for (var source : sources) {
             upload(source, within(folder, name(source)));
@@ -92,8 +99,17 @@ final class FileTransfer {
 
     /// What has arrived.
     ///
-    /// @param missing what the instance did not give, such as sockets
-    record Downloaded(Path target, List<String> missing) {}
+    /// @param missing links, and what the instance did not give, such as sockets
+    record Downloaded(Path target, List<String> missing) {
+        Phrase summary() {
+            return missing.isEmpty()
+                    ? Phrase.of("instances.files.fetched", target.toString())
+                    : Phrase.of(
+                            "instances.files.fetched.without",
+                            target.toString(),
+                            Phrase.firstOf(missing, 5, ", "));
+        }
+    }
 
     /// Fetches a file, which replaces another one, or a folder with all that is in it. What does
     /// not arrive as a whole leaves nothing behind.
@@ -122,11 +138,20 @@ final class FileTransfer {
     }
 
     /// Fetches several things into a folder that is there already.
+    ///
+    /// @throws FileAlreadyExistsException before anything is fetched, if one of the names is taken
     Downloaded downloadAll(List<String> wanted, Path folder) throws IOException {
-        var missing = new ArrayList<String>();
+        var targets = new LinkedHashMap<String, Path>();
         for (var source : wanted) {
-            var name = source.substring(source.lastIndexOf('/') + 1);
-            missing.addAll(download(source, inside(folder, name)).missing());
+            var target = inside(folder, source.substring(source.lastIndexOf('/') + 1));
+            if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
+                throw new FileAlreadyExistsException(target.toString());
+            }
+            targets.put(source, target);
+        }
+        var missing = new ArrayList<String>();
+        for (var target : targets.entrySet()) {
+            missing.addAll(download(target.getKey(), target.getValue()).missing());
         }
         return new Downloaded(folder, missing);
     }
@@ -158,8 +183,8 @@ final class FileTransfer {
             var place = inside(target, name);
             if (entry.getValue().isFolder()) {
                 downloadFolder(within(source, name), place, missing);
-            } else if (!entry.getValue().type().equals("symlink")
-                    && !isDownloaded(within(source, name), place)) {
+            } else if (entry.getValue().type().equals("symlink")
+                    || !isDownloaded(within(source, name), place)) {
                 missing.add(within(source, name));
             }
         }

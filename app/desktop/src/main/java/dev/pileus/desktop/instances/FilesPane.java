@@ -12,19 +12,16 @@ import dev.pileus.desktop.instances.FileTransfer.Downloaded;
 import java.io.File;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.Label;
-import javafx.scene.control.SelectionMode;
-import javafx.scene.control.TableView;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.TransferMode;
@@ -44,7 +41,8 @@ final class FilesPane {
     private final Messages messages;
     private final Lifetime shown;
     private final TextField path = new TextField("/");
-    private final TableView<Map.Entry<String, Entry>> table = new TableView<>();
+    private final FileTable table;
+    private final Button up;
     private final TransferLine line;
     private final FileQuestion question;
     private final VBox browser;
@@ -59,16 +57,18 @@ final class FilesPane {
 
     /// @param connection transfers go on as long as it lasts, also when the page is closed
     /// @param report gets their failures then
+    /// @param production returns what has to be confirmed before each change, if anything
     FilesPane(
             FileCalls files,
             Tasks tasks,
             Messages messages,
             Lifetime shown,
             Lifetime connection,
-            Consumer<Throwable> report) {
+            Consumer<Throwable> report,
+            Supplier<Optional<Phrase>> production) {
         this.files = files;
         this.line = new TransferLine(tasks, messages, shown, connection, report);
-        this.question = new FileQuestion(messages);
+        this.question = new FileQuestion(messages, production);
         this.transfer = new FileTransfer(files, line::progress);
         this.tasks = tasks;
         this.messages = messages;
@@ -78,9 +78,7 @@ final class FilesPane {
         path.getStyleClass().add("mono");
         path.setOnAction(_ -> open(path.getText().strip()));
         HBox.setHgrow(path, Priority.ALWAYS);
-        table.setId("files-table");
-        table.getColumns().setAll(new FileColumns(messages).all());
-        table.setPlaceholder(new Label("…"));
+        table = new FileTable(messages);
         table.setOnMouseClicked(click -> {
             if (click.getClickCount() == 2) {
                 enter();
@@ -91,13 +89,17 @@ final class FilesPane {
                 enter();
             } else if (key.getCode() == KeyCode.BACK_SPACE) {
                 up();
+            } else if (key.getCode() == KeyCode.F5) {
+                open(folder);
+            } else if (key.getCode() == KeyCode.DELETE) {
+                deleteSelected();
             }
         });
         VBox.setVgrow(table, Priority.ALWAYS);
-        table.getSelectionModel().setSelectionMode(SelectionMode.MULTIPLE);
-        browser = new VBox(8, bar(), question.node(), table);
+        up = button("up", this::up);
+        browser = new VBox(8, bar(), table);
         VBox.setVgrow(browser, Priority.ALWAYS);
-        node = new VBox(8, browser, line.node());
+        node = new VBox(8, browser, question.node(), line.node());
         node.getStyleClass().add("instance-page");
         node.setOnDragOver(drag -> {
             if (drag.getDragboard().hasFiles()) {
@@ -121,23 +123,21 @@ final class FilesPane {
         var bar =
                 new HBox(
                         8,
-                        button("up", this::up),
+                        up,
                         path,
-                        button(
-                                "upload",
-                                () ->
-                                        Optional.ofNullable(
-                                                        new FileChooser()
-                                                                .showOpenMultipleDialog(
-                                                                        table.getScene()
-                                                                                .getWindow()))
-                                                .ifPresent(this::bring)),
+                        button("upload", this::chooseUpload),
                         button("newFolder", () -> question.askName(this::makeFolder)),
                         ofSelected("download", this::fetchSelected),
                         ofSelected("edit", () -> selected().map(this::path).ifPresent(this::edit)),
                         ofSelected("delete", this::deleteSelected));
         bar.setAlignment(Pos.CENTER_LEFT);
         return bar;
+    }
+
+    private void chooseUpload() {
+        var window = table.getScene().getWindow();
+        Optional.ofNullable(new FileChooser().showOpenMultipleDialog(window))
+                .ifPresent(this::bring);
     }
 
     private Button button(String word, Runnable run) {
@@ -164,7 +164,15 @@ final class FilesPane {
     }
 
     private void makeFolder(String name) {
-        change("make a folder", () -> files.makeFolder(within(folder, name)));
+        tasks.start(
+                "make a folder",
+                shown,
+                () -> {
+                    files.makeFolder(within(folder, name));
+                    return folder;
+                },
+                this::open,
+                this::failed);
     }
 
     private String path(Map.Entry<String, Entry> file) {
@@ -189,6 +197,9 @@ final class FilesPane {
 
     /// What was asked for last is shown, whichever answer comes last.
     private void open(String wanted) {
+        if (!wanted.equals(folder)) {
+            question.dismiss();
+        }
         replacing = List.of();
         line.say(Phrase.verbatim(""));
         listing.close();
@@ -204,16 +215,11 @@ final class FilesPane {
                 this::failed);
     }
 
-    /// Folders first, as everywhere.
     private void show(String opened, SortedMap<String, Entry> found) {
         folder = opened;
         path.setText(opened);
-        table.setPlaceholder(new Label(messages.text("instances.files.none")));
-        table.getItems()
-                .setAll(
-                        found.entrySet().stream()
-                                .sorted(Comparator.comparing(file -> !file.getValue().isFolder()))
-                                .toList());
+        up.setDisable(opened.equals("/"));
+        table.show(found);
     }
 
     private void failed(Throwable failure) {
@@ -225,6 +231,10 @@ final class FilesPane {
 
     /// What is there already is replaced only when it is brought twice.
     void bring(List<File> brought) {
+        question.beforeChange(() -> upload(brought));
+    }
+
+    private void upload(List<File> brought) {
         boolean sure = replacing.equals(brought);
         replacing = List.of();
         var sources = brought.stream().map(File::toPath).toList();
@@ -282,19 +292,7 @@ final class FilesPane {
     }
 
     private void fetch(Callable<Downloaded> work) {
-        line.transfer(
-                "download files",
-                work,
-                done ->
-                        line.say(
-                                done.missing().isEmpty()
-                                        ? Phrase.of(
-                                                "instances.files.fetched", done.target().toString())
-                                        : Phrase.of(
-                                                "instances.files.fetched.without",
-                                                done.target().toString(),
-                                                String.join(", ", done.missing()))),
-                this::failed);
+        line.transfer("download files", work, done -> line.say(done.summary()), this::failed);
     }
 
     private void deleteSelected() {
@@ -318,18 +316,6 @@ final class FilesPane {
                                     open(folder);
                                     failed(failure);
                                 }));
-    }
-
-    private void change(String title, Runnable work) {
-        tasks.start(
-                title,
-                shown,
-                () -> {
-                    work.run();
-                    return folder;
-                },
-                this::open,
-                this::failed);
     }
 
     /// In the place of the table, until it is saved or left.
@@ -356,10 +342,12 @@ final class FilesPane {
                     }
                 };
         known = text;
-        editor = TextEditor.of(wanted, text, messages, back, typed -> save(wanted, known, typed));
+        question.dismiss();
+        Runnable save = () -> editor.ifPresent(open -> save(wanted, known, open.text()));
+        editor = TextEditor.of(wanted, text, messages, back, () -> question.beforeChange(save));
         editor.ifPresentOrElse(
                 opened -> {
-                    node.getChildren().setAll(opened.node(), line.node());
+                    node.getChildren().setAll(opened.node(), question.node(), line.node());
                     line.say(Phrase.verbatim(""));
                     opened.focus();
                 },
@@ -375,9 +363,17 @@ final class FilesPane {
         return kept;
     }
 
+    /// Returns whether a transfer is under way, or a text has not been saved.
+    boolean isBusy() {
+        return line.isMoving()
+                || (!shown.hasEnded()
+                        && editor.filter(open -> !open.text().equals(known)).isPresent());
+    }
+
     private void leaveEditor() {
+        question.dismiss();
         editor = Optional.empty();
-        node.getChildren().setAll(browser, line.node());
+        node.getChildren().setAll(browser, question.node(), line.node());
         open(folder);
     }
 

@@ -2,6 +2,7 @@ package dev.pileus.desktop.instances;
 
 import dev.pileus.api.Image;
 import dev.pileus.api.Instance;
+import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.actions.Entity;
 import dev.pileus.desktop.context.ClusterContext;
@@ -9,6 +10,9 @@ import dev.pileus.desktop.i18n.Phrase;
 import dev.pileus.desktop.instances.InstanceDeletion.Doomed;
 import dev.pileus.desktop.instances.PowerChange.Power;
 import dev.pileus.desktop.plan.PlanOption;
+import dev.pileus.desktop.shell.Notice;
+import dev.pileus.desktop.theme.Tone;
+import dev.pileus.desktop.wizards.ValueWorkflow;
 import dev.pileus.model.store.InstanceKey;
 import java.util.List;
 import java.util.Optional;
@@ -60,6 +64,18 @@ public final class InstanceActions {
                         MaterialDesignC.CAMERA_OUTLINE,
                         entity -> !instances(entity).isEmpty(),
                         this::takeSnapshots));
+        context.offer(
+                one(
+                        "instance.revert",
+                        "revert",
+                        MaterialDesignR.RESTORE,
+                        instance -> readSnapshots(InstanceEdit.Kind.REVERT, instance)));
+        context.offer(
+                one(
+                        "instance.forget",
+                        "forget",
+                        MaterialDesignC.CAMERA_OFF_OUTLINE,
+                        instance -> readSnapshots(InstanceEdit.Kind.FORGET, instance)));
         context.offer(
                 one(
                         "instance.copy",
@@ -227,6 +243,41 @@ public final class InstanceActions {
 
     private void takeSnapshots(Entity entity) {
         ask(InstanceEdit.Kind.SNAPSHOT, entity, "", SNAPSHOT, _ -> false);
+    }
+
+    private void readSnapshots(InstanceEdit.Kind kind, InstanceKey instance) {
+        context.tasks()
+                .start(
+                        "list snapshots",
+                        context.lifetime(),
+                        () ->
+                                context.server()
+                                        .instances()
+                                        .snapshots(instance.project(), instance.name()),
+                        found -> chooseSnapshot(kind, instance, found.reversed()),
+                        context::report);
+    }
+
+    private void chooseSnapshot(
+            InstanceEdit.Kind kind, InstanceKey instance, List<InstanceSnapshot> snapshots) {
+        if (snapshots.isEmpty()) {
+            context.shell().tell(Notice.of(Tone.CAUTION, Phrase.of("instances.snapshots.none")));
+            return;
+        }
+        var entity = new Entity.Instance(instance.project(), instance.name());
+        context.<String>ask(
+                done ->
+                        new ValueWorkflow(
+                                context.tasks(),
+                                Phrase.of("instances.snapshots.choose", instance.title()),
+                                Phrase.of("wizard.plan"),
+                                Phrase.of("definitions.volume.which"),
+                                snapshots.stream().map(InstanceSnapshot::name).toList(),
+                                done),
+                name -> {
+                    var edit = new InstanceEdit(kind, List.of(instance), name, context.commands());
+                    context.plans().propose(entity, edit);
+                });
     }
 
     private void ask(

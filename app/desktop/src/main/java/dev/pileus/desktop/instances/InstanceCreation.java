@@ -50,6 +50,9 @@ record InstanceCreation(
         if (!wanted.config().isEmpty()) {
             document.put("config", wanted.config());
         }
+        if (!wanted.devices().isEmpty()) {
+            document.put("devices", wanted.devices());
+        }
         return YamlDocument.yaml(document);
     }
 

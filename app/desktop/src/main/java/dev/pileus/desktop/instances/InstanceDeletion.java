@@ -31,7 +31,7 @@ record InstanceDeletion(List<Doomed> instances, StockCommands commands) implemen
             return new Doomed(
                     InstanceKey.of(instance),
                     instance.isUp(),
-                    "true".equals(instance.expandedConfig().get("security.protection.delete")));
+                    instance.setting("security.protection.delete").matches("(?i)true|1|yes|on"));
         }
     }
 
@@ -126,9 +126,10 @@ record InstanceDeletion(List<Doomed> instances, StockCommands commands) implemen
         /// It may have stopped, or started, since the plan was made.
         ///
         /// @return whether it has stopped it
-        private static boolean stop(ServerApi server, InstanceKey key) {
-            boolean up = server.instances().get(key.project(), key.name()).value().isUp();
-            if (!up || Task.isStopped()) {
+        private boolean stop(ServerApi server, InstanceKey key) {
+            var now = Doomed.of(server.instances().get(key.project(), key.name()).value());
+            // only a stop that the user has agreed to; otherwise the server refuses the deletion
+            if (!now.up() || !instance.up() || now.isProtected() || Task.isStopped()) {
                 return false;
             }
             var stop = new InstanceStateChange("stop", 0, true, false);

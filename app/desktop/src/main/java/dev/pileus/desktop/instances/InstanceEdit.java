@@ -11,7 +11,6 @@ import dev.pileus.model.store.InstanceKey;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 
 /// Renames an instance, or does something with its snapshots. Several get snapshots of one name.
 ///
@@ -39,7 +38,7 @@ record InstanceEdit(Kind kind, List<InstanceKey> instances, String name, StockCo
     @Override
     public List<Object> arguments() {
         return List.of(
-                instances.stream().map(InstanceKey::title).collect(Collectors.joining(", ")), name);
+                Phrase.firstOf(instances.stream().map(InstanceKey::title).toList(), 3, ", "), name);
     }
 
     /// What has changed since the snapshot is lost, and so is a deleted snapshot.
@@ -49,17 +48,23 @@ record InstanceEdit(Kind kind, List<InstanceKey> instances, String name, StockCo
     }
 
     @Override
+    public String effectHead() {
+        return "instances.name";
+    }
+
+    @Override
     public boolean goesOnAfterFailure() {
         return true;
     }
 
     @Override
     public List<Step> steps() {
+        var action = text("run");
         return instances.stream()
                 .map(instance ->
                         new Step(
                                 instance.title(),
-                                text("run"),
+                                action,
                                 Phrase.verbatim(name),
                                 command(instance),
                                 new Edit(kind, instance, name)))

@@ -2,6 +2,7 @@ package dev.pileus.desktop.instances;
 
 import dev.pileus.api.InstanceExec;
 import dev.pileus.client.TerminalSession;
+import dev.pileus.desktop.FxThread;
 import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.actions.Entity;
@@ -10,6 +11,7 @@ import dev.pileus.desktop.i18n.Messages;
 import dev.pileus.desktop.i18n.Phrase;
 import dev.pileus.desktop.shell.ClusterEntry;
 import dev.pileus.desktop.shell.ShellWindow.WindowIcons;
+import dev.pileus.desktop.theme.Icons;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.store.InstanceKey;
 import java.util.List;
@@ -28,13 +30,13 @@ import javafx.scene.control.Tab;
 import javafx.scene.control.TabPane;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCombination;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.stage.Stage;
 import org.kordamp.ikonli.Ikon;
-import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
@@ -111,6 +113,9 @@ public final class InstanceWindow {
     }
 
     private void open(Page page, InstanceKey instance) {
+        if (page == Page.TERMINAL && context.plans().refuseIfReadOnly()) {
+            return;
+        }
         var wanted = new Place(page, instance, 1);
         tabs.getTabs().stream()
                 .filter(tab -> wanted.equals(tab.getUserData()))
@@ -182,7 +187,14 @@ public final class InstanceWindow {
                                 messages,
                                 shown,
                                 context.lifetime(),
-                                context::report);
+                                context::report,
+                                context.plans()::productionQuestion);
+                context.shell()
+                        .unfinished()
+                        .add(
+                                Phrase.of("instances.files.unfinished", instance.title()),
+                                files::isBusy,
+                                context.lifetime());
                 tab.setContent(files.node());
                 tab.setOnCloseRequest(request -> {
                     if (!files.canClose()) {
@@ -209,7 +221,15 @@ public final class InstanceWindow {
         var content = new StackPane(tabs, moreTerminals());
         VBox.setVgrow(content, Priority.ALWAYS);
         var scene = new Scene(new VBox(bar(), content), 900, 600);
-        scene.getAccelerators().put(MORE_TERMINALS, this::addTerminal);
+        // a filter, since a terminal takes every key
+        scene.addEventFilter(
+                KeyEvent.KEY_PRESSED,
+                key -> {
+                    if (MORE_TERMINALS.match(key)) {
+                        key.consume();
+                        addTerminal();
+                    }
+                });
         context.shell().look().dress(scene, context.lifetime());
         window.setScene(scene);
         window.getIcons().setAll(WindowIcons.all());
@@ -226,7 +246,7 @@ public final class InstanceWindow {
     /// At the end of the line of tabs.
     private Node moreTerminals() {
         var words = context.shell().messages().get().text("instances.terminal.more");
-        var button = new Button("", new FontIcon(MaterialDesignP.PLUS));
+        var button = new Button("", Icons.of(MaterialDesignP.PLUS));
         button.setId("another-terminal");
         button.getStyleClass().add("plain");
         button.setFocusTraversable(false);
@@ -313,16 +333,28 @@ public final class InstanceWindow {
                             shown.atEnd(session::close);
                             return session;
                         },
-                        session -> fill(place, session, shown),
+                        session -> fill(place, instance, session, shown),
                         failure -> fail(place, failure));
         return place;
     }
 
-    private void fill(StackPane place, TerminalSession session, Lifetime shown) {
+    private void fill(
+            StackPane place, InstanceKey instance, TerminalSession session, Lifetime shown) {
+        var loss = Phrase.of("instances.terminal.unfinished", instance.title());
+        context.shell().unfinished().add(loss, session::isOpen, shown);
         var terminal =
                 new TerminalPane(session, context.shell().look(), shown, () -> forget(place));
         place.getChildren().setAll(terminal.node());
-        terminal.focus();
+        shown.follow(
+                tabs.getSelectionModel()
+                        .selectedItemProperty()
+                        .map(tab -> place.equals(tab.getContent()))
+                        .orElse(false),
+                selected -> {
+                    if (selected) {
+                        FxThread.later(terminal::focus);
+                    }
+                });
     }
 
     /// A shell that has ended stays to be read; the next terminal is a new one.

@@ -6,7 +6,6 @@ import dev.pileus.api.InstanceSource;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.NewInstance;
 import dev.pileus.api.Product;
-import dev.pileus.api.Profile;
 import dev.pileus.api.Project;
 import dev.pileus.desktop.Tasks;
 import dev.pileus.desktop.config.ConfigEditor.ConfigLines;
@@ -23,7 +22,6 @@ import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,7 +56,7 @@ final class InstanceWorkflow extends FormWorkflow {
     private final StringProperty project = new SimpleStringProperty(Project.DEFAULT);
     private final StringProperty target = new SimpleStringProperty(ANYWHERE);
     private final StringProperty settings = new SimpleStringProperty("");
-    private final Map<String, BooleanProperty> profiles = new LinkedHashMap<>();
+    private final DeviceInputs devices;
     private final BooleanProperty machine = new SimpleBooleanProperty();
     private final BooleanProperty starts = new SimpleBooleanProperty(true);
 
@@ -90,25 +88,14 @@ final class InstanceWorkflow extends FormWorkflow {
             starts.set(false);
         });
         image.ifPresent(one -> {
-            project.set(one.project());
+            if (!imageHome().equals(one.project())) {
+                project.set(one.project());
+            }
             source.set(names(one).findFirst().orElse(one.fingerprint()));
             machine.set(!one.type().equals(Image.CONTAINER));
         });
-        cluster.definitions().profiles().stream()
-                .map(Profile::name)
-                .distinct()
-                .forEach(profile ->
-                        profiles.put(
-                                profile, new SimpleBooleanProperty(profile.equals("default"))));
-        watch(List.of(name, source, project, target, settings, machine, starts));
-        watch(List.copyOf(profiles.values()));
-    }
-
-    private Stream<String> profilesOf(String wanted) {
-        var place = cluster.definitions().home(wanted, "features.profiles");
-        return cluster.definitions().profiles().stream()
-                .filter(profile -> profile.project().equals(place))
-                .map(Profile::name);
+        devices = new DeviceInputs(cluster.definitions(), project);
+        watch(List.of(causes()));
     }
 
     private static Stream<String> names(Image image) {
@@ -122,10 +109,17 @@ final class InstanceWorkflow extends FormWorkflow {
     }
 
     /// Those of the project that is chosen, or that it uses.
+    private Stream<Image> usableImages() {
+        var home = imageHome();
+        return cluster.definitions().images().stream().filter(one -> one.project().equals(home));
+    }
+
+    private String imageHome() {
+        return cluster.definitions().home(project.get(), "features.images");
+    }
+
     private List<String> images() {
-        var place = cluster.definitions().home(project.get(), "features.images");
-        return cluster.definitions().images().stream()
-                .filter(image -> image.project().equals(place))
+        return usableImages()
                 .flatMap(image ->
                         Stream.concat(names(image), Stream.of(image.fingerprint())).limit(1))
                 .distinct()
@@ -149,7 +143,7 @@ final class InstanceWorkflow extends FormWorkflow {
         if (original.isEmpty()) {
             form.section(Phrase.of("instances.image"))
                     .changing("instance-images", () -> Optional.of(images(form)), project)
-                    .note(Phrase.of("instances.image.note"));
+                    .note(this::imageNote, source, project);
             if (cluster.definitions().projects().size() > 1) {
                 form.section(Phrase.of("instances.project"))
                         .select(
@@ -159,8 +153,7 @@ final class InstanceWorkflow extends FormWorkflow {
                                         .map(Project::name)
                                         .toList());
             }
-            form.section(Phrase.of("instances.profiles"))
-                    .changing("instance-profiles", () -> Optional.of(profiles(form)), project);
+            devices.addTo(form);
             if (cluster.server().product() != Product.PILEUS) {
                 form.section(Phrase.of("instances.kind"))
                         .tick("instance-machine", Phrase.of("instances.machine"), machine);
@@ -169,7 +162,7 @@ final class InstanceWorkflow extends FormWorkflow {
         if (!cluster.members().isEmpty()) {
             form.section(Phrase.of("instances.target"))
                     .select("instance-target", target, targets(), Phrase.of("instances.anywhere"))
-                    .note(this::place, target);
+                    .note(this::place, target, project, source);
         }
         if (original.isEmpty()) {
             form.section(Phrase.of("instances.settings"))
@@ -197,9 +190,25 @@ final class InstanceWorkflow extends FormWorkflow {
 
     private ObservableValue<?>[] causes() {
         return Stream.concat(
-                        Stream.of(name, source, project, target, settings, machine, starts),
-                        profiles.values().stream())
+                        Stream.of(name, source, target, settings, machine, starts),
+                        devices.inputs())
                 .toArray(ObservableValue<?>[]::new);
+    }
+
+    private Optional<Image> typedImage() {
+        var typed = source.get().strip();
+        return usableImages()
+                .filter(one ->
+                        one.fingerprint().equals(typed) || names(one).anyMatch(typed::equals))
+                .findFirst();
+    }
+
+    private Note imageNote() {
+        return source.get().isBlank()
+                        || source.get().strip().startsWith(PUBLISHED)
+                        || typedImage().isPresent()
+                ? new Note(Tone.NEUTRAL, Phrase.of("instances.image.note"))
+                : new Note(Tone.CAUTION, Phrase.of("instances.image.unknown", project.get()));
     }
 
     private Note nameNote() {
@@ -223,7 +232,8 @@ final class InstanceWorkflow extends FormWorkflow {
                     .orElse(new Note(Tone.NEUTRAL, Phrase.verbatim("")));
         }
         var group = target.get().isEmpty() ? "" : target.get().substring(GROUP.length());
-        return switch (new InstancePrediction(cluster).destination(group)) {
+        var needed = typedImage().map(Image::architecture).orElse(architecture());
+        return switch (new InstancePrediction(cluster).destination(project.get(), group, needed)) {
             case Destination.MovesTo(var member) ->
                     new Note(Tone.NEUTRAL, Phrase.of("instances.place", member));
             case Destination.OneOf(var members) ->
@@ -244,25 +254,6 @@ final class InstanceWorkflow extends FormWorkflow {
 
     private Map<String, String> config() {
         return ConfigLines.read(settings.get());
-    }
-
-    /// Those of the project that is chosen.
-    private Node profiles(Form form) {
-        var shown = new LinkedHashMap<String, BooleanProperty>();
-        profilesOf(project.get())
-                .forEach(name ->
-                        Optional.ofNullable(profiles.get(name))
-                                .ifPresent(ticked -> shown.put(name, ticked)));
-        return form.part().ticks("instance-profile", shown).node();
-    }
-
-    private List<String> chosenProfiles() {
-        return profilesOf(project.get())
-                .filter(name ->
-                        Optional.ofNullable(profiles.get(name))
-                                .filter(BooleanProperty::get)
-                                .isPresent())
-                .toList();
     }
 
     private InstanceSource from() {
@@ -293,10 +284,8 @@ final class InstanceWorkflow extends FormWorkflow {
                 architecture(),
                 from(),
                 config(),
-                Map.of(),
-                original.isPresent() || profilesOf(project.get()).findAny().isEmpty()
-                        ? null
-                        : chosenProfiles(),
+                devices.devices(),
+                original.isPresent() ? null : devices.profiles().orElse(null),
                 false,
                 false,
                 "",
@@ -326,11 +315,7 @@ final class InstanceWorkflow extends FormWorkflow {
             more.add(commands.named(called));
         }
         if (original.isEmpty()) {
-            chosenProfiles().forEach(profile -> more.addAll(List.of("-p", profile)));
-            if (chosenProfiles().isEmpty()) {
-                // the client would take "default" by itself
-                more.add("--no-profiles");
-            }
+            more.addAll(devices.arguments());
             config().forEach((key, value) -> more.addAll(List.of("-c", key + "=" + value)));
             if (machine.get()) {
                 more.add("--vm");

@@ -6,6 +6,7 @@ import com.techsenger.jeditermfx.core.TtyConnector;
 import com.techsenger.jeditermfx.core.model.StyleState;
 import com.techsenger.jeditermfx.core.util.TermSize;
 import com.techsenger.jeditermfx.ui.JediTermFxWidget;
+import com.techsenger.jeditermfx.ui.TerminalActionPresentation;
 import com.techsenger.jeditermfx.ui.settings.DefaultSettingsProvider;
 import dev.pileus.client.TerminalSession;
 import dev.pileus.desktop.FxThread;
@@ -23,6 +24,8 @@ import javafx.scene.control.Label;
 import javafx.scene.input.InputMethodEvent;
 import javafx.scene.input.InputMethodRequests;
 import javafx.scene.input.InputMethodTextRun;
+import javafx.scene.input.KeyCombination;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.StackPane;
 import javafx.scene.text.Font;
@@ -66,6 +69,15 @@ final class TerminalPane {
         canvas.setUserData(widget.getTerminalPanel());
         canvas.setInputMethodRequests(new Composing());
         canvas.setOnInputMethodTextChanged(this::compose);
+        var keys = new TerminalKeys(code -> widget.getTerminal().getCodeForKey(code, 0));
+        node.addEventFilter(
+                KeyEvent.ANY,
+                key -> {
+                    if (canvas.equals(key.getTarget()) && !TerminalKeys.isCommand(key)) {
+                        key.consume();
+                        send(keys.encode(key));
+                    }
+                });
         node.heightProperty().subscribe(height -> start(height.doubleValue()));
     }
 
@@ -74,7 +86,10 @@ final class TerminalPane {
     private void start(double height) {
         if (!started && height > 0) {
             started = true;
-            FxThread.later(widget::start);
+            FxThread.later(() -> {
+                widget.start();
+                focus();
+            });
         }
     }
 
@@ -83,13 +98,20 @@ final class TerminalPane {
     }
 
     void focus() {
-        widget.getPreferredFocusableNode().requestFocus();
+        widget.getTerminalPanel().getCanvas().requestFocus();
+    }
+
+    private void send(String text) {
+        if (text.isEmpty()) {
+            return;
+        }
+        session.write(text.getBytes(StandardCharsets.UTF_8));
+        var history = widget.getTerminalPanel().getScrollBar();
+        history.setValue(history.getMax());
     }
 
     private void compose(InputMethodEvent event) {
-        if (!event.getCommitted().isEmpty()) {
-            session.write(event.getCommitted().getBytes(StandardCharsets.UTF_8));
-        }
+        send(event.getCommitted());
         var text = new StringBuilder();
         event.getComposed().stream().map(InputMethodTextRun::getText).forEach(text::append);
         composed.setText(text.toString());
@@ -253,6 +275,14 @@ final class TerminalPane {
         @Override
         public float getTerminalFontSize() {
             return (float) FONT_SIZE;
+        }
+
+        /// Ctrl+F belongs to the program in the terminal.
+        @Override
+        public TerminalActionPresentation getFindActionPresentation() {
+            return new TerminalActionPresentation(
+                    super.getFindActionPresentation().getName(),
+                    KeyCombination.valueOf("Shortcut+Shift+F"));
         }
 
         @Override

@@ -2,12 +2,12 @@ package dev.pileus.desktop.instances;
 
 import dev.pileus.desktop.i18n.Messages;
 import java.util.Optional;
-import java.util.function.Consumer;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextArea;
+import javafx.scene.input.KeyCode;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
@@ -27,7 +27,7 @@ final class TextEditor {
     /// Empty for a text that would not stay as it is: the field drops control characters, such as
     /// those at the ends of lines of Windows.
     static Optional<TextEditor> of(
-            String path, String text, Messages messages, Runnable back, Consumer<String> save) {
+            String path, String text, Messages messages, Runnable back, Runnable save) {
         var area = new TextArea(text);
         if (!area.getText().equals(text)) {
             return Optional.empty();
@@ -45,7 +45,12 @@ final class TextEditor {
         var keep = new Button(messages.text("instances.files.save"));
         keep.setId("files-save");
         keep.getStyleClass().add("accent");
-        keep.setOnAction(_ -> save.accept(area.getText()));
+        keep.setOnAction(_ -> save.run());
+        area.setOnKeyPressed(key -> {
+            if (key.isShortcutDown() && key.getCode() == KeyCode.S) {
+                save.run();
+            }
+        });
         var bar = new HBox(8, title, leave, keep);
         bar.setAlignment(Pos.CENTER_LEFT);
         var editor = new VBox(8, bar, area);
@@ -55,6 +60,10 @@ final class TextEditor {
 
     Node node() {
         return node;
+    }
+
+    String text() {
+        return area.getText();
     }
 
     void focus() {

@@ -73,6 +73,10 @@ final class TransferLine {
         stop.setManaged(moving > 0);
     }
 
+    boolean isMoving() {
+        return moving > 0;
+    }
+
     void say(Phrase what) {
         said.setText(messages.text(what));
     }

@@ -1,5 +1,6 @@
 package dev.pileus.desktop.map;
 
+import dev.pileus.desktop.map.MemberCard.Detail;
 import javafx.geometry.Point2D;
 import javafx.geometry.Rectangle2D;
 
@@ -20,11 +21,13 @@ record Camera(double zoom, double offsetX, double offsetY) {
             return START;
         }
         var zoom = Math.min(1, Math.min(width / layout.width(), height / layout.height()));
-        return new Camera(zoom, 0, 0).centred(layout, width);
+        var top = Detail.at(zoom) == Detail.MARK ? LaneFrame.CAPTION_HEIGHT : 0;
+        return new Camera(Math.min(zoom, (height - top) / layout.height()), 0, top)
+                .centred(layout, width);
     }
 
     private Camera centred(MapLayout layout, double width) {
-        return new Camera(zoom, Math.max(0, (width - layout.width() * zoom) / 2), 0);
+        return new Camera(zoom, Math.max(0, (width - layout.width() * zoom) / 2), offsetY);
     }
 
     Camera moved(double dx, double dy) {

@@ -53,6 +53,11 @@ final class CardPool {
         }
     }
 
+    /// Releases the spare cards.
+    void trim() {
+        spare.clear();
+    }
+
     Optional<MemberCard> find(MapLayout.Place place) {
         return Optional.ofNullable(inUse.get(Key.of(place)));
     }

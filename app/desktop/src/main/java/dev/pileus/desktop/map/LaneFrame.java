@@ -1,10 +1,12 @@
 package dev.pileus.desktop.map;
 
+import dev.pileus.desktop.map.MemberCard.Detail;
 import dev.pileus.model.plan.FailureImpact;
 import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.Pane;
+import javafx.scene.transform.Scale;
 
 /// The frame and heading of a lane.
 final class LaneFrame extends Pane {
@@ -12,10 +14,17 @@ final class LaneFrame extends Pane {
     private static final PseudoClass NEEDED = PseudoClass.getPseudoClass("needed");
     private static final double PADDING = 16;
 
+    /// Pixels of the window above a lane whose members are marks: its title stands there.
+    static final double CAPTION_HEIGHT = 16;
+
+    /// The size of the title then, as a share of its usual one.
+    private static final double CAPTION_SCALE = 0.72;
+
     private final String name;
     private final Label title;
     private final Label summary = new Label();
     private final Tooltip impact = new Tooltip();
+    private final Scale magnification = new Scale();
     private String usual = "";
 
     LaneFrame(String name) {
@@ -23,6 +32,7 @@ final class LaneFrame extends Pane {
         title = new Label(name);
         title.getStyleClass().add("lane-title");
         summary.getStyleClass().add("lane-summary");
+        title.getTransforms().add(magnification);
         setManaged(false);
         getStyleClass().add("lane");
         getChildren().addAll(title, summary);
@@ -52,8 +62,26 @@ final class LaneFrame extends Pane {
         requestLayout();
     }
 
+    /// Keeps the title readable when the map is too small for cards.
+    void zoomTo(double zoom) {
+        boolean far = Detail.at(zoom) == Detail.MARK;
+        double scale = far ? CAPTION_SCALE / zoom : 1;
+        if (scale != magnification.getX()) {
+            magnification.setX(scale);
+            magnification.setY(scale);
+            summary.setVisible(!far);
+            requestLayout();
+        }
+    }
+
     @Override
     protected void layoutChildren() {
+        if (!summary.isVisible()) {
+            double scale = magnification.getX();
+            double height = title.prefHeight(-1);
+            title.resizeRelocate(0, -height * scale, getWidth() / scale, height);
+            return;
+        }
         var right = Math.min(summary.prefWidth(-1), getWidth() * 0.7);
         var left = getWidth() - 2 * PADDING - right - 8;
         title.resizeRelocate(PADDING, 12, left, title.prefHeight(-1));

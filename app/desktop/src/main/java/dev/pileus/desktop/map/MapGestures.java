@@ -36,7 +36,7 @@ final class MapGestures {
     private final CardTexts texts;
     private final MapActions actions;
     private final Runnable refresh;
-    private final Tooltip instanceName = new Tooltip();
+    private final Tooltip hint = new Tooltip();
     private @Nullable DraggedItem drag;
     private @Nullable DragForecast forecast;
     private @Nullable DragForecast removal;
@@ -78,7 +78,7 @@ final class MapGestures {
         }
         stage.addEventHandler(ScrollEvent.SCROLL, this::scrolled);
         stage.addEventHandler(MouseEvent.MOUSE_MOVED, this::hovered);
-        stage.addEventHandler(MouseEvent.MOUSE_EXITED, _ -> instanceName.hide());
+        stage.addEventHandler(MouseEvent.MOUSE_EXITED, _ -> hint.hide());
         // While dragging, Esc must win over whatever has the focus.
         root.sceneProperty()
                 .subscribe((before, now) -> {
@@ -93,7 +93,7 @@ final class MapGestures {
 
     private void pressed(MouseEvent event) {
         root.requestFocus();
-        instanceName.hide();
+        hint.hide();
         if (event.getButton() != MouseButton.PRIMARY) {
             return;
         }
@@ -322,12 +322,15 @@ final class MapGestures {
     }
 
     private void hovered(MouseEvent event) {
-        var dot = stage.dotAt(scenePoint(event)).map(texts::instance);
-        if (dot.isEmpty()) {
-            instanceName.hide();
+        var text =
+                stage.dotAt(scenePoint(event))
+                        .map(texts::instance)
+                        .or(() -> stage.markAt(event.getX(), event.getY()).map(texts::accessible));
+        if (text.isEmpty()) {
+            hint.hide();
         } else {
-            instanceName.setText(dot.get());
-            instanceName.show(stage, event.getScreenX() + 12, event.getScreenY() + 14);
+            hint.setText(text.get());
+            hint.show(stage, event.getScreenX() + 12, event.getScreenY() + 14);
         }
     }
 

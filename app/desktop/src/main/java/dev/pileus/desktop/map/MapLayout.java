@@ -1,5 +1,6 @@
 package dev.pileus.desktop.map;
 
+import dev.pileus.desktop.i18n.NaturalOrder;
 import dev.pileus.desktop.map.MapActions.LaneMode;
 import dev.pileus.model.join.ExpectedMember;
 import dev.pileus.model.plan.FailureImpact;
@@ -95,7 +96,9 @@ record MapLayout(
         if (mode == LaneMode.RAFT) {
             return RaftRing.of(cards);
         }
-        var byLane = new TreeMap<String, List<CardContent>>();
+        var byLane =
+                new TreeMap<String, List<CardContent>>(
+                        NaturalOrder.IGNORING_CASE.thenComparing(Comparator.naturalOrder()));
         var resting = new HashMap<String, List<CardContent>>();
         laneNames.forEach(name -> byLane.put(name, new ArrayList<>()));
         for (var card : cards) {

@@ -4,6 +4,7 @@ import dev.pileus.desktop.actions.ActionMenu;
 import dev.pileus.desktop.actions.Actions;
 import dev.pileus.desktop.actions.Entity;
 import dev.pileus.desktop.i18n.Messages;
+import dev.pileus.desktop.theme.Icons;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -11,7 +12,6 @@ import javafx.scene.Node;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.MenuItem;
 import javafx.scene.input.ContextMenuEvent;
-import org.kordamp.ikonli.javafx.FontIcon;
 
 /// The context menus of the map: on a card all that can be done to it, beside the cards of a lane
 /// what adds one there.
@@ -87,9 +87,7 @@ final class MapMenu {
                 .filter(action -> action.id().equals(ADD))
                 .findFirst()
                 .map(action -> {
-                    var item =
-                            new MenuItem(
-                                    messages.text(action.title()), new FontIcon(action.icon()));
+                    var item = new MenuItem(messages.text(action.title()), Icons.of(action.icon()));
                     item.setOnAction(_ -> add.run());
                     return item;
                 });

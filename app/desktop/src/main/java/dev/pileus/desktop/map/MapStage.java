@@ -69,6 +69,7 @@ final class MapStage extends Region {
         setClip(clip);
         widthProperty().subscribe(this::resized);
         heightProperty().subscribe(this::resized);
+        sceneProperty().subscribe((_, _) -> pool.trim());
     }
 
     void show(MapLayout newLayout) {
@@ -143,6 +144,11 @@ final class MapStage extends Region {
         return layout.places().stream().filter(place -> place.bounds().contains(point)).findFirst();
     }
 
+    /// The member under a point of this region, if only a mark stands for it.
+    Optional<CardContent> markAt(double x, double y) {
+        return placeAt(x, y).filter(place -> cardOf(place).isEmpty()).map(MapLayout.Place::card);
+    }
+
     Optional<MapLayout.Lane> laneAt(double x, double y) {
         var point = camera.toMap(x, y);
         return layout.lanes().stream().filter(lane -> lane.bounds().contains(point)).findFirst();
@@ -198,6 +204,7 @@ final class MapStage extends Region {
         transform.setToTransform(
                 camera.zoom(), 0, camera.offsetX(), 0, camera.zoom(), camera.offsetY());
         var detail = Detail.at(camera.zoom());
+        laneLayer.getChildren().forEach(frame -> ((LaneFrame) frame).zoomTo(camera.zoom()));
         edgeLayer.setVisible(detail != Detail.MARK);
         expectedLayer.setVisible(detail != Detail.MARK);
         if (detail == Detail.MARK) {

@@ -58,7 +58,8 @@ public final class MapView implements Content {
         var node = Screens.MAP_VIEW.open(messages, map);
         drawn = map;
         lifetime.atEnd(() -> drawn = null);
-        lifetime.follow(cluster.image(), map::show);
+        // a map that another view has replaced catches up when it comes back
+        lifetime.follow(cluster.image().when(node.parentProperty().isNotNull()), map::show);
         lifetime.follow(
                 shell.selection().entity(), entity -> map.mark(members(entity), instance(entity)));
         return node;

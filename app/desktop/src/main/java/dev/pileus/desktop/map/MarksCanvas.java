@@ -28,6 +28,7 @@ final class MarksCanvas extends Canvas {
         var graphics = getGraphicsContext2D();
         graphics.clearRect(0, 0, getWidth(), getHeight());
         empty = false;
+        outlineLanes(layout, camera);
         var sight = camera.visible(getWidth(), getHeight());
         for (var place : layout.places()) {
             if (!place.bounds().intersects(sight)) {
@@ -51,5 +52,20 @@ final class MarksCanvas extends Canvas {
             }
         }
         graphics.setGlobalAlpha(1);
+    }
+
+    /// The gaps between lanes are no wider than a pixel here.
+    private void outlineLanes(MapLayout layout, Camera camera) {
+        var graphics = getGraphicsContext2D();
+        graphics.setGlobalAlpha(FADED);
+        graphics.setStroke(colours.text());
+        for (var lane : layout.lanes()) {
+            var shown = camera.toScreen(lane.bounds());
+            graphics.strokeRect(
+                    shown.getMinX() + 0.5,
+                    shown.getMinY() + 0.5,
+                    shown.getWidth() - 1,
+                    shown.getHeight() - 1);
+        }
     }
 }

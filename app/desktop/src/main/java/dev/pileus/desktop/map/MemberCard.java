@@ -14,6 +14,7 @@ import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
+import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
@@ -44,7 +45,7 @@ final class MemberCard extends Pane {
     private final Label message = styled("member-message");
     private final Label needed = styled("needed");
     private final Label arrivals = styled("arrivals");
-    private final Tooltip fullText = new Tooltip();
+    private @Nullable Tooltip fullText;
     private @Nullable CardContent content;
     private String lane = "";
     private Detail detail = Detail.FULL;
@@ -61,10 +62,9 @@ final class MemberCard extends Pane {
         setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
         arrivals.setVisible(false);
         needed.setText("▲");
-        needed.setTooltip(new Tooltip(texts.needed()));
+
         message.setWrapText(true);
-        fullText.setWrapText(true);
-        fullText.setMaxWidth(420);
+        addEventHandler(MouseEvent.MOUSE_ENTERED, _ -> installTooltips());
         getChildren()
                 .addAll(
                         status, name, address, badges, dots, processor, memory, condition, message,
@@ -90,7 +90,10 @@ final class MemberCard extends Pane {
                                 .toList());
         needed.setVisible(newContent.needed());
         groups.getChildren().setAll(newContent.groups().stream().map(MemberCard::chip).toList());
-        dots.show(newContent.dots());
+        // a canvas gets its pixels when it is first painted, visible or not
+        if (newDetail == Detail.FULL) {
+            dots.show(newContent.dots());
+        }
         showLoad(newContent.load());
         showCondition(newContent);
         pseudoClassStateChanged(COMPACT, newDetail == Detail.COMPACT);
@@ -119,7 +122,18 @@ final class MemberCard extends Pane {
         condition.setText(texts.condition(shown));
         condition.getStyleClass().setAll("label", "member-condition", tone(shown.condition()));
         message.setText(texts.message(shown));
-        fullText.setText(texts.accessible(shown));
+    }
+
+    /// On first use: each tooltip is a window with a scene of its own.
+    private void installTooltips() {
+        if (fullText != null) {
+            return;
+        }
+        needed.setTooltip(new Tooltip(texts.needed()));
+        fullText = new Tooltip();
+        fullText.setWrapText(true);
+        fullText.setMaxWidth(420);
+        fullText.textProperty().bind(accessibleTextProperty());
         Tooltip.install(status, fullText);
         Tooltip.install(name, fullText);
         Tooltip.install(message, fullText);

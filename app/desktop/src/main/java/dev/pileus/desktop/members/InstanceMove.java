@@ -15,7 +15,9 @@ import dev.pileus.desktop.theme.Tone;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.MemberImage;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -126,6 +128,24 @@ record InstanceMove(
                         .map(instance -> Move.of(instance, target))
                         .toList();
         return of(image, moves, List.of(target), commands, List.of());
+    }
+
+    /// The members to which a move of these instances is possible, without a whole plan for each.
+    static List<MemberImage> candidates(
+            ClusterImage image, List<InstanceKey> instances, StockCommands commands) {
+        // one instance stands for its member, and two members for all: one of them is not the
+        // target
+        var free = new HashMap<String, InstanceKey>();
+        var hindered = new HashMap<String, InstanceKey>();
+        for (var move : of(image, instances, "", commands).moves()) {
+            var alone = of(image, List.of(move), List.of(), commands, List.of());
+            (alone.isPossible() ? free : hindered).putIfAbsent(move.from(), move.instance());
+        }
+        var sample =
+                Stream.of(free, hindered).flatMap(each -> each.values().stream().limit(2)).toList();
+        return image.members().stream()
+                .filter(member -> of(image, sample, member.name(), commands).isPossible())
+                .toList();
     }
 
     /// Each instance goes back to where it came from.

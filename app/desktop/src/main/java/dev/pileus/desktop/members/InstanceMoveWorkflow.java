@@ -6,32 +6,44 @@ import dev.pileus.desktop.theme.Tone;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.Form.Note;
 import dev.pileus.desktop.wizards.FormWorkflow;
+import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 
 /// Where to move instances.
 final class InstanceMoveWorkflow extends FormWorkflow {
+    private static final int NAMES_IN_TITLE = 3;
+
     private final ClusterImage image;
-    private final Function<String, InstanceMove> move;
+    private final List<InstanceKey> instances;
+    private final StockCommands commands;
     private final Consumer<String> finished;
     private final StringProperty target = new SimpleStringProperty("");
 
-    /// @param move what happens for a member
     /// @param finished gets the member
     InstanceMoveWorkflow(
             ClusterImage image,
-            String instances,
-            Function<String, InstanceMove> move,
+            List<InstanceKey> instances,
+            StockCommands commands,
             Tasks tasks,
             Consumer<String> finished) {
-        super(tasks, Phrase.of("members.move.choose", instances), Phrase.of("members.move.goOn"));
+        super(
+                tasks,
+                Phrase.of(
+                        "members.move.choose",
+                        Phrase.firstOf(
+                                instances.stream().map(InstanceKey::title).toList(),
+                                NAMES_IN_TITLE,
+                                ", ")),
+                Phrase.of("members.move.goOn"));
         this.image = image;
-        this.move = move;
+        this.instances = List.copyOf(instances);
+        this.commands = commands;
         this.finished = finished;
         targets().stream().findFirst().ifPresent(target::set);
         watch(List.of(target));
@@ -39,8 +51,7 @@ final class InstanceMoveWorkflow extends FormWorkflow {
 
     /// Those with most memory to spare first.
     private List<String> targets() {
-        return image.members().stream()
-                .filter(member -> move.apply(member.name()).isPossible())
+        return InstanceMove.candidates(image, instances, commands).stream()
                 .sorted((one, other) -> Double.compare(used(one), used(other)))
                 .map(MemberImage::name)
                 .toList();
@@ -76,8 +87,7 @@ final class InstanceMoveWorkflow extends FormWorkflow {
 
     /// Why no member takes them.
     private Phrase reason() {
-        return image.members().stream()
-                .flatMap(member -> move.apply(member.name()).hindrances().stream())
+        return InstanceMove.of(image, instances, "", commands).hindrances().stream()
                 .filter(InstanceMove.Hindrance::isOfInstance)
                 .map(InstanceMove.Hindrance::text)
                 .findFirst()

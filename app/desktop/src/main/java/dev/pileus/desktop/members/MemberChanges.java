@@ -78,7 +78,7 @@ public final class MemberChanges {
                                                                         context.image(),
                                                                         member,
                                                                         all))),
-                                        Optional.of(() -> remove(member)))));
+                                        Optional.of(_ -> remove(member)))));
     }
 
     /// With the buckets, by the name of their pool.
@@ -137,7 +137,8 @@ public final class MemberChanges {
     }
 
     InstanceMove move(List<InstanceKey> instances, String target) {
-        return InstanceMove.of(context.image(), instances, target, context.commands());
+        var image = context.cluster().states().image().getValue();
+        return InstanceMove.of(image, instances, target, context.commands());
     }
 
     /// Asks where to.
@@ -146,10 +147,8 @@ public final class MemberChanges {
                 done ->
                         new InstanceMoveWorkflow(
                                 context.image(),
-                                instances.stream()
-                                        .map(InstanceKey::title)
-                                        .collect(Collectors.joining(", ")),
-                                target -> move(instances, target),
+                                instances,
+                                context.commands(),
                                 context.tasks(),
                                 done),
                 target -> moveTo(instances, target));

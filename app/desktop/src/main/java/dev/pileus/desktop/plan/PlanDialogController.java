@@ -8,6 +8,7 @@ import dev.pileus.desktop.plan.PlanSheet.State;
 import dev.pileus.desktop.plan.PlannedChange.FollowUp;
 import dev.pileus.desktop.plan.PlannedChange.Outcome;
 import dev.pileus.desktop.shell.Content;
+import dev.pileus.desktop.shell.Notice;
 import dev.pileus.desktop.shell.ShellWindow.DialogScroll;
 import dev.pileus.desktop.theme.Tone;
 import dev.pileus.model.store.ClusterImage;
@@ -35,6 +36,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Shows a change before it runs; or, opened again, how it runs and what came of it.
 final class PlanDialogController {
+    /// Commands and failures that are drawn; the table has a row for every step.
+    private static final int MOST_LINES = 50;
+
     private final Messages messages;
     private final List<PlanOption> offered;
     private final Optional<PlanRun> execution;
@@ -43,6 +47,7 @@ final class PlanDialogController {
     private final Lifetime lifetime;
     private @Nullable PlannedChange shown;
     private boolean nothingLeft;
+    private String allCommands = "";
 
     @FXML private VBox root;
     @FXML private ScrollPane scroll;
@@ -196,7 +201,9 @@ final class PlanDialogController {
         present(after, !sheet.after().isEmpty());
         remarks.getChildren().setAll(drawn(sheet.remarks()));
         present(remarks, !sheet.remarks().isEmpty());
-        commands.setText(sheet.commands());
+        allCommands = sheet.commands();
+        commands.setText(
+                messages.text(Phrase.firstOf(allCommands.lines().toList(), MOST_LINES, "\n")));
         present(commandArea, !sheet.commands().isEmpty());
         copy.setText(messages.text("plan.copy"));
         showApproval(sheet.approval());
@@ -249,9 +256,28 @@ final class PlanDialogController {
         states.putAll(status.states());
         rows.showStates(messages.text("plan.state"), states, messages);
         ended.ifPresent(result -> {
-            outcome.getChildren().setAll(drawn(result.remarks().apply(messages)));
+            var all = result.remarks().apply(messages);
+            outcome.getChildren().setAll(drawn(all.stream().limit(MOST_LINES).toList()));
+            if (all.size() > MOST_LINES) {
+                outcome.getChildren()
+                        .add(new Label(messages.text(Phrase.more(all.size() - MOST_LINES))));
+            }
             result.followUp().map(this::button).ifPresent(outcome.getChildren()::add);
+            offered.getFirst()
+                    .next()
+                    .apply(result)
+                    .map(this::button)
+                    .ifPresent(outcome.getChildren()::add);
         });
+    }
+
+    private Button button(Notice.Choice choice) {
+        var button = new Button(messages.text(choice.title()));
+        button.setOnAction(_ -> {
+            host.close();
+            choice.run().run();
+        });
+        return button;
     }
 
     private Button button(FollowUp next) {
@@ -266,7 +292,7 @@ final class PlanDialogController {
         var again = execution.flatMap(_ -> modes.getValue().again());
         if (again.isPresent()) {
             host.close();
-            again.get().run();
+            again.get().accept(execution.orElseThrow().done());
         } else if (shown != null) {
             host.run(shown);
         }
@@ -274,8 +300,7 @@ final class PlanDialogController {
 
     @FXML
     void copy() {
-        Clipboard.getSystemClipboard()
-                .setContent(Map.of(DataFormat.PLAIN_TEXT, commands.getText()));
+        Clipboard.getSystemClipboard().setContent(Map.of(DataFormat.PLAIN_TEXT, allCommands));
         copy.setText(messages.text("plan.copied"));
     }
 

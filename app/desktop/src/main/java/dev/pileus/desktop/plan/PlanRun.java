@@ -5,11 +5,12 @@ import dev.pileus.desktop.activity.Activity.OngoingWork;
 import dev.pileus.desktop.i18n.Phrase;
 import dev.pileus.desktop.plan.PlanSheet.State;
 import dev.pileus.desktop.plan.PlannedChange.Outcome;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -19,9 +20,11 @@ final class PlanRun implements PlannedChange.Progress {
     private final PlannedChange change;
     private final Set<Object> doneBefore;
     private volatile boolean stopped;
-    private final ReadOnlyObjectWrapper<Status> status =
-            new ReadOnlyObjectWrapper<>(
-                    new Status(Phrase.of("plan.running"), -1, Map.of(), Optional.empty()));
+    private final Map<Object, State> states = new ConcurrentHashMap<>();
+    private final AtomicBoolean scheduled = new AtomicBoolean();
+    private volatile Status latest =
+            new Status(Phrase.of("plan.running"), -1, Map.of(), Optional.empty());
+    private final ReadOnlyObjectWrapper<Status> status = new ReadOnlyObjectWrapper<>(latest);
 
     /// @param doneBefore rows that are left out
     PlanRun(PlannedChange change, Set<Object> doneBefore) {
@@ -66,20 +69,29 @@ final class PlanRun implements PlannedChange.Progress {
 
     @Override
     public void tell(Phrase what, double share) {
-        FxThread.run(() -> {
-            var now = status.get();
-            status.set(new Status(what, share, now.states(), now.outcome()));
-        });
+        latest = new Status(what, share, Map.of(), Optional.empty());
+        schedule();
     }
 
     @Override
     public void tell(Object row, State state) {
-        FxThread.run(() -> {
-            var now = status.get();
-            var states = new HashMap<>(now.states());
-            states.put(row, state);
-            status.set(new Status(now.said(), now.share(), states, now.outcome()));
-        });
+        states.put(row, state);
+        schedule();
+    }
+
+    /// At most one update waits for the FX thread, however fast thousands of steps report.
+    private void schedule() {
+        if (!scheduled.getAndSet(true)) {
+            FxThread.run(this::publish);
+        }
+    }
+
+    private void publish() {
+        scheduled.set(false);
+        if (isRunning()) {
+            var now = latest;
+            status.set(new Status(now.said(), now.share(), states, Optional.empty()));
+        }
     }
 
     @Override

@@ -46,7 +46,10 @@ public final class PlanService {
     /// is shown meanwhile.
     private final Lifetime work = new Lifetime();
 
-    private int running;
+    /// By their ids in the activity pane.
+    private final Map<String, PlanRun> running = new HashMap<>();
+
+    private int started;
     private Runnable idle = () -> {};
 
     /// @param refresh reads the cluster anew
@@ -76,8 +79,8 @@ public final class PlanService {
         if (refuseIfReadOnly()) {
             return;
         }
-        var running = Optional.ofNullable(executions.get(subject));
-        show(subject, options, running.filter(PlanRun::isRunning));
+        var latest = Optional.ofNullable(executions.get(subject));
+        show(subject, options, latest.filter(PlanRun::isRunning));
     }
 
     public void propose(Entity subject, Supplier<? extends PlannedChange> change) {
@@ -105,14 +108,8 @@ public final class PlanService {
         return new PlanOption(
                 Phrase.verbatim(""),
                 change,
-                Optional.of(() -> {
-                    var before = Optional.ofNullable(executions.get(subject));
-                    run(
-                            subject,
-                            change.get(),
-                            List.of(resumable(subject, change)),
-                            before.map(PlanRun::done).orElse(Set.of()));
-                }));
+                Optional.of(done ->
+                        run(subject, change.get(), List.of(resumable(subject, change)), done)));
     }
 
     private void show(Entity subject, List<PlanOption> options, Optional<PlanRun> execution) {
@@ -127,7 +124,7 @@ public final class PlanService {
             return true;
         }
         if (connection.mark().readOnly()) {
-            shell.notices().add(Notice.of(Tone.CAUTION, Phrase.of("plan.readOnly")));
+            shell.tell(Notice.of(Tone.CAUTION, Phrase.of("plan.readOnly")));
         }
         return connection.mark().readOnly();
     }
@@ -163,8 +160,11 @@ public final class PlanService {
         // an evacuation goes on while its member is edited
         executions.merge(
                 subject, execution, (before, latest) -> before.isRunning() ? before : latest);
-        change.activity().ifPresent(title -> showActivity(subject, title, execution));
-        running++;
+        var id = "plan " + ++started;
+        running.put(id, execution);
+        change.activity().ifPresent(title -> showActivity(id, title, execution));
+        guardQuitting(
+                change.activity().orElseGet(() -> Phrase.verbatim(subject.name())), execution);
         tasks.start(
                 "carry out a plan for " + subject.name(),
                 work,
@@ -181,18 +181,16 @@ public final class PlanService {
     /// @param work id of what the activity pane shows of it
     /// @return false when there is none
     public boolean stop(String work) {
-        var running =
-                executions.entrySet().stream()
-                        .filter(entry -> id(entry.getKey()).equals(work))
-                        .map(Map.Entry::getValue)
-                        .filter(PlanRun::isRunning)
-                        .findFirst();
-        running.ifPresent(PlanRun::stop);
-        return running.isPresent();
+        var execution = Optional.ofNullable(running.get(work));
+        execution.ifPresent(PlanRun::stop);
+        return execution.isPresent();
     }
 
-    private static String id(Entity subject) {
-        return "plan of " + subject;
+    private void guardQuitting(Phrase title, PlanRun execution) {
+        var guard = work.child();
+        shell.unfinished()
+                .addBackground(Phrase.of("plan.unfinished", title), execution::isRunning, guard);
+        guard.follow(execution.status(), status -> status.outcome().ifPresent(_ -> guard.close()));
     }
 
     /// Tells what else is known of a running change.
@@ -204,8 +202,7 @@ public final class PlanService {
                 .ifPresent(execution -> execution.tell(what, share));
     }
 
-    private void showActivity(Entity subject, Phrase title, PlanRun execution) {
-        var id = id(subject);
+    private void showActivity(String id, Phrase title, PlanRun execution) {
         var shown = lifetime.child();
         shown.follow(
                 execution.status(),
@@ -231,7 +228,7 @@ public final class PlanService {
     private void ended(
             Entity subject, List<PlanOption> options, PlanRun execution, Outcome outcome) {
         execution.end(outcome);
-        running--;
+        running.values().remove(execution);
         if (lifetime.hasEnded()) {
             endedUnseen(outcome);
             return;
@@ -245,10 +242,7 @@ public final class PlanService {
                 .map(next -> choice(next.title(), () -> follow(subject, next)))
                 .ifPresent(choices::add);
         options.getFirst().next().apply(outcome).ifPresent(choices::add);
-        choices.add(
-                choice(
-                        Phrase.of("plan.details"),
-                        () -> show(subject, options, Optional.of(execution))));
+        choices.add(choice(Notice.DETAILS, () -> show(subject, options, Optional.of(execution))));
         tell(outcome, outcome.summary(), choices);
     }
 
@@ -264,14 +258,14 @@ public final class PlanService {
     }
 
     private void tell(Outcome outcome, Phrase summary, List<Notice.Choice> choices) {
-        shell.notices().add(new Notice(outcome.isDone() ? Tone.OK : Tone.DANGER, summary, choices));
+        shell.tell(new Notice(outcome.isDone() ? Tone.OK : Tone.DANGER, summary, choices));
     }
 
     /// Nothing more can be done about it here: another cluster is shown.
     private void endedUnseen(Outcome outcome) {
         var cluster = Phrase.verbatim(connection.connection().name());
         tell(outcome, new Phrase.Joined(": ", List.of(cluster, outcome.summary())), List.of());
-        if (running == 0) {
+        if (running.isEmpty()) {
             idle.run();
         }
     }
@@ -280,7 +274,7 @@ public final class PlanService {
     /// afterwards.
     public void whenIdle(Runnable listener) {
         idle = listener;
-        if (running == 0) {
+        if (running.isEmpty()) {
             listener.run();
         }
     }
@@ -336,14 +330,7 @@ public final class PlanService {
                 Optional<Content> covered) {
             this.subject = subject;
             this.options =
-                    options.stream()
-                            .map(option ->
-                                    new PlanOption(
-                                            option.title(),
-                                            () -> guarded(option.change().get()),
-                                            option.again(),
-                                            option.next()))
-                            .toList();
+                    options.stream().map(option -> option.map(PlanService.this::guarded)).toList();
             this.execution = execution;
             this.covered = covered;
         }

@@ -169,6 +169,34 @@ public interface StepPlan extends PlannedChange {
             };
         }
 
+        /// Copies a custom volume. Servers cannot cancel that: if the user has stopped it
+        /// meanwhile, the finished copy is deleted.
+        ///
+        /// @param copy its name and member; it does not exist yet
+        static void finishCopy(
+                ServerApi server,
+                String pool,
+                StorageVolume volume,
+                String targetPool,
+                StorageVolume copy,
+                Duration limit) {
+            var volumes = server.volumes();
+            finish(
+                    server,
+                    volumes.copy(pool, volume, targetPool, copy.name(), copy.location()),
+                    limit);
+            if (isStopped()) {
+                try {
+                    volumes.delete(targetPool, copy);
+                } catch (ClientException refusal) {
+                    throw new FailedException(
+                            Phrase.of("plan.copyLeft", copy.name()),
+                            FailedException.wordsOf(refusal));
+                }
+                throw new FailedException(Phrase.of("plan.stopped"));
+            }
+        }
+
         /// Moves a custom volume to another member. If the original is in use by now, whoever uses
         /// it goes on with it, and the copy is deleted. If it is deleted only in part, the copy
         /// stays.
@@ -179,7 +207,7 @@ public interface StepPlan extends PlannedChange {
                 String target,
                 Duration limit) {
             var volumes = server.volumes();
-            finish(server, volumes.copy(pool, volume, pool, volume.name(), target), limit);
+            finishCopy(server, pool, volume, pool, volume.on(target), limit);
             try {
                 volumes.delete(pool, volume);
             } catch (ClientException refusal) {

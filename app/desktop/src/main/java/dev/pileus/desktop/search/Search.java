@@ -43,6 +43,31 @@ public final class Search {
                 .toList();
     }
 
+    /// The nearest hits so far, as many as are shown. A source with thousands of candidates asks
+    /// [#accepts] before it spends anything on one. Of equally near hits the earlier ones stay.
+    public static final class Ranking {
+        private final List<SearchHit> hits = new ArrayList<>();
+
+        /// Whether a hit at this distance would be kept.
+        public boolean accepts(int distance) {
+            return hits.size() < MOST || distance < hits.getLast().distance();
+        }
+
+        /// Adds a hit, and drops the farthest one if there are too many.
+        public void add(SearchHit hit) {
+            hits.add(hit);
+            hits.sort(Comparator.comparingInt(SearchHit::distance));
+            if (hits.size() > MOST) {
+                hits.removeLast();
+            }
+        }
+
+        /// The hits, nearest first.
+        public Stream<SearchHit> stream() {
+            return hits.stream();
+        }
+    }
+
     /// Something found.
     ///
     /// @param title what stands first, e.g. the name

@@ -1,5 +1,6 @@
 package dev.pileus.desktop.search;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -41,10 +42,21 @@ public record SearchQuery(List<String> words) {
         return OptionalInt.of(distance);
     }
 
+    /// Returns whether a name was typed in full.
+    public boolean hasWord(String name) {
+        for (var word : words) {
+            if (word.equalsIgnoreCase(name)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /// What is left to be found when the words that occur in `text` are taken away.
     public SearchQuery without(String text) {
         var lower = text.toLowerCase(Locale.ROOT);
-        return new SearchQuery(words.stream().filter(word -> !lower.contains(word)).toList());
+        var rest = new ArrayList<>(words);
+        return rest.removeIf(lower::contains) ? new SearchQuery(rest) : this;
     }
 
     private static int distance(String word, String text) {

@@ -3,6 +3,7 @@ package dev.pileus.desktop.shell;
 import dev.pileus.desktop.actions.Entity;
 import dev.pileus.desktop.i18n.Messages;
 import dev.pileus.desktop.i18n.Phrase;
+import dev.pileus.desktop.theme.Icons;
 import java.util.Comparator;
 import java.util.Set;
 import javafx.geometry.Pos;
@@ -13,7 +14,6 @@ import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
-import org.kordamp.ikonli.javafx.FontIcon;
 
 /// What the cluster picker offers: clusters, and what can be done to get another one.
 final class ClusterMenu {
@@ -44,7 +44,7 @@ final class ClusterMenu {
             menu.getItems().add(new SeparatorMenuItem());
         }
         for (var way : ways) {
-            var item = new MenuItem(null, line(new FontIcon(way.icon()), label(way.title())));
+            var item = new MenuItem(null, line(Icons.of(way.icon()), label(way.title())));
             item.setOnAction(_ -> way.run().accept(new Entity.Console()));
             menu.getItems().add(item);
         }

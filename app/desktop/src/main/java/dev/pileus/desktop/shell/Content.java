@@ -18,4 +18,9 @@ public interface Content {
     default Optional<Content> covered() {
         return Optional.empty();
     }
+
+    /// Returns whether what it covers goes on working meanwhile.
+    default boolean leavesCoveredRunning() {
+        return false;
+    }
 }

@@ -4,6 +4,7 @@ import dev.pileus.desktop.FxThread;
 import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.i18n.Messages;
 import dev.pileus.desktop.shell.ShellWindow.PaneSizes;
+import dev.pileus.desktop.theme.Icons;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,6 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
-import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
 /// The places of the window and what stands in them.
@@ -117,7 +117,7 @@ final class FrameController {
 
     private void goHome() {
         var scene = root.getScene();
-        if (scene != null && shell.dialog().get().isEmpty()) {
+        if (scene != null && !lifetime.hasEnded() && shell.dialog().get().isEmpty()) {
             KeyboardHome.focus(scene);
         }
     }
@@ -201,7 +201,7 @@ final class FrameController {
         }
 
         private Button dismissal(Notice notice) {
-            var button = new Button("", new FontIcon(MaterialDesignC.CLOSE));
+            var button = new Button("", Icons.of(MaterialDesignC.CLOSE));
             button.getStyleClass().add("tool");
             button.setAccessibleText(messages.text("shell.notice.dismiss"));
             button.setOnAction(_ -> notices.remove(notice));

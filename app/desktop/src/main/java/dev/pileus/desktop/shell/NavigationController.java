@@ -2,6 +2,7 @@ package dev.pileus.desktop.shell;
 
 import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.i18n.Messages;
+import dev.pileus.desktop.theme.Icons;
 import java.util.Locale;
 import java.util.Optional;
 import javafx.css.PseudoClass;
@@ -14,7 +15,6 @@ import javafx.scene.control.Separator;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
-import org.kordamp.ikonli.javafx.FontIcon;
 
 /// The list of views on the left: only those that exist.
 final class NavigationController {
@@ -61,7 +61,7 @@ final class NavigationController {
         count.getStyleClass().add("count");
         count.setMinWidth(Label.USE_PREF_SIZE);
         drawn.follow(view.badge(), badge -> show(badge, count));
-        var icon = new FontIcon(view.icon());
+        var icon = Icons.of(view.icon());
         var line = new HBox(10, icon, name, count);
         line.setAlignment(Pos.CENTER_LEFT);
         var button = new Button(null, line);

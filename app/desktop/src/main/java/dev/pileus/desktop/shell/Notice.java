@@ -14,6 +14,9 @@ public record Notice(Tone tone, Phrase text, List<Choice> choices) {
     /// The title of a choice that takes back what the notice tells of. Ctrl+Z chooses it.
     public static final Phrase UNDO = Phrase.of("plan.undo");
 
+    /// The title of a choice that only shows more.
+    public static final Phrase DETAILS = Phrase.of("plan.details");
+
     public Notice {
         choices = List.copyOf(choices);
     }

@@ -4,6 +4,7 @@ import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.i18n.Messages;
 import dev.pileus.desktop.search.Search;
 import dev.pileus.desktop.search.Search.SearchHit;
+import dev.pileus.desktop.theme.Icons;
 import java.util.function.Consumer;
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
@@ -16,6 +17,7 @@ import javafx.scene.layout.Pane;
 import javafx.scene.layout.Priority;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.javafx.FontIcon;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignM;
 
 /// The field at the top and the list that drops from it: type, go up and down, Enter does it. The
 /// list is part of the window, not a window of its own: those have no shadows everywhere.
@@ -124,7 +126,7 @@ final class SearchField {
 
     /// One line of what was found.
     private static final class HitCell extends ListCell<SearchHit> {
-        private final FontIcon icon = new FontIcon();
+        private final FontIcon icon = Icons.of(MaterialDesignM.MAGNIFY);
         private final Label title = new Label();
         private final Label detail = new Label();
         private final HBox line = new HBox(12, icon, title, detail);

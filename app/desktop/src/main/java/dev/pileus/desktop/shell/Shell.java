@@ -50,6 +50,7 @@ public final class Shell {
     private final ObjectProperty<Optional<Content>> welcome =
             new SimpleObjectProperty<>(Optional.of(this::welcome));
     private final ObjectProperty<Optional<Content>> dialog = empty();
+    private final UnfinishedWork unfinished = new UnfinishedWork(dialog);
     private final BooleanProperty inspectorOpen = new SimpleBooleanProperty(true);
     private final BooleanProperty activityOpen = new SimpleBooleanProperty(true);
     private final ObservableList<Notice> notices = FXCollections.observableArrayList();
@@ -160,6 +161,10 @@ public final class Shell {
         return dialog;
     }
 
+    public UnfinishedWork unfinished() {
+        return unfinished;
+    }
+
     /// Says that the user waits for something, until the returned handle is closed.
     public Wait await(Phrase what) {
         waits.add(what);
@@ -170,12 +175,17 @@ public final class Shell {
     public void perform(Action action, Entity entity) {
         action.hindrance(entity)
                 .map(why -> Notice.of(Tone.CAUTION, why))
-                .ifPresentOrElse(this::tellAgain, () -> action.run().accept(entity));
+                .ifPresentOrElse(this::tell, () -> action.run().accept(entity));
     }
 
-    /// What was told already comes to the top.
-    private void tellAgain(Notice notice) {
-        notices.remove(notice);
+    /// Shows a notice on top. It replaces an equal one, and earlier successes that offer nothing
+    /// beyond their details.
+    public void tell(Notice notice) {
+        notices.removeIf(old ->
+                old.equals(notice)
+                        || (old.tone() == Tone.OK
+                                && old.choices().stream()
+                                        .allMatch(one -> one.title().equals(Notice.DETAILS))));
         notices.add(notice);
     }
 
@@ -257,14 +267,27 @@ public final class Shell {
         private Stream<SearchHit> hit(
                 Action action, Entity target, SearchQuery query, Messages messages) {
             var title = messages.text(action.title());
-            return query.distance(title + " " + target.name()).stream()
-                    .mapToObj(distance ->
-                            new SearchHit(
-                                    action.icon(),
-                                    title,
-                                    target.name(),
-                                    distance,
-                                    () -> shell.perform(action, target)));
+            var name =
+                    target instanceof Entity.Several(var all)
+                            ? messages.text("inspector.several", all.size())
+                            : shell.projects().qualify(target.name(), target.project());
+            // ranked as it would be if it were not selected
+            var rest =
+                    target.all().size() == 1 && query.hasWord(target.name())
+                            ? query.without(target.name())
+                            : query;
+            var byTitle = rest.distance(title.replace("…", ""));
+            return (byTitle.isPresent() && !rest.isEmpty()
+                            ? byTitle
+                            : query.distance(title + " " + name))
+                    .stream()
+                            .mapToObj(distance ->
+                                    new SearchHit(
+                                            action.icon(),
+                                            title,
+                                            name,
+                                            distance,
+                                            () -> shell.perform(action, target)));
         }
     }
 

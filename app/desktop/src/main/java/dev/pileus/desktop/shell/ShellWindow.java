@@ -19,6 +19,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.stage.Screen;
 import javafx.stage.Stage;
+import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
 /// The main window: draws a [Shell], again from the start when the language changes, and remembers
@@ -61,14 +62,35 @@ public final class ShellWindow {
         show();
     }
 
+    public Stage stage() {
+        return stage;
+    }
+
+    /// Builds and styles the content ahead of opening, while there is nothing else to do.
+    public void prepare() {
+        build();
+        scene.getRoot().applyCss();
+    }
+
+    private void build() {
+        if (frame == null) {
+            shell.look().dress(scene, lifetime);
+            lifetime.follow(shell.messages(), this::draw);
+        }
+    }
+
     private void show() {
-        shell.look().dress(scene, lifetime);
-        lifetime.follow(shell.messages(), this::draw);
+        build();
         new WindowKeys(shell, scene).install();
         stage.getIcons().setAll(WindowIcons.all());
         stage.setScene(scene);
         stage.setMinWidth(LEAST_WIDTH);
         stage.setMinHeight(LEAST_HEIGHT);
+        stage.setOnCloseRequest(request -> {
+            request.consume();
+            shell.unfinished()
+                    .beforeQuitting(() -> List.copyOf(Window.getWindows()).forEach(Window::hide));
+        });
         stage.setOnHidden(_ -> close());
         stage.show();
         KeyboardHome.focus(scene);

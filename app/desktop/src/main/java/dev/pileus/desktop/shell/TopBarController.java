@@ -48,6 +48,9 @@ final class TopBarController {
 
     private static final double BRAND_WIDTH = 132;
 
+    /// What the project picker takes, and the mark of a connection.
+    private static final double EXTRA_WIDTH = 120;
+
     private final Shell shell;
     private final Messages messages;
     private final Lifetime lifetime;
@@ -87,7 +90,9 @@ final class TopBarController {
         lifetime.follow(shell.mark(), this::showMark);
         lifetime.follow(shell.quorum(), pill -> show(pill, quorum));
         lifetime.follow(shell.certificate(), pill -> show(pill, certificate));
-        lifetime.follow(bar.widthProperty(), this::makeRoom);
+        lifetime.follow(bar.widthProperty(), _ -> makeRoom());
+        lifetime.follow(project.visibleProperty(), _ -> makeRoom());
+        lifetime.follow(mark.visibleProperty(), _ -> makeRoom());
         lifetime.follow(shell.waits(), this::showWait);
         lifetime.follow(search.widthProperty(), this::promptSearch);
         new SearchField(search, shell.search(), messages, layer, lifetime);
@@ -134,8 +139,14 @@ final class TopBarController {
         project.setText(projectName(chosen));
     }
 
-    private void makeRoom(Number width) {
-        boolean detailed = width.doubleValue() >= ROOM_FOR_DETAILS;
+    private double room() {
+        return bar.getWidth()
+                - (project.isVisible() ? EXTRA_WIDTH : 0)
+                - (mark.isVisible() ? EXTRA_WIDTH : 0);
+    }
+
+    private void makeRoom() {
+        boolean detailed = room() >= ROOM_FOR_DETAILS;
         for (var part : List.of(brandName, clusterDetail)) {
             part.setVisible(detailed);
             part.setManaged(detailed);
@@ -184,7 +195,7 @@ final class TopBarController {
         label.setVisible(pill.isPresent());
         label.setManaged(pill.isPresent());
         pill.ifPresent(verdict -> {
-            boolean roomy = bar.getWidth() >= ROOM_FOR_VERDICTS;
+            boolean roomy = room() >= ROOM_FOR_VERDICTS;
             label.setText(messages.text(roomy ? verdict.text() : verdict.brief()));
             label.setAccessibleText(messages.text(verdict.text()));
             label.setTooltip(new Tooltip(messages.text(verdict.hint())));
@@ -233,6 +244,11 @@ final class TopBarController {
 
         public StringProperty chosen() {
             return chosen;
+        }
+
+        /// Adds the project to a name, if the cluster has several.
+        public String qualify(String name, String project) {
+            return offered.size() > 1 && !project.isEmpty() ? name + " (" + project + ")" : name;
         }
 
         /// Whether something is shown; what belongs to no project always is.

@@ -4,6 +4,7 @@ import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.actions.Entity;
 import dev.pileus.desktop.i18n.Messages;
+import dev.pileus.desktop.theme.Icons;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -17,7 +18,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
-import org.kordamp.ikonli.javafx.FontIcon;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
 /// The page of a console without a cluster: the clusters that are known, and ways to get one.
 final class WelcomeController {
@@ -54,7 +55,7 @@ final class WelcomeController {
     }
 
     private Node way(Action action) {
-        var button = new Button(messages.text(action.title()), new FontIcon(action.icon()));
+        var button = new Button(messages.text(action.title()), Icons.of(action.icon()));
         button.setId("way-" + action.id().replace('.', '-'));
         button.setOnAction(_ -> action.run().accept(new Entity.Console()));
         return button;
@@ -93,7 +94,7 @@ final class WelcomeController {
         detail.getStyleClass().add("picker-detail");
         detail.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(detail, Priority.ALWAYS);
-        var line = new HBox(10, dot, name, detail, new FontIcon("mdi2c-chevron-right"));
+        var line = new HBox(10, dot, name, detail, Icons.of(MaterialDesignC.CHEVRON_RIGHT));
         line.setAlignment(Pos.CENTER_LEFT);
         var button = new Button(null, line);
         button.setId("known-" + entry.name());

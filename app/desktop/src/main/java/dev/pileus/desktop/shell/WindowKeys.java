@@ -109,8 +109,8 @@ final class WindowKeys {
 
     private boolean acts(KeyEvent key, Entity target) {
         var action =
-                shell.actions().offeredFor(target).stream()
-                        .filter(offered -> isFor(offered, key))
+                shell.actions().all().stream()
+                        .filter(one -> isFor(one, key) && one.offered().test(target))
                         .findFirst();
         action.ifPresent(offered -> shell.perform(offered, target));
         return action.isPresent();

@@ -12,12 +12,17 @@ public enum Tone {
     CAUTION,
     DANGER;
 
+    private final String styleClass = "tone-" + name().toLowerCase(Locale.ROOT);
+
     public String styleClass() {
-        return "tone-" + name().toLowerCase(Locale.ROOT);
+        return styleClass;
     }
 
     /// Gives a node this tone and no other.
     public void paint(Node node) {
+        if (node.getStyleClass().contains(styleClass)) {
+            return; // any change of its classes has it matched against all rules again
+        }
         node.getStyleClass().removeAll(Stream.of(values()).map(Tone::styleClass).toList());
         node.getStyleClass().add(styleClass());
     }

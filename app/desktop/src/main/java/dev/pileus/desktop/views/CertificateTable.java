@@ -7,6 +7,7 @@ import dev.pileus.client.CertificateCalls;
 import dev.pileus.desktop.actions.Entity;
 import dev.pileus.desktop.cluster.ClusterCertificate;
 import dev.pileus.desktop.cluster.ClusterStatus;
+import dev.pileus.desktop.i18n.NaturalOrder;
 import dev.pileus.desktop.i18n.Phrase;
 import dev.pileus.desktop.shell.CountBadge;
 import dev.pileus.desktop.shell.View;

@@ -2,6 +2,8 @@ package dev.pileus.desktop.views;
 
 import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.Screens;
+import dev.pileus.desktop.actions.Entity;
+import dev.pileus.desktop.cluster.EntitySource;
 import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.desktop.i18n.Phrase;
 import dev.pileus.desktop.settings.Settings;
@@ -11,6 +13,7 @@ import dev.pileus.desktop.shell.View;
 import dev.pileus.model.store.ClusterImage;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 
 /// Hangs the tables into the window.
 public final class ClusterViews {
@@ -40,6 +43,22 @@ public final class ClusterViews {
                         new OperationTable(),
                         new WarningTable());
         listings.forEach(listing -> shell.views().add(view(listing), lifetime));
+        lifetime.follow(
+                shell.views().shown(),
+                view ->
+                        view.ifPresent(shown ->
+                                keepSelectionIf(one -> EntitySource.appearsIn(one, shown))));
+        lifetime.follow(
+                shell.projects().chosen(),
+                _ -> keepSelectionIf(one -> shell.projects().shows(one.project())));
+    }
+
+    /// Keys such as Delete must not reach what has gone out of sight.
+    private void keepSelectionIf(Predicate<Entity> visible) {
+        if (!shell.selection().entity().get().map(Entity::all).orElse(List.of()).stream()
+                .allMatch(visible)) {
+            shell.selection().clear();
+        }
     }
 
     private <T> View view(TableDefinition<T> listing) {
@@ -48,7 +67,10 @@ public final class ClusterViews {
                 listing.place(),
                 listing.icon(),
                 Phrase.of("views." + name + ".title"),
-                cluster.image().map(image -> badge(listing, image)),
+                shell.projects()
+                        .chosen()
+                        .flatMap(project ->
+                                cluster.image().map(image -> badge(listing, image, project))),
                 (messages, lifetime) ->
                         Screens.VIEWS_TABLE.open(
                                 messages,
@@ -57,10 +79,13 @@ public final class ClusterViews {
     }
 
     /// No number where nothing could be read: that is not the same as none.
-    private static CountBadge badge(TableDefinition<?> listing, ClusterImage image) {
+    private static CountBadge badge(
+            TableDefinition<?> listing, ClusterImage image, String project) {
         boolean unread =
-                listing.rows(image).isEmpty()
-                        && image.unread().stream().anyMatch(one -> one.part() == listing.part());
-        return unread ? CountBadge.NONE : listing.badge(image);
+                image.unread().stream().anyMatch(one -> one.part() == listing.part())
+                        && listing.rows(image).isEmpty();
+        return unread
+                ? CountBadge.NONE
+                : project.isEmpty() ? listing.badge(image) : listing.badge(image, project);
     }
 }

@@ -1,6 +1,7 @@
 package dev.pileus.desktop.views;
 
 import dev.pileus.desktop.i18n.Messages;
+import dev.pileus.desktop.i18n.NaturalOrder;
 import dev.pileus.desktop.i18n.Phrase;
 import dev.pileus.desktop.theme.Tone;
 import java.time.Instant;

@@ -16,7 +16,7 @@ final class ColumnFit {
 
     private static final double WIDEST = 300;
 
-    /// What the last column keeps, however little room there is.
+    /// What the last column keeps, however little room there is; more if its head is wider.
     private static final double LEAST = 80;
 
     /// Of a cell, with a little to spare.
@@ -50,12 +50,16 @@ final class ColumnFit {
     ///
     /// @param graphic what stands before the text
     void makeRoom(TableColumn<?, ?> column, String text, double graphic) {
-        ruler.setText(text);
-        double width = Math.min(WIDEST, ruler.getLayoutBounds().getWidth() + graphic + PADDING);
+        double width = Math.min(WIDEST, measure(text) + graphic);
         if (width > needed.getOrDefault(column, 0.0)) {
             needed.put(column, width);
             fit();
         }
+    }
+
+    private double measure(String text) {
+        ruler.setText(text);
+        return ruler.getLayoutBounds().getWidth() + PADDING;
     }
 
     /// The width that the user gave a column, apart from what it takes as the last one; 0 for none.
@@ -94,7 +98,10 @@ final class ColumnFit {
             room -= width(column);
         }
         var last = visible.getLast();
-        double least = chosen.getOrDefault(last, Math.min(LEAST, width(last)));
+        double least =
+                chosen.getOrDefault(
+                        last,
+                        Math.max(Math.min(LEAST, width(last)), Math.ceil(measure(last.getText()))));
         last.setPrefWidth(Math.max(least, Math.floor(room)));
         fitting = false;
     }

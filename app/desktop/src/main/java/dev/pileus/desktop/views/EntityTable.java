@@ -8,6 +8,8 @@ import dev.pileus.desktop.views.TableController.ColumnMemory;
 import dev.pileus.desktop.views.TableController.TableFilter;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -16,7 +18,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import javafx.collections.ListChangeListener;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.SelectionMode;
@@ -45,6 +46,7 @@ final class EntityTable<T> {
     private final Map<Column<T>, TableColumn<EntityRow<T>, T>> columns = new LinkedHashMap<>();
     private final ColumnFit fit;
     private TableFilter filter = TableFilter.parse("");
+    private List<EntityRow<T>> sorted = List.of();
     private boolean arranging;
 
     /// @param columns as the user had them
@@ -69,7 +71,12 @@ final class EntityTable<T> {
             fit.choose(shown, state.width());
         }
         fit.install();
-        view.setSortPolicy(_ -> arrange());
+        // after a sort policy the table would compare each selected row with every other
+        view.setOnSort(event -> {
+            event.consume();
+            sort();
+            arrange();
+        });
         view.setContextMenu(new ContextMenu());
         // A filter: the menu must be filled before the table shows it.
         view.addEventFilter(ContextMenuEvent.CONTEXT_MENU_REQUESTED, _ -> offerActions());
@@ -80,9 +87,11 @@ final class EntityTable<T> {
     }
 
     void update(List<T> values) {
-        rows.update(values);
-        columns.forEach(this::makeRoom);
-        arrange();
+        if (rows.update(values)) {
+            columns.forEach(this::makeRoom);
+            sort();
+            arrange();
+        }
     }
 
     private void makeRoom(Column<T> column, TableColumn<EntityRow<T>, T> shown) {
@@ -96,12 +105,15 @@ final class EntityTable<T> {
 
     void narrow(TableFilter wanted) {
         filter = wanted;
+        if (wanted.isEmpty()) {
+            sorted.forEach(EntityRow::forgetText);
+        }
         arrange();
     }
 
-    /// How many rows there are, shown or not.
-    int size() {
-        return rows.all().size();
+    /// Returns all rows, shown or not.
+    Collection<EntityRow<T>> all() {
+        return rows.all();
     }
 
     /// Marks what was selected elsewhere, where it is among the rows.
@@ -141,9 +153,9 @@ final class EntityTable<T> {
         return shown;
     }
 
-    /// Puts the rows in order; touches the table only where that changes something.
-    private boolean arrange() {
-        var wanted = inOrder(rows.all());
+    /// Shows the rows that pass the filter; touches the table only where that changes something.
+    private void arrange() {
+        var wanted = sorted.stream().filter(this::isLet).toList();
         var items = view.getItems();
         if (!items.equals(wanted)) {
             arranging = true;
@@ -152,21 +164,26 @@ final class EntityTable<T> {
             view.getSelectionModel().clearSelection();
             selected.ifPresent(one -> select(one.all()));
             arranging = false;
+            if (!selected().equals(selected)) {
+                choose(); // actions must not reach rows that are hidden now
+            }
         }
-        return true;
     }
 
-    private List<EntityRow<T>> inOrder(Collection<EntityRow<T>> all) {
-        var let = all.stream().filter(this::isLet);
+    private void sort() {
         var order = view.getComparator();
-        return order == null ? let.toList() : let.sorted(order).toList();
+        sorted =
+                order == null
+                        ? List.copyOf(rows.all())
+                        : rows.all().stream().sorted(order).toList();
     }
 
     private boolean isLet(EntityRow<T> row) {
-        return filter.isEmpty() || filter.lets(field -> fields.of(row.value().get(), field));
+        return filter.isEmpty() || filter.lets(field -> fields.of(row, field));
     }
 
-    private void select(List<Entity> wanted) {
+    private void select(List<Entity> entities) {
+        var wanted = new HashSet<>(entities);
         var items = view.getItems();
         int[] indices =
                 IntStream.range(0, items.size())
@@ -187,7 +204,7 @@ final class EntityTable<T> {
 
     private void choose() {
         if (!arranging) {
-            selected().ifPresent(shell.selection()::select);
+            selected().ifPresentOrElse(shell.selection()::select, shell.selection()::clear);
         }
     }
 
@@ -210,7 +227,11 @@ final class EntityTable<T> {
             this.listing = listing;
         }
 
-        void update(List<T> values) {
+        /// Returns whether anything has changed.
+        boolean update(List<T> values) {
+            if (values.equals(all().stream().map(row -> row.value().get()).toList())) {
+                return false;
+            }
             var next = LinkedHashMap.<Entity, EntityRow<T>>newLinkedHashMap(values.size());
             for (var value : values) {
                 var entity = listing.entity(value);
@@ -223,6 +244,7 @@ final class EntityTable<T> {
                 }
             }
             rows = next;
+            return true;
         }
 
         Collection<EntityRow<T>> all() {
@@ -234,6 +256,7 @@ final class EntityTable<T> {
     /// language, values as shown and as the server calls them.
     private static final class FieldTexts<T> {
         private final List<Column<T>> columns;
+        private final Map<String, List<Column<T>>> byField = new HashMap<>();
         private final Messages messages;
 
         FieldTexts(List<Column<T>> columns, Messages messages) {
@@ -241,14 +264,17 @@ final class EntityTable<T> {
             this.messages = messages;
         }
 
-        /// Texts of a field.
+        /// The texts of a field, in lower case.
         ///
         /// @param field in lower case; the beginning is enough; empty: all fields
-        List<String> of(T row, String field) {
-            return columns.stream()
-                    .filter(column -> isCalled(column, field))
-                    .flatMap(column -> texts(column, row))
-                    .toList();
+        String of(EntityRow<T> row, String field) {
+            return field.isEmpty()
+                    ? row.text(value -> join(columns, value))
+                    : join(byField.computeIfAbsent(field, this::columnsCalled), row.value().get());
+        }
+
+        private List<Column<T>> columnsCalled(String field) {
+            return columns.stream().filter(column -> isCalled(column, field)).toList();
         }
 
         private boolean isCalled(Column<T> column, String field) {
@@ -256,8 +282,14 @@ final class EntityTable<T> {
                     || messages.text(column.titleKey()).toLowerCase(Locale.ROOT).startsWith(field);
         }
 
-        private Stream<String> texts(Column<T> column, T row) {
-            return Stream.of(messages.text(column.text().apply(row)), column.raw().apply(row));
+        /// One text on each line, so that nothing typed matches across two.
+        private String join(List<Column<T>> wanted, T row) {
+            var text = new StringBuilder();
+            for (var column : wanted) {
+                text.append(messages.text(column.text().apply(row))).append('\n');
+                text.append(column.raw().apply(row)).append('\n');
+            }
+            return text.toString().toLowerCase(Locale.ROOT);
         }
     }
 
@@ -267,33 +299,38 @@ final class EntityTable<T> {
         private final Column<T> column;
         private final Messages messages;
         private final Region dot = new Region();
-        private final Tooltip whole = new Tooltip();
+        private @Nullable Tooltip whole;
 
         ValueCell(Column<T> column, Messages messages) {
             this.column = column;
             this.messages = messages;
             dot.getStyleClass().add("dot");
-            textTruncatedProperty().subscribe(cut -> setTooltip(cut ? whole : null));
+            dot.setVisible(false);
+            column.manner().dot().ifPresent(_ -> setGraphic(dot));
+            textTruncatedProperty().subscribe(cut -> setTooltip(cut ? whole() : null));
             getStyleClass().add("column-" + column.id());
             if (column.manner().code()) {
                 getStyleClass().add("mono");
             }
         }
 
+        /// Made on demand: a tooltip is a window with a scene of its own.
+        private Tooltip whole() {
+            if (whole == null) {
+                whole = new Tooltip();
+                whole.textProperty().bind(textProperty());
+            }
+            return whole;
+        }
+
         @Override
         protected void updateItem(@Nullable T value, boolean empty) {
             super.updateItem(value, empty);
-            if (value == null || empty) {
-                setText(null);
-                setGraphic(null);
-                return;
+            dot.setVisible(value != null); // if it were removed, it would have to be styled again
+            setText(value == null ? null : messages.text(column.text().apply(value)));
+            if (value != null) {
+                column.manner().dot().ifPresent(tone -> tone.apply(value).paint(dot));
             }
-            var text = messages.text(column.text().apply(value));
-            setText(text);
-            whole.setText(text);
-            var tone = column.manner().dot();
-            tone.ifPresent(of -> of.apply(value).paint(dot));
-            setGraphic(tone.isPresent() ? dot : null);
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.pileus.desktop.views;
 
 import dev.pileus.api.ClusterGroup;
 import dev.pileus.desktop.actions.Entity;
+import dev.pileus.desktop.i18n.NaturalOrder;
 import dev.pileus.desktop.shell.CountBadge;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.model.store.ClusterImage;

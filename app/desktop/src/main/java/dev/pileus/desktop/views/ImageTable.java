@@ -17,7 +17,11 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 /// What instances are made from, of all projects.
 final class ImageTable implements TableDefinition<ImageTable.Held> {
     /// An image and where it lies.
-    record Held(Image image, Phrase copies, boolean isOnlyCopy) {}
+    record Held(Image image, Phrase copies, boolean isOnlyCopy, boolean isReplicated) {
+        Tone tone() {
+            return isOnlyCopy ? Tone.CAUTION : isReplicated ? Tone.OK : Tone.NEUTRAL;
+        }
+    }
 
     @Override
     public View.Place place() {
@@ -43,7 +47,7 @@ final class ImageTable implements TableDefinition<ImageTable.Held> {
                 Column.of("architecture", held -> held.image().architecture()),
                 Column.bytes("size", held -> held.image().size()),
                 Column.word("copies", Held::copies, held -> held.isOnlyCopy() ? "only" : "")
-                        .dotted(held -> held.isOnlyCopy() ? Tone.CAUTION : Tone.NEUTRAL),
+                        .dotted(Held::tone),
                 Column.<Held>of("fingerprint", held -> entity(held).name()).code(),
                 Column.moment("uploaded", held -> held.image().uploadedAt()),
                 Column.of("project", held -> held.image().project()),
@@ -64,7 +68,8 @@ final class ImageTable implements TableDefinition<ImageTable.Held> {
                         new Held(
                                 one,
                                 ImageTexts.copies(one, image),
-                                ImageTexts.isOnlyCopy(one, image)))
+                                ImageTexts.isOnlyCopy(one, image),
+                                image.definitions().holders(one).size() > 1))
                 .toList();
     }
 
@@ -81,5 +86,12 @@ final class ImageTable implements TableDefinition<ImageTable.Held> {
     @Override
     public CountBadge badge(ClusterImage image) {
         return CountBadge.of(image.definitions().images().size());
+    }
+
+    @Override
+    public CountBadge badge(ClusterImage image, String project) {
+        var home = image.definitions().home(project, "features.images");
+        var own = image.definitions().images().stream().filter(one -> one.project().equals(home));
+        return CountBadge.of(own.count());
     }
 }

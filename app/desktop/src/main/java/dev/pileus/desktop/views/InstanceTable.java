@@ -3,8 +3,10 @@ package dev.pileus.desktop.views;
 import dev.pileus.api.Instance;
 import dev.pileus.desktop.actions.Entity;
 import dev.pileus.desktop.cluster.InstanceAddresses;
+import dev.pileus.desktop.cluster.InstanceStates;
 import dev.pileus.desktop.cluster.MobilityTexts;
 import dev.pileus.desktop.cluster.States;
+import dev.pileus.desktop.i18n.Phrase;
 import dev.pileus.desktop.shell.CountBadge;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.model.plan.InstancePrediction;
@@ -22,7 +24,22 @@ final class InstanceTable implements TableDefinition<InstanceTable.Row> {
     ///
     /// @param silent whether its member does not answer
     /// @param hindrance what keeps it on its member; empty when it can move
-    record Row(Instance instance, boolean silent, Optional<Reason> hindrance) {}
+    record Row(
+            Instance instance,
+            List<String> ipv4,
+            List<String> ipv6,
+            boolean silent,
+            Optional<Reason> hindrance) {
+        /// Drops the counters of the state, which would have the table sorted after every poll.
+        static Row of(Instance instance, boolean silent, Optional<Reason> hindrance) {
+            return new Row(
+                    instance.state() == null ? instance : instance.withState(null),
+                    InstanceAddresses.ipv4(instance),
+                    InstanceAddresses.ipv6(instance),
+                    silent,
+                    hindrance);
+        }
+    }
 
     @Override
     public View.Place place() {
@@ -49,8 +66,8 @@ final class InstanceTable implements TableDefinition<InstanceTable.Row> {
                         row -> States.name(row.instance(), row.silent()),
                         row -> row.instance().status()),
                 Column.of("location", row -> row.instance().location()),
-                Column.of("ipv4", row -> String.join(", ", InstanceAddresses.ipv4(row.instance()))),
-                Column.of("ipv6", row -> String.join(", ", InstanceAddresses.ipv6(row.instance()))),
+                Column.of("ipv4", row -> String.join(", ", row.ipv4())),
+                Column.<Row>of("ipv6", row -> String.join(", ", row.ipv6())).spare(),
                 Column.word(
                         "type", row -> States.type(row.instance()), row -> row.instance().type()),
                 Column.of("project", row -> row.instance().project()),
@@ -63,12 +80,19 @@ final class InstanceTable implements TableDefinition<InstanceTable.Row> {
     }
 
     @Override
+    public Optional<Phrase> filterCaution(String filter, int rows) {
+        return rows > InstanceStates.MOST_WATCHED && filter.matches(".*(ip(v[46]?)?:|\\d\\.).*")
+                ? Optional.of(Phrase.of("views.instances.addresses"))
+                : Optional.empty();
+    }
+
+    @Override
     public List<Row> rows(ClusterImage image) {
         var silent = States.silent(image);
         var forecast = new InstancePrediction(image);
         return image.instances().stream()
                 .map(instance ->
-                        new Row(
+                        Row.of(
                                 instance,
                                 silent.contains(instance.location()),
                                 forecast.hindrance(instance)))
@@ -88,5 +112,11 @@ final class InstanceTable implements TableDefinition<InstanceTable.Row> {
     @Override
     public CountBadge badge(ClusterImage image) {
         return CountBadge.of(image.instances().size());
+    }
+
+    @Override
+    public CountBadge badge(ClusterImage image, String project) {
+        var own = image.instances().stream().filter(one -> one.project().equals(project));
+        return CountBadge.of(own.count());
     }
 }

@@ -62,4 +62,11 @@ final class ProfileTable implements TableDefinition<Profile> {
     public CountBadge badge(ClusterImage image) {
         return CountBadge.of(image.definitions().profiles().size());
     }
+
+    @Override
+    public CountBadge badge(ClusterImage image, String project) {
+        var home = image.definitions().home(project, "features.profiles");
+        var own = image.definitions().profiles().stream().filter(one -> one.project().equals(home));
+        return CountBadge.of(own.count());
+    }
 }

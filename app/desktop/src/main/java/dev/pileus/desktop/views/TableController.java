@@ -14,11 +14,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javafx.fxml.FXML;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextField;
+import javafx.scene.control.skin.VirtualFlow;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.VBox;
@@ -78,18 +80,48 @@ final class TableController<T> {
         table.addEventFilter(KeyEvent.KEY_PRESSED, this::begin);
         table.setOnKeyPressed(press -> inspect(press.getCode() == KeyCode.ENTER));
         table.setOnMouseClicked(click -> inspect(click.getClickCount() == 2));
-        lifetime.follow(cluster.image(), _ -> show());
+        watchStates();
+        lifetime.follow(cluster.states().image(), _ -> show());
         lifetime.follow(root.sceneProperty(), _ -> show());
         lifetime.follow(shell.projects().chosen(), _ -> show());
         lifetime.follow(shell.selection().entity(), rows::mark);
         lifetime.atEnd(() -> ColumnMemory.remember(settings, name, rows.columns()));
     }
 
+    private void watchStates() {
+        var states = cluster.states();
+        var position =
+                table.skinProperty()
+                        .flatMap(_ ->
+                                ((VirtualFlow<?>) table.lookup(".virtual-flow")).positionProperty())
+                        .orElse(0);
+        states.watch(() -> rowsFrom(position.getValue().doubleValue()), lifetime);
+        lifetime.follow(table.getItems(), states::update);
+        lifetime.follow(root.sceneProperty(), _ -> states.update());
+        lifetime.follow(position, _ -> states.update());
+    }
+
+    /// Returns the rows from the first visible one on, then all others; none while the table is
+    /// hidden.
+    ///
+    /// @param position of the scroll bar, from 0 to 1
+    private Stream<Entity> rowsFrom(double position) {
+        if (root.getScene() == null) {
+            return Stream.empty();
+        }
+        var items = table.getItems();
+        double hidden = items.size() - table.getHeight() / table.getFixedCellSize();
+        int first = Math.clamp((long) (position * hidden), 0, items.size());
+        return Stream.concat(items.subList(first, items.size()).stream(), rows.all().stream())
+                .map(EntityRow::entity)
+                .distinct();
+    }
+
     private void show() {
         if (root.getScene() == null) {
             return;
         }
-        var image = cluster.image().get();
+        var image = cluster.states().image().getValue();
         rows.update(
                 listing.rows(image).stream()
                         .filter(row -> isShown(listing.entity(row), image))
@@ -120,13 +152,14 @@ final class TableController<T> {
     }
 
     private void describe(ClusterImage image) {
-        int all = rows.size();
+        int all = rows.all().size();
         int shown = table.getItems().size();
         var numbers = messages.quantities();
         var told = shown == all ? numbers.number(all) : messages.text("views.count", shown, all);
         count.setText(all == 0 ? "" : told);
         table.setPlaceholder(hints.placeholder(image, filter.getText()));
-        var warning = hints.caution(image, all == 0);
+        var limit = listing.filterCaution(filter.getText(), all).map(messages::text).orElse("");
+        var warning = (hints.caution(image, all == 0) + " " + limit).strip();
         caution.setText(warning);
         caution.setVisible(!warning.isBlank());
         caution.setManaged(!warning.isBlank());
@@ -235,14 +268,15 @@ final class TableController<T> {
 
         /// Whether a row is shown.
         ///
-        /// @param fields the row's texts by the name of the field; the empty name asks for all of
-        ///   them
-        boolean lets(Function<String, List<String>> fields) {
-            return tokens.stream()
-                    .allMatch(token ->
-                            token.wanted()
-                                    == fields.apply(token.field()).stream()
-                                            .anyMatch(text -> lower(text).contains(token.value())));
+        /// @param fields the row's text in lower case by the name of the field; the empty name asks
+        ///   for all fields
+        boolean lets(Function<String, String> fields) {
+            for (var token : tokens) {
+                if (fields.apply(token.field()).contains(token.value()) != token.wanted()) {
+                    return false;
+                }
+            }
+            return true;
         }
 
         private static String lower(String text) {

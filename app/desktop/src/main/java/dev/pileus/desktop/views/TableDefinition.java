@@ -1,6 +1,7 @@
 package dev.pileus.desktop.views;
 
 import dev.pileus.desktop.actions.Entity;
+import dev.pileus.desktop.i18n.Phrase;
 import dev.pileus.desktop.shell.CountBadge;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.model.store.ClusterImage;
@@ -26,6 +27,11 @@ interface TableDefinition<T> {
     /// A filter that makes sense here, as an example.
     String filter();
 
+    /// Returns why a filter may miss some of the rows.
+    default Optional<Phrase> filterCaution(String filter, int rows) {
+        return Optional.empty();
+    }
+
     List<T> rows(ClusterImage image);
 
     /// What makes a row the same row in a later image.
@@ -37,4 +43,9 @@ interface TableDefinition<T> {
     }
 
     CountBadge badge(ClusterImage image);
+
+    /// Returns the badge while one project is chosen.
+    default CountBadge badge(ClusterImage image, String project) {
+        return badge(image);
+    }
 }

@@ -2,6 +2,7 @@ package dev.pileus.desktop.wizards;
 
 import dev.pileus.desktop.i18n.Messages;
 import dev.pileus.desktop.i18n.Phrase;
+import dev.pileus.desktop.theme.Icons;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -13,7 +14,6 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.Ikon;
-import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignD;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignE;
@@ -52,7 +52,7 @@ public final class CheckList {
                         case DOUBTFUL -> Optional.of(MaterialDesignE.EXCLAMATION_THICK);
                         case FAILED -> Optional.of(MaterialDesignC.CLOSE_THICK);
                     };
-            icon.map(FontIcon::new).ifPresent(mark.getChildren()::add);
+            icon.map(Icons::of).ifPresent(mark.getChildren()::add);
             return mark;
         }
     }

@@ -18,6 +18,7 @@ import javafx.collections.ObservableList;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.Parent;
+import javafx.scene.TraversalDirection;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
@@ -26,6 +27,8 @@ import javafx.scene.control.PasswordField;
 import javafx.scene.control.TextArea;
 import javafx.scene.control.TextField;
 import javafx.scene.control.TextInputControl;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -243,6 +246,14 @@ public final class Form {
         var area = new TextArea();
         area.setPrefRowCount(rows);
         area.setMinHeight(48);
+        area.addEventFilter(
+                KeyEvent.KEY_PRESSED,
+                key -> {
+                    if (key.getCode() == KeyCode.TAB && !key.isShiftDown()) {
+                        key.consume();
+                        area.requestFocusTraversal(TraversalDirection.NEXT);
+                    }
+                });
         area.getStyleClass().add("mono");
         return field(id, area, value);
     }
@@ -379,6 +390,7 @@ public final class Form {
     static Label label(String styleClass) {
         var label = new Label();
         label.setWrapText(true);
+        label.setMaxWidth(Double.MAX_VALUE);
         label.getStyleClass().add(styleClass);
         return label;
     }

@@ -5,6 +5,7 @@ import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.i18n.Messages;
 import dev.pileus.desktop.i18n.Phrase;
 import dev.pileus.desktop.shell.ShellWindow.DialogScroll;
+import dev.pileus.desktop.theme.Icons;
 import dev.pileus.desktop.wizards.WizardWorkflow.WizardError;
 import java.time.Duration;
 import java.util.List;
@@ -15,6 +16,7 @@ import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
+import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListView;
 import javafx.scene.control.ScrollPane;
@@ -28,7 +30,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
-import org.kordamp.ikonli.javafx.FontIcon;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
 /// The frame of every wizard: title, steps, the page, what went wrong, what is awaited, buttons.
 final class WizardController<P> {
@@ -38,6 +40,9 @@ final class WizardController<P> {
     private static final int WIDE = 960;
 
     private static final int NARROW = 640;
+
+    /// Pixels; keeps the buttons in place from one short page to the next.
+    private static final int STEADY_HEIGHT = 420;
 
     /// The second half of a double click is not meant for the next page.
     private static final Duration DOUBLE_CLICK = Duration.ofMillis(300);
@@ -91,6 +96,7 @@ final class WizardController<P> {
         page.addEventFilter(KeyEvent.KEY_PRESSED, this::goOnFromChoice);
         if (workflow.steps().size() > 1) {
             head.getChildren().add(steps);
+            root.setMinHeight(STEADY_HEIGHT);
         }
         agreement.selectedProperty().bindBidirectional(workflow.agreed);
         lifetime.atEnd(() -> agreement.selectedProperty().unbindBidirectional(workflow.agreed));
@@ -173,6 +179,7 @@ final class WizardController<P> {
         focused = opened;
         // a pane that scrolls takes its content in with its style; until then the page has no scene
         scene.getRoot().applyCss();
+        scene.getRoot().layout(); // a list makes its rows only then
         firstInput(page)
                 .or(() -> Optional.of(next).filter(button -> !button.isDisabled()))
                 .ifPresent(Node::requestFocus);
@@ -197,9 +204,17 @@ final class WizardController<P> {
     private void goOnFromChoice(KeyEvent key) {
         boolean choice =
                 key.getTarget() instanceof ToggleButton || key.getTarget() instanceof CheckBox;
-        if (key.getCode() == KeyCode.ENTER && choice) {
+        // a list would take Enter and Escape from the fields in its rows
+        boolean inGrid =
+                key.getTarget() instanceof Node target
+                        && page.lookup(".member-grid") instanceof ListView<?> grid
+                        && isIn(grid, target);
+        if (key.getCode() == KeyCode.ENTER && (choice || inGrid)) {
             key.consume();
             next();
+        } else if (key.getCode() == KeyCode.ESCAPE && inGrid) {
+            key.consume();
+            cancel();
         }
     }
 
@@ -247,7 +262,9 @@ final class WizardController<P> {
         if (!place.isVisible() || place.isDisabled()) {
             return Optional.empty();
         }
-        if (place instanceof TextInputControl || place instanceof ListView<?>) {
+        if (place instanceof TextInputControl
+                || place instanceof ComboBox<?>
+                || (place instanceof ListView<?> && place.isFocusTraversable())) {
             return Optional.of(place);
         }
         return place instanceof Parent parent
@@ -285,7 +302,7 @@ final class WizardController<P> {
 
         private Node step(int index, int current) {
             boolean done = index < current;
-            var mark = new StackPane(done ? new FontIcon("mdi2c-check-bold") : number(index));
+            var mark = new StackPane(done ? Icons.of(MaterialDesignC.CHECK_BOLD) : number(index));
             mark.getStyleClass().add("step-mark");
             var name = new Label(messages.text(names.get(index)));
             name.getStyleClass().add("step-name");

@@ -3,10 +3,12 @@ package dev.pileus.desktop.wizards;
 import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.Screens;
 import dev.pileus.desktop.i18n.Messages;
+import dev.pileus.desktop.i18n.Phrase;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.shell.Shell;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import javafx.animation.PauseTransition;
 import javafx.scene.Node;
 import javafx.util.Duration;
@@ -46,6 +48,11 @@ public final class WizardDialog {
         }
         shown = true;
         shell.dialog().set(content);
+        shell.unfinished()
+                .addBackground(
+                        Phrase.of("plan.unfinished", workflow.title()),
+                        () -> workflow.state().get().waiting().isPresent(),
+                        lifetime);
         lifetime.atEnd(this::leaveWindow);
         lifetime.follow(shell.dialog(), this::endWhenReplaced);
     }
@@ -78,8 +85,15 @@ public final class WizardDialog {
 
     /// A plan for what was filled in covers the wizard; the user may want to go back to it.
     private void endWhenReplaced(Optional<Content> dialog) {
-        if (dialog.flatMap(Content::covered).equals(content)) {
-            workflow.stop();
+        var below =
+                Stream.iterate(
+                        dialog.flatMap(Content::covered),
+                        Optional::isPresent,
+                        each -> each.flatMap(Content::covered));
+        if (below.anyMatch(content::equals)) {
+            if (!dialog.orElseThrow().leavesCoveredRunning()) {
+                workflow.stop();
+            }
         } else if (!dialog.equals(content)) {
             lifetime.close();
         }

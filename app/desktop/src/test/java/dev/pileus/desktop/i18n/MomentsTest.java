@@ -38,9 +38,10 @@ class MomentsTest {
     }
 
     @Test
-    void writesFullDatesAsTheLanguageDoes() {
-        assertThat(english.moments().full(NOW)).contains("Nov 20, 2026");
-        assertThat(japanese.moments().full(NOW)).contains("2026/11/20");
+    void writesFullDatesAsTablesDo() {
+        assertThat(english.moments().full(NOW))
+                .isEqualTo("2026-11-20 " + english.moments().at(NOW));
+        assertThat(japanese.moments().full(NOW)).isEqualTo(english.moments().full(NOW));
     }
 
     @Test

@@ -13,6 +13,7 @@ import dev.pileus.desktop.SceneRobot;
 import dev.pileus.desktop.Tasks;
 import dev.pileus.desktop.i18n.Language;
 import dev.pileus.desktop.i18n.Messages;
+import dev.pileus.desktop.i18n.Phrase;
 import dev.pileus.desktop.theme.Look;
 import dev.pileus.desktop.theme.Theme;
 import dev.pileus.testkit.IncusCluster;
@@ -29,6 +30,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import javafx.event.ActionEvent;
 import javafx.scene.Node;
 import javafx.scene.Scene;
@@ -56,6 +58,7 @@ class FilesIT {
     private final Lifetime lifetime = new Lifetime();
     private final Stage stage = FxThread.ask(Stage::new);
     private final SceneRobot robot = new SceneRobot();
+    private volatile Optional<Phrase> production = Optional.empty();
 
     @Test
     void filesOfIncus(IncusCluster incus) throws IOException {
@@ -78,6 +81,12 @@ class FilesIT {
             bring(pane, site);
             awaitNames("site");
             assertThat(files.stat("/site/bin/run").orElseThrow().mode()).isEqualTo("0755");
+            assertThat(files.stat("/site/index.html").orElseThrow().size()).hasValue(5);
+            try (var other = ServerClient.open(ClientSettings.unix(cluster.socket("m2")))) {
+                var forwarded = other.instances().files("default", INSTANCE);
+                assertThat(forwarded.list("/site")).isEqualTo(files.list("/site"));
+            }
+            assertThat(find("#files-up").isDisabled()).isTrue();
             assertThat(files.list("/site")).containsOnlyKeys("bin", "index.html");
 
             Files.writeString(site.resolve("index.html"), "second");
@@ -126,6 +135,9 @@ class FilesIT {
             assertThat(copies.resolve("site/bin/run")).hasContent("#!/bin/sh");
             assertThat(copies.resolve("index.html")).hasContent("edited in the console");
 
+            keepsLocalFiles(pane, copies);
+            asksInProduction(pane, files);
+
             press("site", "#files-delete");
             assertThat(find("#files-question").isVisible()).isTrue();
             click("#files-keep");
@@ -144,6 +156,26 @@ class FilesIT {
             });
             cluster.tidy();
         }
+    }
+
+    private void keepsLocalFiles(FilesPane pane, Path copies) throws IOException {
+        var mine = Files.writeString(copies.resolve("index.html"), "mine");
+        Desktop.act(() -> pane.fetch(List.of("/site/bin/run", "/site/index.html"), copies));
+        awaitSaid(mine + " is there already.");
+        assertThat(mine).hasContent("mine");
+        assertThat(copies.resolve("run")).doesNotExist();
+    }
+
+    private void asksInProduction(FilesPane pane, FileCalls files) throws IOException {
+        production = Optional.of(Phrase.of("plan.production", "main"));
+        bring(pane, Files.writeString(here.resolve("asked"), "twice"));
+        assertThat(find("#files-proceed").isDisabled()).isTrue();
+        click("#files-agreement");
+        Desktop.photograph(stage.getScene(), "files-production");
+        assertThat(files.stat("/asked")).isEmpty();
+        click("#files-proceed");
+        awaitNames("asked");
+        production = Optional.empty();
     }
 
     /// A folder with a program, and with a link that leads out of it.
@@ -167,7 +199,13 @@ class FilesIT {
                     var messages = new Messages(Language.ENGLISH, Desktop.CLOCK);
                     var made =
                             new FilesPane(
-                                    files, new Tasks(), messages, lifetime, lifetime, _ -> {});
+                                    files,
+                                    new Tasks(),
+                                    messages,
+                                    lifetime,
+                                    lifetime,
+                                    _ -> {},
+                                    () -> production);
                     var scene = new Scene(new StackPane(made.node()), 900, 600);
                     new Look(Theme.LIGHT, Language.ENGLISH).dress(scene, lifetime);
                     stage.setScene(scene);

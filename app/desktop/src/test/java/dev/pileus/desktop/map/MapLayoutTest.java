@@ -202,4 +202,19 @@ class MapLayoutTest {
     private static MapLayout lanes(LaneMode mode, List<CardContent> cards) {
         return MapLayout.of(mode, cards, List.of(), List.of(), WIDTH, HEIGHT);
     }
+
+    @Test
+    void ordersLanesAsPeopleCount() {
+        var cards =
+                List.of(
+                        CardSamples.voter("a", "rack-10"),
+                        CardSamples.voter("b", "rack-2"),
+                        CardSamples.voter("c", "Rack-2"));
+
+        var layout = MapLayout.of(LaneMode.FAILURE_DOMAINS, cards, List.of(), List.of(), 900, 600);
+
+        assertThat(layout.lanes())
+                .extracting(MapLayout.Lane::name)
+                .containsExactly("Rack-2", "rack-2", "rack-10");
+    }
 }

@@ -1,6 +1,7 @@
 package dev.pileus.desktop.map;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.pileus.desktop.Desktop;
 import dev.pileus.desktop.FxThread;
@@ -26,9 +27,11 @@ import javafx.geometry.Point2D;
 import javafx.scene.Scene;
 import javafx.scene.control.Label;
 import javafx.scene.control.ToggleButton;
+import javafx.scene.control.Tooltip;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import javafx.stage.Stage;
+import javafx.stage.Window;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -76,6 +79,42 @@ class MapViewIT {
         FxThread.run(() -> lanes.set(LaneMode.RAFT));
         Desktop.photograph(stage.getScene(), "map-raft");
         assertThat(edges()).isEqualTo(4);
+    }
+
+    @Test
+    void namesLanesAndMembersFromFarAway() {
+        var view = FxThread.ask(() -> (MapStage) stage.getScene().lookup(".map-stage"));
+        Desktop.act(() -> view.lookThrough(new Camera(0.1, 100, 100)));
+        Desktop.settle();
+
+        var title =
+                FxThread.ask(() -> {
+                    var label = view.lookup(".lane-title");
+                    return label.localToScene(label.getLayoutBounds());
+                });
+        assertThat(title.getHeight()).isGreaterThan(10);
+
+        var place = FxThread.ask(() -> view.shown().places().getFirst());
+        var mark =
+                FxThread.ask(
+                        () -> stage.getScene().getRoot().localToScreen(view.boundsInScene(place)));
+        new SceneRobot().moveTo(mark.getCenterX(), mark.getCenterY());
+        assertThat(tooltips()).anyMatch(hint -> hint.contains(place.card().member()));
+    }
+
+    @Test
+    void describesAMemberWhenTheMouseRestsOnItsName() {
+        new SceneRobot().moveTo(onCard("node1", 60, -8)).moveTo(onCard("node1", 60, 20));
+
+        await().until(MapViewIT::tooltips, shown -> shown.toString().contains("node1"));
+    }
+
+    private static List<String> tooltips() {
+        return FxThread.ask(() ->
+                Window.getWindows().stream()
+                        .filter(Tooltip.class::isInstance)
+                        .map(hint -> ((Tooltip) hint).getText())
+                        .toList());
     }
 
     @Test

@@ -17,7 +17,10 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class InstanceMoveTest {
     private static final StockCommands COMMANDS = new StockCommands(Product.INCUS, "");
@@ -58,6 +61,34 @@ class InstanceMoveTest {
                                 "members.move.pause",
                                 Duration.ofSeconds(100),
                                 new Phrase.Bytes(9_000_000_000L)));
+    }
+
+    /// node6 is offline.
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "node1",
+                "node1 node1",
+                "node1 node2 node3",
+                "node6",
+                "node1 node2 node3 node6"
+            })
+    void offersTheMembersForWhichTheWholePlanIsPossible(String locations) {
+        var members = locations.split(" ", -1);
+        var image =
+                SampleCluster.with(
+                        IntStream.range(0, members.length)
+                                .mapToObj(index -> stopped("i" + index, members[index]))
+                                .toList());
+        var keys = image.instances().stream().map(InstanceKey::of).toList();
+
+        assertThat(InstanceMove.candidates(image, keys, COMMANDS))
+                .isEqualTo(
+                        image.members().stream()
+                                .filter(member ->
+                                        InstanceMove.of(image, keys, member.name(), COMMANDS)
+                                                .isPossible())
+                                .toList());
     }
 
     @Test

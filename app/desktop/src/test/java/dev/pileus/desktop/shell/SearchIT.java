@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.desktop.Desktop;
 import dev.pileus.desktop.FxThread;
+import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.SampleActions;
 import dev.pileus.desktop.SampleConsole;
+import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.actions.Entity;
+import dev.pileus.desktop.cluster.EntitySource;
 import dev.pileus.desktop.i18n.Phrase;
 import dev.pileus.desktop.search.Search.SearchHit;
 import dev.pileus.desktop.theme.Theme;
@@ -14,12 +17,15 @@ import dev.pileus.desktop.theme.Tone;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import javafx.scene.control.ListView;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 
 /// Everything can be reached by typing.
 @ExtendWith(Desktop.class)
@@ -60,6 +66,26 @@ class SearchIT {
         assertThat(titles()).hasSize(6).containsOnly("Evacuate…");
     }
 
+    /// With 20,000 instances, asking for each would freeze the window at every letter.
+    @Test
+    void asksWhetherAnActionIsOfferedOnlyForWhatItShows() {
+        var asked = new AtomicInteger();
+        var action =
+                Action.of(
+                        "polish",
+                        Phrase.verbatim("Polish"),
+                        MaterialDesignP.PLUS,
+                        entity -> entity instanceof Entity.Instance && asked.incrementAndGet() > 0,
+                        _ -> {});
+        var shell = console.shell();
+        Desktop.act(() -> shell.actions().add(action, new Lifetime()));
+
+        var hits = FxThread.ask(() -> shell.search().find("polish", shell.messages().get()));
+
+        assertThat(hits).hasSize(12);
+        assertThat(asked).hasValue(12);
+    }
+
     @Test
     void saysThatNothingIsCalledLikeThat() {
         search("zzzz");
@@ -78,6 +104,35 @@ class SearchIT {
         assertThat(FxThread.ask(() -> console.shell().selection().entity().get()))
                 .contains(new Entity.Instance("default", "gpu-train-03"));
         assertThat(console.says("Running · Container · on node4")).isTrue();
+    }
+
+    @Test
+    void actsOnTheInstanceThatIsNamedInFullInTheChosenProject() {
+        var shell = console.shell();
+        var action =
+                Action.of(
+                        "polish",
+                        Phrase.verbatim("Polish…"),
+                        MaterialDesignP.PLUS,
+                        Entity.Instance.class::isInstance,
+                        _ -> {});
+        var things =
+                Stream.of(
+                                new Entity.Instance("default", "api-1"),
+                                new Entity.Instance("shop", "api-10"),
+                                new Entity.Instance("shop", "api-1"))
+                        .map(instance -> new EntitySource.Thing(instance, ""))
+                        .toList();
+        Desktop.act(() -> {
+            shell.actions().add(action, new Lifetime());
+            shell.search().add(new EntitySource(shell, _ -> things.stream()), new Lifetime());
+            shell.projects().offer(List.of("default", "shop"));
+            shell.projects().chosen().set("shop");
+        });
+
+        var hits = FxThread.ask(() -> shell.search().find("polish api-1", shell.messages().get()));
+
+        assertThat(hits).map(SearchHit::detail).containsExactly("api-1 (shop)", "api-10 (shop)");
     }
 
     @Test

@@ -3,8 +3,9 @@ package dev.pileus.desktop.views;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.desktop.views.TableController.TableFilter;
-import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -36,10 +37,11 @@ class TableFilterTest {
         assertThat(TableFilter.parse(typed).lets(TableFilterTest::fields)).isEqualTo(let);
     }
 
-    private static List<String> fields(String field) {
+    private static String fields(String field) {
         return WEB.entrySet().stream()
                 .filter(entry -> entry.getKey().startsWith(field))
                 .map(Map.Entry::getValue)
-                .toList();
+                .collect(Collectors.joining("\n"))
+                .toLowerCase(Locale.ROOT);
     }
 }

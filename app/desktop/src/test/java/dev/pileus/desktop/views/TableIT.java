@@ -11,7 +11,9 @@ import dev.pileus.desktop.SampleConsole;
 import dev.pileus.desktop.actions.Entity;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.model.store.ClusterImage;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -58,6 +60,16 @@ class TableIT {
     }
 
     @Test
+    void filtersByWhatARowSaysNow() {
+        type("running");
+        assertThat(names()).contains("web-01");
+
+        console.show(stopped());
+
+        assertThat(names()).doesNotContain("web-01");
+    }
+
+    @Test
     void saysSoWhenNothingMatchesAndOffersAWayBack() {
         type("nothing-is-called-so");
         assertThat(console.says("Nothing matches “nothing-is-called-so”")).isTrue();
@@ -66,6 +78,33 @@ class TableIT {
         console.robot().clickOn("Clear the filter");
 
         assertThat(names()).hasSize(42);
+    }
+
+    /// Counts processor time, which other tests do not add to.
+    @Test
+    void selectsAndSortsTwentyThousandRows() {
+        console.show(
+                SampleCluster.with(
+                        IntStream.range(0, 20_000)
+                                .mapToObj(number -> instance("web-" + (20_000 - number)))
+                                .toList()));
+        var threads = ManagementFactory.getThreadMXBean();
+        long before = FxThread.ask(threads::getCurrentThreadCpuTime);
+
+        Desktop.act(() -> table().getSelectionModel().selectAll());
+        clickOnHeader("NAME");
+        Desktop.settle();
+
+        var spent = Duration.ofNanos(FxThread.ask(threads::getCurrentThreadCpuTime) - before);
+        assertThat(spent).isLessThan(Duration.ofSeconds(5));
+        assertThat(names()).startsWith("web-1", "web-2");
+        assertThat(FxThread.ask(() -> table().getSelectionModel().getSelectedIndices().size()))
+                .isEqualTo(20_000);
+        assertThat(console.says("and 19,900 more")).isTrue();
+        console.photograph("view-instances-all-selected");
+        var thumb =
+                FxThread.ask(() -> table().lookup(".scroll-bar:vertical .thumb").getLayoutBounds());
+        assertThat(thumb.getHeight()).isGreaterThan(20);
     }
 
     @Test
@@ -124,6 +163,27 @@ class TableIT {
         console.show(without("web-01"));
 
         assertThat(selected()).isEmpty();
+        assertThat(console.shell().selection().entity().get()).isEmpty();
+    }
+
+    @Test
+    void deselectsWhatTheFilterHides() {
+        Desktop.act(() -> table().getSelectionModel().selectAll());
+
+        type("web-01");
+
+        assertThat(console.shell().selection().entity().get())
+                .contains(new Entity.Instance("default", "web-01"));
+        Desktop.act(() -> table().getSelectionModel().clearSelection());
+        assertThat(console.shell().selection().entity().get()).isEmpty();
+    }
+
+    @Test
+    void deselectsWhatAnotherViewDoesNotShow() {
+        Desktop.act(() -> table().getSelectionModel().select(0));
+
+        Desktop.act(() -> console.shell().views().show(View.Place.STORAGE));
+
         assertThat(console.shell().selection().entity().get()).isEmpty();
     }
 

@@ -3,6 +3,7 @@ package dev.pileus.model.definitions;
 import static java.util.Map.entry;
 
 import dev.pileus.api.ConfigKeys;
+import java.net.InetAddress;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -166,6 +167,12 @@ public final class ConfigOptions {
         private static final Set<String> BOOLEANS =
                 Set.of("true", "false", "yes", "no", "on", "off", "1", "0");
 
+        public ConfigOption {
+            if (key.matches("ipv[46]\\.address")) {
+                type = "cidr";
+            }
+        }
+
         private ConfigOption ofEachMember() {
             return new ConfigOption(key, true, type, usual, summary);
         }
@@ -175,8 +182,26 @@ public final class ConfigOptions {
             return switch (type) {
                 case "bool" -> BOOLEANS.contains(value.toLowerCase(Locale.ROOT));
                 case "integer" -> value.matches("[+-]?\\d+");
+                case "cidr" -> value.matches("auto|none") || isAddressWithPrefix(value);
                 default -> true;
             };
+        }
+
+        private static boolean isAddressWithPrefix(String value) {
+            if (!value.matches("((\\d+\\.){3}\\d+|.*:.*)/\\d{1,3}")) {
+                return false;
+            }
+            int slash = value.lastIndexOf('/');
+            try {
+                int bits =
+                        Byte.SIZE
+                                * InetAddress.ofLiteral(value.substring(0, slash))
+                                        .getAddress()
+                                        .length;
+                return Integer.parseInt(value.substring(slash + 1)) <= bits;
+            } catch (IllegalArgumentException malformed) {
+                return false;
+            }
         }
 
         /// Whether it is either on or off.

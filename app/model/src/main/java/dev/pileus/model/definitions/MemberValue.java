@@ -2,6 +2,7 @@ package dev.pileus.model.definitions;
 
 import dev.pileus.api.HostDevices;
 import dev.pileus.api.HostDevices.Disk;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -44,7 +45,10 @@ public record MemberValue(Verdict verdict, String kind, long about) {
     private static Optional<MemberValue> source(
             String driver, String value, Optional<HostDevices> devices, boolean wipes) {
         if (driver.equals("dir")) {
-            return value.isEmpty() || value.startsWith("/")
+            if (value.isEmpty()) {
+                return Optional.of(new MemberValue(Verdict.FINE, "stateDirectory", 0));
+            }
+            return value.startsWith("/")
                     ? Optional.empty()
                     : Optional.of(new MemberValue(Verdict.REFUSED, "path", 0));
         }
@@ -69,9 +73,9 @@ public record MemberValue(Verdict verdict, String kind, long about) {
         if (disk.mounted() || disk.readOnly()) {
             return new MemberValue(Verdict.REFUSED, disk.mounted() ? "mounted" : "readOnly", 0);
         }
-        return disk.partitions().isEmpty() || wipes
-                ? new MemberValue(Verdict.FINE, wipes ? "wiped" : "empty", disk.size())
-                : new MemberValue(Verdict.DOUBTFUL, "partitions", disk.size());
+        // Incus 6.0 and LXD 5.0 report neither mounts nor a file system on a whole disk
+        var kind = wipes ? "wiped" : disk.partitions().isEmpty() ? "empty" : "partitions";
+        return new MemberValue(Verdict.DOUBTFUL, kind, disk.size());
     }
 
     private static Optional<MemberValue> networkInterface(
@@ -83,7 +87,7 @@ public record MemberValue(Verdict verdict, String kind, long about) {
         }
         var known = devices.map(HostDevices::interfaces);
         return known.isEmpty()
-                        || Set.copyOf(known.get()).containsAll(Set.of(value.split(" *, *", -1)))
+                        || Set.copyOf(known.get()).containsAll(List.of(value.split(" *, *", -1)))
                 ? Optional.empty()
                 : Optional.of(new MemberValue(Verdict.DOUBTFUL, "unseen", 0));
     }

@@ -1,6 +1,8 @@
 package dev.pileus.model.plan;
 
 import dev.pileus.api.Instance;
+import dev.pileus.api.StoragePool;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -12,11 +14,17 @@ import java.util.TreeMap;
 ///
 /// A bridge that a network device names as its `parent` is taken for the host's own; few name a
 /// managed one that way.
-record ActionRule(ServerRules rules) {
+///
+/// @param pools those that are known; a disk on any other pool may or may not move
+record ActionRule(ServerRules rules, List<StoragePool> pools) {
     private static final String AUTO = "auto";
 
     /// Disks that the server makes itself, on every member.
     private static final Set<String> SPECIAL_SOURCES = Set.of("cloud-init:config", "agent:config");
+
+    ActionRule(ServerRules rules) {
+        this(rules, List.of());
+    }
 
     record Decision(EvacuationAction action, Reason why) {}
 
@@ -92,6 +100,12 @@ record ActionRule(ServerRules rules) {
             return Optional.empty();
         }
         var pool = text(disk, "pool");
+        var known = pools.stream().filter(one -> one.name().equals(pool)).findFirst();
+        if (known.isPresent()) {
+            return known.get().isShared()
+                    ? Optional.empty()
+                    : tied(name, "disk", Reason.Tie.LOCAL_VOLUME);
+        }
         return pool.isEmpty()
                 ? tied(name, "disk", Reason.Tie.HOST_PATH)
                 : Optional.of(new Reason.DiskMayMove(name, pool));

@@ -6,6 +6,7 @@ import dev.pileus.api.MemberStatus;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 
 /// What goes when members fail at the same moment: one, or a whole failure domain.
@@ -38,7 +39,8 @@ public record FailureImpact(
     }
 
     /// Foresees it.
-    public static FailureImpact of(ClusterImage image, Collection<String> members) {
+    public static FailureImpact of(ClusterImage image, Collection<String> failing) {
+        var members = new HashSet<>(failing);
         int votes =
                 (int)
                         image.members().stream()
@@ -58,7 +60,7 @@ public record FailureImpact(
                 Quorum.counted(before.online() - votes, before.voters()),
                 up,
                 there.size() - up.size(),
-                (int) there.stream().filter(instance -> isShared(instance, image)).count(),
+                countShared(there, image),
                 image.definitions().images().stream()
                         .filter(one -> isOnlyOn(members, image.definitions().holders(one)))
                         .toList(),
@@ -66,14 +68,21 @@ public record FailureImpact(
                 healing(image));
     }
 
-    private static boolean isShared(Instance instance, ClusterImage image) {
-        var pools =
-                instance.expandedDevices().values().stream()
-                        .filter(device -> "/".equals(device.get("path")))
-                        .map(device -> device.getOrDefault("pool", ""))
+    private static int countShared(List<Instance> instances, ClusterImage image) {
+        var shared =
+                image.definitions().pools().stream()
+                        .filter(pool -> pool.isShared())
+                        .map(pool -> pool.name())
                         .toList();
-        return image.definitions().pools().stream()
-                .anyMatch(pool -> pools.contains(pool.name()) && pool.isShared());
+        if (shared.isEmpty()) {
+            return 0;
+        }
+        return (int)
+                instances.stream()
+                        .flatMap(instance -> instance.expandedDevices().values().stream())
+                        .filter(device -> "/".equals(device.get("path")))
+                        .filter(root -> shared.contains(root.getOrDefault("pool", "")))
+                        .count();
     }
 
     /// How many instances lie there.

@@ -2,7 +2,11 @@ package dev.pileus.model.plan;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.Json;
+import dev.pileus.api.Project;
+import dev.pileus.model.plan.ActionRule.SettingParser;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.MemberImage;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -15,30 +19,45 @@ public final class InstancePrediction {
     public InstancePrediction(ClusterImage image) {
         this.image = image;
         this.rules = ServerRules.of(image.server());
-        this.evacuation = new ActionRule(rules);
+        this.evacuation = new ActionRule(rules, image.definitions().pools());
     }
 
     /// The device or rule that keeps an instance from leaving its member, e.g. in an evacuation;
     /// empty when it can move.
     public Optional<Reason> hindrance(Instance instance) {
         var decision = evacuation.decide(instance, EvacuationMode.AUTOMATIC);
-        return decision.action().moves() && !(decision.why() instanceof Reason.DiskMayMove)
-                ? Optional.empty()
-                : Optional.of(decision.why());
+        return decision.action().moves() ? Optional.empty() : Optional.of(decision.why());
     }
 
     /// Where the server will put a new instance that nobody sends to a certain member.
     ///
     /// @param group that it has to live in; may be empty
-    public Destination destination(String group) {
+    /// @param architecture of its image; empty if unknown
+    public Destination destination(String project, String group, String architecture) {
         if (!image.server().config().getOrDefault("instances.placement.scriptlet", "").isEmpty()) {
             return new Destination.NotPredictable(Destination.Cause.PLACEMENT_SCRIPTLET);
         }
         var wanted =
                 Json.mapper()
                         .convertValue(
-                                Map.of("config", Map.of(Instance.CLUSTER_GROUP, group)),
+                                Map.of(
+                                        "architecture",
+                                        architecture,
+                                        "config",
+                                        Map.of(Instance.CLUSTER_GROUP, group)),
                                 Instance.class);
-        return new PlacementForecast(image, "", rules).place(wanted);
+        return PlacementForecast.ofCreation(image, allowedMembers(project), rules).place(wanted);
+    }
+
+    private List<MemberImage> allowedMembers(String project) {
+        var config = image.definitions().project(project).map(Project::config).orElse(Map.of());
+        var groups = config.getOrDefault("restricted.cluster.groups", "").strip();
+        if (groups.isEmpty() || !SettingParser.isTrue(config.getOrDefault("restricted", ""))) {
+            return image.members();
+        }
+        var allowed = List.of(groups.split(" *, *", -1));
+        return image.members().stream()
+                .filter(member -> member.member().groups().stream().anyMatch(allowed::contains))
+                .toList();
     }
 }

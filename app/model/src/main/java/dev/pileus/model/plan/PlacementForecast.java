@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,10 +45,24 @@ final class PlacementForecast {
     private final Map<Integer, List<String>> rivals = new HashMap<>();
 
     PlacementForecast(ClusterImage image, String source, ServerRules rules) {
-        this.fit = new Fit(rules);
+        this(
+                image,
+                image.members().stream().filter(member -> !member.name().equals(source)).toList(),
+                new Fit(rules),
+                rules);
+    }
+
+    /// For new instances, which every server places in the group that was asked for.
+    static PlacementForecast ofCreation(
+            ClusterImage image, List<MemberImage> candidates, ServerRules rules) {
+        return new PlacementForecast(image, candidates, new Fit(true, true), rules);
+    }
+
+    private PlacementForecast(
+            ClusterImage image, List<MemberImage> others, Fit fit, ServerRules rules) {
+        this.fit = fit;
         this.sorts = rules.sortsCandidates();
-        this.others =
-                image.members().stream().filter(member -> !member.name().equals(source)).toList();
+        this.others = others;
         image.instances().forEach(instance -> loads.merge(instance.location(), 1, Integer::sum));
         image.operations().stream()
                 .filter(PlacementForecast::creates)
@@ -119,7 +134,7 @@ final class PlacementForecast {
 
     private Destination uncertain(List<String> fitting, List<String> equals, int load) {
         var possible = new ArrayList<>(rivals.computeIfAbsent(load, none -> equals));
-        possible.retainAll(fitting);
+        possible.retainAll(new HashSet<>(fitting));
         return possible.size() > 1
                 ? new Destination.OneOf(possible)
                 : new Destination.MovesTo(equals.getFirst());
@@ -131,9 +146,13 @@ final class PlacementForecast {
 
     /// Whether a member can take an instance in an evacuation. Restrictions of projects are not in
     /// the image; Incus minds them from 7.2 on, LXD from 6.6.
-    record Fit(ServerRules rules) {
+    record Fit(boolean honoursGroup, boolean reachesGroupOnly) {
+        Fit(ServerRules rules) {
+            this(rules.honoursGroup(), rules.reachesGroupOnly());
+        }
+
         Optional<Misfit> misfit(ClusterMember member, Instance instance) {
-            var group = rules.honoursGroup() ? instance.volatileKey(Instance.CLUSTER_GROUP) : "";
+            var group = honoursGroup ? instance.volatileKey(Instance.CLUSTER_GROUP) : "";
             return obstruction(member, instance, group)
                     .map(found -> misfit(member, found, instance, group));
         }
@@ -164,8 +183,7 @@ final class PlacementForecast {
             if (!group.isEmpty() && !placedByItsGroup) {
                 return Optional.of(Obstruction.OUTSIDE_GROUP);
             }
-            if (member.scheduler().equals("group")
-                    && !(placedByItsGroup && rules.reachesGroupOnly())) {
+            if (member.scheduler().equals("group") && !(placedByItsGroup && reachesGroupOnly)) {
                 return Optional.of(Obstruction.GROUP_ONLY);
             }
             return Architectures.runs(member.architecture(), instance.architecture())

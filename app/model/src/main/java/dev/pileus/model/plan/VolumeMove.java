@@ -10,6 +10,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// What becomes of a custom volume whose member is to be removed: servers remove no member that
 /// holds any.
@@ -49,6 +51,8 @@ public record VolumeMove(String pool, StorageVolume volume, Optional<String> tar
             StorageVolume volume,
             List<StorageVolume> volumes,
             List<VolumeMove> moves) {
+        var instances = image.instancesByMember();
+        var holders = holders(volume, volumes);
         return image.members().stream()
                 .filter(_ -> isPossibleOn(image.server()))
                 .filter(_ -> volume.usedBy().isEmpty())
@@ -56,10 +60,11 @@ public record VolumeMove(String pool, StorageVolume volume, Optional<String> tar
                 .filter(one -> one.condition() == MemberStatus.ONLINE)
                 .map(MemberImage::name)
                 .filter(name -> !name.equals(volume.location()))
-                .filter(name -> !holds(name, volume, volumes))
+                .filter(name -> !holders.contains(name))
                 .min(
                         Comparator.comparingLong((String name) -> given(name, moves))
-                                .thenComparingInt(name -> image.instancesOn(name).size()));
+                                .thenComparingInt(
+                                        name -> instances.getOrDefault(name, List.of()).size()));
     }
 
     private static long given(String member, List<VolumeMove> moves) {
@@ -67,12 +72,12 @@ public record VolumeMove(String pool, StorageVolume volume, Optional<String> tar
     }
 
     /// Each member may hold another volume of the same name.
-    private static boolean holds(String member, StorageVolume wanted, List<StorageVolume> volumes) {
+    private static Set<String> holders(StorageVolume wanted, List<StorageVolume> volumes) {
         return volumes.stream()
-                .anyMatch(volume ->
-                        volume.location().equals(member)
-                                && volume.name().equals(wanted.name())
-                                && volume.project().equals(wanted.project()));
+                .filter(volume -> volume.name().equals(wanted.name()))
+                .filter(volume -> volume.project().equals(wanted.project()))
+                .map(StorageVolume::location)
+                .collect(Collectors.toSet());
     }
 
     /// As the stock clients write it.

@@ -7,7 +7,9 @@ import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Event;
 import dev.pileus.api.Image;
 import dev.pileus.api.Instance;
+import dev.pileus.api.InstanceState;
 import dev.pileus.api.MemberState;
+import dev.pileus.api.MemberState.Usage;
 import dev.pileus.api.Network;
 import dev.pileus.api.Operation;
 import dev.pileus.api.Profile;
@@ -190,6 +192,15 @@ public final class ClientSource implements ClusterSource {
     }
 
     @Override
+    public Optional<InstanceState> instanceState(InstanceKey key, Duration timeout) {
+        try {
+            return Optional.of(briefly(timeout).instances().state(key.project(), key.name()));
+        } catch (ClientException | IllegalArgumentException unreachableOrNameless) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
     public MemberState state(String member, Duration timeout) {
         return explained(() -> briefly(timeout).members().state(member));
     }
@@ -197,6 +208,15 @@ public final class ClientSource implements ClusterSource {
     @Override
     public Resources resources(String member, Duration timeout) {
         return explained(() -> briefly(timeout).server().resources(member));
+    }
+
+    @Override
+    public Optional<Usage> poolUsage(String member, String pool, Duration timeout) {
+        try {
+            return Optional.of(briefly(timeout).storagePools().usage(member, pool).space());
+        } catch (ClientException | IllegalArgumentException unfinishedOrNameless) {
+            return Optional.empty();
+        }
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// Everything the console knows of one cluster at one moment. Immutable; a later moment is another
@@ -38,10 +39,13 @@ public record ClusterImage(
         List<Certificate> certificates,
         List<UnreadPart> unread,
         ClusterDefinitions definitions) {
+    private static final Function<MemberImage, String> MEMBER_KEY = MemberImage::name;
+    private static final Function<Instance, InstanceKey> INSTANCE_KEY = InstanceKey::of;
+
     public ClusterImage {
-        members = List.copyOf(members);
+        members = IndexedList.of(members, MEMBER_KEY);
         groups = List.copyOf(groups);
-        instances = List.copyOf(instances);
+        instances = IndexedList.of(instances, INSTANCE_KEY);
         operations = List.copyOf(operations);
         warnings = List.copyOf(warnings);
         certificates = List.copyOf(certificates);
@@ -80,7 +84,7 @@ public record ClusterImage(
     }
 
     public Optional<MemberImage> member(String name) {
-        return members.stream().filter(member -> member.name().equals(name)).findFirst();
+        return IndexedList.of(members, MEMBER_KEY).find(name);
     }
 
     /// The instances that the server locates on a member.
@@ -95,13 +99,17 @@ public record ClusterImage(
     }
 
     public Optional<Instance> instance(InstanceKey key) {
-        return instances.stream()
-                .filter(each -> each.name().equals(key.name()))
-                .filter(each -> each.project().equals(key.project()))
-                .findFirst();
+        return IndexedList.of(instances, INSTANCE_KEY).find(key);
     }
 
     public Optional<MemberImage> leader() {
         return members.stream().filter(member -> member.member().isLeader()).findFirst();
+    }
+
+    /// Returns this image with other instances.
+    public ClusterImage withInstances(List<Instance> others) {
+        var draft = new ClusterImageDraft(this);
+        draft.instances(others);
+        return draft.image();
     }
 }

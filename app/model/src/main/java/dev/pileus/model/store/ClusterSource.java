@@ -7,7 +7,9 @@ import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Event;
 import dev.pileus.api.Image;
 import dev.pileus.api.Instance;
+import dev.pileus.api.InstanceState;
 import dev.pileus.api.MemberState;
+import dev.pileus.api.MemberState.Usage;
 import dev.pileus.api.Network;
 import dev.pileus.api.Operation;
 import dev.pileus.api.Profile;
@@ -41,6 +43,9 @@ public interface ClusterSource {
     /// Empty when there is no such instance.
     Optional<Instance> instance(InstanceKey key);
 
+    /// Empty when it cannot be read.
+    Optional<InstanceState> instanceState(InstanceKey key, Duration timeout);
+
     /// Of all projects and all members that answer.
     List<Operation> operations();
 
@@ -66,6 +71,9 @@ public interface ClusterSource {
     MemberState state(String member, Duration timeout);
 
     Resources resources(String member, Duration timeout);
+
+    /// Empty when it cannot be read.
+    Optional<Usage> poolUsage(String member, String pool, Duration timeout);
 
     /// Who answered last, as text for people.
     String endpoint();

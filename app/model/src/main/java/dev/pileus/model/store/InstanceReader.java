@@ -19,17 +19,31 @@ import java.util.function.Consumer;
 final class InstanceReader {
     private static final int SINGLY = 8;
 
+    /// A list of 20,000 instances, some 50 MB, is polled once a minute.
+    private static final Duration PER_INSTANCE = Duration.ofMillis(3);
+
     private final ClusterSource source;
     private final Board board;
     private final Duration listAge;
     private Set<InstanceKey> named = new LinkedHashSet<>();
     private boolean all = true;
     private Instant listed = Instant.MIN;
+    private Instant lastRead = Instant.MIN;
 
     InstanceReader(ClusterSource source, Board board, Duration listAge) {
         this.source = source;
         this.board = board;
         this.listAge = listAge;
+    }
+
+    /// Returns the time from the last read until all instances are listed again without any event.
+    synchronized Duration untilNextList() {
+        return Duration.between(lastRead, listed.plus(listInterval()));
+    }
+
+    private Duration listInterval() {
+        var bySize = PER_INSTANCE.multipliedBy(board.image().instances().size());
+        return bySize.compareTo(listAge) > 0 ? bySize : listAge;
     }
 
     synchronized void name(InstanceKey instance) {
@@ -56,9 +70,10 @@ final class InstanceReader {
     }
 
     private synchronized Set<InstanceKey> take(Instant now) {
+        lastRead = now;
         var names = named;
         named = new LinkedHashSet<>();
-        var old = !now.isBefore(listed.plus(listAge));
+        var old = !now.isBefore(listed.plus(listInterval()));
         if (all || old || names.size() > SINGLY) {
             all = false;
             listed = now;

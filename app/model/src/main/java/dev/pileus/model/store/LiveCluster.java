@@ -2,6 +2,7 @@ package dev.pileus.model.store;
 
 import dev.pileus.api.Event;
 import dev.pileus.api.Event.Lifecycle;
+import dev.pileus.api.InstanceState;
 import dev.pileus.api.Operation;
 import dev.pileus.model.store.UnreadPart.Part;
 import java.time.Duration;
@@ -9,11 +10,13 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -33,6 +36,7 @@ public final class LiveCluster implements AutoCloseable {
     private final Readers readers;
     private final List<Consumer<Event>> eventSubscribers = new CopyOnWriteArrayList<>();
     private final Subscription events;
+    private final Function<InstanceKey, Optional<InstanceState>> stateReader;
 
     private LiveCluster(ClusterSource source, Intervals intervals, InstantSource time) {
         board = new Board(time);
@@ -40,6 +44,7 @@ public final class LiveCluster implements AutoCloseable {
         instances = new InstanceReader(source, board, intervals.instances());
         link = new LinkWatch(source, board, intervals.members().multipliedBy(2));
         readers = new Readers(source, board, intervals, link, operations, instances);
+        stateReader = key -> source.instanceState(key, intervals.loadTimeout());
         readers.start();
         events = source.listen(new EventListener());
     }
@@ -65,6 +70,15 @@ public final class LiveCluster implements AutoCloseable {
     public Subscription onEvent(Consumer<Event> subscriber) {
         eventSubscribers.add(subscriber);
         return () -> eventSubscribers.remove(subscriber);
+    }
+
+    /// Starts a watch, which the caller closes.
+    ///
+    /// @param subscriber gets all states that are known, after each poll
+    public InstanceStateWatch watchStates(Consumer<Map<InstanceKey, InstanceState>> subscriber) {
+        var watch = new InstanceStateWatch(stateReader, board.time(), subscriber);
+        watch.start();
+        return watch;
     }
 
     /// Reads everything again soon, e.g. after a change by this console.

@@ -2,12 +2,14 @@ package dev.pileus.model.store;
 
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.MemberState;
+import dev.pileus.api.MemberState.Usage;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Resources;
 import dev.pileus.model.store.MemberImage.MemberLoad;
 import dev.pileus.model.store.Trouble.TroubleException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -95,9 +97,21 @@ final class LoadWatch {
     private MemberLoad load(String name) {
         var state = state(name);
         if (state.isEmpty()) {
-            return ofHardware(resources(name, true));
+            return ofHardware(resources(name, true), pools(name));
         }
         return combine(state.get(), resourcesIfAllowed(name));
+    }
+
+    /// For servers that do not report the state of a member, such as LXD 5.0.
+    private Map<String, Usage> pools(String member) {
+        var usages = new HashMap<String, Usage>();
+        for (var pool : board.image().definitions().pools()) {
+            if (pool.status().equals("Created")) {
+                source.poolUsage(member, pool.name(), timeout)
+                        .ifPresent(usage -> usages.put(pool.name(), usage));
+            }
+        }
+        return usages;
     }
 
     /// A restricted client may see less.
@@ -155,7 +169,7 @@ final class LoadWatch {
     }
 
     /// A server that counts no processes does not tell the load either.
-    private static MemberLoad ofHardware(Resources resources) {
+    private static MemberLoad ofHardware(Resources resources, Map<String, Usage> pools) {
         var load = resources.load();
         return new MemberLoad(
                 load.processes() == 0
@@ -165,7 +179,7 @@ final class LoadWatch {
                 resources.memory().used(),
                 resources.memory().total(),
                 Optional.empty(),
-                Map.of());
+                pools);
     }
 
     private record Hardware(Resources resources, Instant readAt) {}

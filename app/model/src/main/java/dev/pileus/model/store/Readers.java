@@ -64,8 +64,8 @@ final class Readers implements AutoCloseable {
 
     private void addParts() {
         add(Part.SERVER, this::readServer);
-        add(Part.MEMBERS, intervals.members(), this::readMembers, this::membersUnread);
-        add(Part.INSTANCES, intervals.instances(), instances::read, (draft, trouble) -> {});
+        add(Part.MEMBERS, intervals::members, this::readMembers, this::membersUnread);
+        add(Part.INSTANCES, instances::untilNextList, instances::read, (draft, trouble) -> {});
         add(Part.OPERATIONS, this::readOperations);
         add(
                 Part.GROUPS,
@@ -111,12 +111,12 @@ final class Readers implements AutoCloseable {
     }
 
     private void add(Part part, Supplier<Consumer<ClusterImageDraft>> read) {
-        add(part, intervals.rest(), read, (draft, trouble) -> {});
+        add(part, intervals::rest, read, (draft, trouble) -> {});
     }
 
     private void add(
             Part part,
-            Duration interval,
+            Supplier<Duration> interval,
             Supplier<Consumer<ClusterImageDraft>> read,
             BiConsumer<ClusterImageDraft, Trouble> failed) {
         var reader = new PartReader(board, part, read, failed, () -> attempted(part));

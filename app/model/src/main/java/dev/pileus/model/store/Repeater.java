@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,7 +16,7 @@ final class Repeater implements AutoCloseable {
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition wakened = lock.newCondition();
-    private final long interval;
+    private final Supplier<Duration> interval;
     private final long gap;
     private final Runnable job;
     private final Thread thread;
@@ -24,7 +25,12 @@ final class Repeater implements AutoCloseable {
     private long first;
 
     Repeater(String name, Duration interval, Duration gap, Runnable job) {
-        this.interval = interval.toNanos();
+        this(name, () -> interval, gap, job);
+    }
+
+    /// @param interval is asked after each run
+    Repeater(String name, Supplier<Duration> interval, Duration gap, Runnable job) {
+        this.interval = interval;
         this.gap = gap.toNanos();
         this.job = job;
         this.thread = Thread.ofVirtual().name("live-" + name).unstarted(this::repeat);
@@ -71,8 +77,8 @@ final class Repeater implements AutoCloseable {
                 awaitTurn(due);
                 begun = true;
                 var began = System.nanoTime();
-                due = began + interval;
                 runOnce();
+                due = began + interval.get().toNanos();
                 TimeUnit.NANOSECONDS.sleep(began + gap - System.nanoTime());
             }
         } catch (InterruptedException closed) {

@@ -7,8 +7,10 @@ import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Event;
 import dev.pileus.api.Image;
 import dev.pileus.api.Instance;
+import dev.pileus.api.InstanceState;
 import dev.pileus.api.Json;
 import dev.pileus.api.MemberState;
+import dev.pileus.api.MemberState.Usage;
 import dev.pileus.api.Network;
 import dev.pileus.api.Operation;
 import dev.pileus.api.Profile;
@@ -155,6 +157,11 @@ final class FakeSource implements ClusterSource {
     }
 
     @Override
+    public Optional<InstanceState> instanceState(InstanceKey key, Duration timeout) {
+        return Optional.empty();
+    }
+
+    @Override
     public MemberState state(String member, Duration timeout) {
         asked("state");
         asked("state " + member);
@@ -174,6 +181,11 @@ final class FakeSource implements ClusterSource {
                 new Resources.Cpu("x86_64", 4),
                 new Resources.Memory(30, 100),
                 new Resources.Load(2.0, 0, 0, processes));
+    }
+
+    @Override
+    public Optional<Usage> poolUsage(String member, String pool, Duration timeout) {
+        return Optional.empty();
     }
 
     @Override

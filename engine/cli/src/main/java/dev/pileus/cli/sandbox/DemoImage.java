@@ -13,6 +13,7 @@ import org.apache.commons.compress.archivers.tar.TarConstants;
 /// A system of a few hundred kilobytes for demonstrations: this computer's busybox, a shell, and an
 /// init that waits for signals. Made without root: owners stand in the archive only.
 final class DemoImage {
+    private static final Path BUSYBOX = Path.of("/bin/busybox");
     private static final int PROGRAM = 0755;
     private static final int TEXT = 0644;
 
@@ -60,14 +61,17 @@ final class DemoImage {
         this.architecture = architecture;
     }
 
+    static boolean isAvailable() {
+        return Files.isExecutable(BUSYBOX);
+    }
+
     /// Takes the busybox of this computer.
     static DemoImage ofThisComputer(String architecture) {
-        var busybox = Path.of("/bin/busybox");
-        if (!Files.isExecutable(busybox)) {
+        if (!isAvailable()) {
             throw new CommandException(
                     "demo instances are made from busybox, which is missing: apt-get install busybox-static");
         }
-        return new DemoImage(busybox, architecture);
+        return new DemoImage(BUSYBOX, architecture);
     }
 
     /// Writes the archive that image imports take.

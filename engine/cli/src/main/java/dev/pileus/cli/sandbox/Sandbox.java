@@ -52,7 +52,8 @@ final class Sandbox {
             folder.make(all.size(), first);
             start(all.stream().filter(one -> !new MemberProcess(one).isRunning()).toList());
             var formation = new SandboxFormation(all, progress);
-            formation.form();
+            formation.form(alone ->
+                    new SandboxInstances(alone, progress).prepare(instances.orElse(INSTANCES)));
             try (var cluster = ServerClient.open(ClientSettings.unix(all.getFirst().socket()))) {
                 start(instances, new SandboxInstances(cluster, progress));
                 formation.awaitRoles(cluster);

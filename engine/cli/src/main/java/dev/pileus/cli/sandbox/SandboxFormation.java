@@ -43,7 +43,8 @@ final class SandboxFormation {
         this.progress = progress;
     }
 
-    void form() {
+    /// @param prepare is given a new cluster while it has one member, when writes are cheapest
+    void form(Consumer<ServerClient> prepare) {
         members.forEach(SandboxFormation::awaitReady);
         try {
             var clustered = members.stream().filter(SandboxFormation::isClustered).toList();
@@ -51,7 +52,9 @@ final class SandboxFormation {
             missing.removeAll(clustered);
             var newcomers = List.copyOf(missing);
             var host =
-                    clustered.isEmpty() ? bootstrap(missing.removeFirst()) : awaitHost(clustered);
+                    clustered.isEmpty()
+                            ? bootstrap(missing.removeFirst(), prepare)
+                            : awaitHost(clustered);
             for (var member : missing) {
                 join(host, member);
             }
@@ -61,12 +64,13 @@ final class SandboxFormation {
         }
     }
 
-    private SandboxMember bootstrap(SandboxMember first) {
+    private SandboxMember bootstrap(SandboxMember first, Consumer<ServerClient> prepare) {
         progress.accept("Forming the cluster on " + first.name() + " ...");
         try (var client = open(first)) {
             var server = client.server().get("");
             client.server().change(server, Map.of("core.https_address", first.address()), "");
             await(client, client.cluster().bootstrap(first.name()), first);
+            prepare.accept(client);
         }
         return first;
     }

@@ -52,6 +52,18 @@ final class SandboxInstances {
                 .toList();
     }
 
+    /// Creates the pool and the image ahead of [#ensure], which reports why that is not possible.
+    void prepare(int count) {
+        if (count > 0 && isRoot() && DemoImage.isAvailable()) {
+            demandPool();
+            demandImage();
+        }
+    }
+
+    private static boolean isRoot() {
+        return "root".equals(System.getProperty("user.name"));
+    }
+
     /// Makes what is missing of so many, and starts what does not run.
     ///
     /// @throws CommandException if containers cannot run here, saying what they lack
@@ -59,7 +71,7 @@ final class SandboxInstances {
         if (count == 0) {
             return;
         }
-        if (!System.getProperty("user.name").equals("root")) {
+        if (!isRoot()) {
             throw new CommandException("only root can start them");
         }
         try {

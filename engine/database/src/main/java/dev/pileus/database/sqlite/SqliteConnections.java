@@ -27,7 +27,7 @@ final class SqliteConnections {
         config.setSynchronous(SQLiteConfig.SynchronousMode.NORMAL);
         var connection = open(path, config);
         try {
-            Statements.select(connection, "SELECT count(*) FROM sqlite_schema");
+            Statements.select(new StatementCache(connection), "SELECT count(*) FROM sqlite_schema");
             return connection;
         } catch (DatabaseException e) {
             close(connection);
@@ -61,6 +61,8 @@ final class SqliteConnections {
     private static SQLiteConfig common() {
         var config = new SQLiteConfig();
         config.enforceForeignKeys(true);
+        // the driver would run a query after every INSERT
+        config.setGetGeneratedKeys(false);
         config.setBusyTimeout(BUSY_MILLIS);
         return config;
     }

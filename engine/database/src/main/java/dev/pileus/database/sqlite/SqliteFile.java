@@ -46,6 +46,7 @@ public final class SqliteFile implements AutoCloseable {
 
     private final Path path;
     private final Connection writer;
+    private final StatementCache writes;
     private final TouchedTables touched;
     private final ReentrantLock writing = new ReentrantLock();
     private final AtomicLong rehearsals = new AtomicLong();
@@ -55,6 +56,7 @@ public final class SqliteFile implements AutoCloseable {
     private SqliteFile(Path path, Connection writer, TouchedTables touched) {
         this.path = path;
         this.writer = writer;
+        this.writes = new StatementCache(writer);
         this.touched = touched;
     }
 
@@ -85,12 +87,13 @@ public final class SqliteFile implements AutoCloseable {
     /// @param longest after it the question is given up
     public <T> T read(Query<T> query, Duration longest) {
         var reading = borrow();
-        var connection = reading.connection();
+        var connection = reading.cache().connection();
         try {
             reading.limit().begin(longest);
             connection.setAutoCommit(false);
             var result =
-                    query.ask((sql, arguments) -> Statements.select(connection, sql, arguments));
+                    query.ask(
+                            (sql, arguments) -> Statements.select(reading.cache(), sql, arguments));
             connection.rollback();
             giveBack(reading);
             return result;
@@ -115,7 +118,7 @@ public final class SqliteFile implements AutoCloseable {
             Statements.execute(writer, BEGIN);
             var outcomes = new ArrayList<WriteOutcome>(batches.size());
             for (var batch : batches) {
-                outcomes.add(Statements.apply(writer, batch));
+                outcomes.add(Statements.apply(writes, batch));
             }
             close(closing.apply(outcomes));
             return new Group(outcomes, touched.tables());
@@ -166,7 +169,7 @@ public final class SqliteFile implements AutoCloseable {
         try {
             synchronized (readers) {
                 closed = true;
-                readers.forEach(reading -> SqliteConnections.close(reading.connection()));
+                readers.forEach(reading -> SqliteConnections.close(reading.cache().connection()));
                 readers.clear();
             }
             SqliteConnections.close(writer);
@@ -176,7 +179,7 @@ public final class SqliteFile implements AutoCloseable {
     }
 
     private void close(Batch closing) throws SQLException {
-        switch (Statements.apply(writer, closing)) {
+        switch (Statements.apply(writes, closing)) {
             case WriteOutcome.Applied applied -> {}
             case WriteOutcome other ->
                     throw new DatabaseException("cannot keep the books of " + path + ": " + other);
@@ -194,7 +197,7 @@ public final class SqliteFile implements AutoCloseable {
             var connection = SqliteConnections.writer(copy);
             try {
                 TimeLimit.on(connection).begin(LONGEST_WRITE);
-                Statements.apply(connection, batch);
+                Statements.apply(new StatementCache(connection), batch);
             } finally {
                 SqliteConnections.close(connection);
             }
@@ -225,7 +228,7 @@ public final class SqliteFile implements AutoCloseable {
                 return;
             }
         }
-        SqliteConnections.close(reading.connection());
+        SqliteConnections.close(reading.cache().connection());
     }
 
     private void rollback(Exception cause) {
@@ -236,10 +239,10 @@ public final class SqliteFile implements AutoCloseable {
         }
     }
 
-    private record Reading(Connection connection, TimeLimit limit) {
+    private record Reading(StatementCache cache, TimeLimit limit) {
         static Reading of(Path path) {
             var connection = SqliteConnections.reader(path);
-            return new Reading(connection, TimeLimit.on(connection));
+            return new Reading(new StatementCache(connection), TimeLimit.on(connection));
         }
     }
 

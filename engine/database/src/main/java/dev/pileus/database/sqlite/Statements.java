@@ -29,12 +29,9 @@ final class Statements {
 
     private Statements() {}
 
-    static Rows select(Connection connection, String sql, @Nullable Object... arguments) {
-        try (var statement = connection.prepareStatement(sql)) {
-            bind(statement, Statement.of(sql, arguments).arguments());
-            try (var result = statement.executeQuery()) {
-                return rows(result);
-            }
+    static Rows select(StatementCache cache, String sql, @Nullable Object... arguments) {
+        try {
+            return cache.run(sql, Statement.of(sql, arguments).arguments(), Statements::query);
         } catch (SQLException e) {
             throw new DatabaseException(
                     "cannot ask \"" + sql + "\": " + plain(String.valueOf(e.getMessage())), e);
@@ -42,9 +39,10 @@ final class Statements {
     }
 
     /// @throws SQLException if the disk or the file fails
-    static WriteOutcome apply(Connection connection, Batch batch) throws SQLException {
+    static WriteOutcome apply(StatementCache cache, Batch batch) throws SQLException {
+        var connection = cache.connection();
         execute(connection, "SAVEPOINT " + SAVEPOINT);
-        var outcome = run(connection, batch);
+        var outcome = run(cache, batch);
         if (!(outcome instanceof WriteOutcome.Applied)) {
             execute(connection, "ROLLBACK TO " + SAVEPOINT);
         }
@@ -66,13 +64,17 @@ final class Statements {
         return outcome;
     }
 
-    private static WriteOutcome run(Connection connection, Batch batch) throws SQLException {
+    private static WriteOutcome run(StatementCache cache, Batch batch) throws SQLException {
         var touched = new ArrayList<Integer>(batch.statements().size());
         for (var i = 0; i < batch.statements().size(); i++) {
             var statement = batch.statements().get(i);
             int rows;
             try {
-                rows = update(connection, statement);
+                rows =
+                        cache.run(
+                                statement.sql(),
+                                statement.arguments(),
+                                PreparedStatement::executeUpdate);
             } catch (SQLiteException e) {
                 return refusal(i, e);
             } catch (SQLException e) {
@@ -86,13 +88,6 @@ final class Statements {
             touched.add(rows);
         }
         return new WriteOutcome.Applied(touched);
-    }
-
-    private static int update(Connection connection, Statement statement) throws SQLException {
-        try (var prepared = connection.prepareStatement(statement.sql())) {
-            bind(prepared, statement.arguments());
-            return prepared.executeUpdate();
-        }
     }
 
     /// Only what every replica finds alike may become an outcome; a full disk does not.
@@ -129,10 +124,9 @@ final class Statements {
                 : message;
     }
 
-    private static void bind(PreparedStatement statement, List<@Nullable Object> arguments)
-            throws SQLException {
-        for (var i = 0; i < arguments.size(); i++) {
-            statement.setObject(i + 1, arguments.get(i));
+    private static Rows query(PreparedStatement statement) throws SQLException {
+        try (var result = statement.executeQuery()) {
+            return rows(result);
         }
     }
 

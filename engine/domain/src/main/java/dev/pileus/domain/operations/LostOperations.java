@@ -72,12 +72,11 @@ public final class LostOperations implements AutoCloseable {
     }
 
     private void hear(Event event, boolean local) {
+        var operation = event.operation();
         if (local) {
-            event.operation().map(Operation::id).ifPresent(own::add);
+            operation.map(Operation::id).ifPresent(own::add);
         }
-        event.operation()
-                .filter(Operation::isFinished)
-                .ifPresent(operation -> ended.add(operation.id()));
+        operation.filter(Operation::isFinished).map(Operation::id).ifPresent(ended::add);
     }
 
     /// Looks what is lost.

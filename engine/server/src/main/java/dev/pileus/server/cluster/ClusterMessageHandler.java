@@ -7,6 +7,7 @@ import dev.pileus.domain.peers.Message.Done;
 import dev.pileus.domain.peers.MessageHandlers;
 import dev.pileus.server.cluster.CertificateRollout.Step;
 import dev.pileus.server.cluster.ClusterMembership.Leave;
+import dev.pileus.server.cluster.MemberTasks.Started;
 import dev.pileus.server.cluster.MemberTasks.Stopping;
 import dev.pileus.server.peers.ClusterPeers;
 import dev.pileus.server.peers.HeartbeatDocument;
@@ -38,6 +39,12 @@ public final class ClusterMessageHandler {
 
     public void answer(MessageHandlers handlers) {
         handlers.on(HeartbeatDocument.class, (beat, stream) -> hear(beat))
+                .on(
+                        Started.class,
+                        (started, stream) -> {
+                            liveness.heard(started.member());
+                            return new Done();
+                        })
                 .on(
                         Stopping.class,
                         (stopping, stream) -> {

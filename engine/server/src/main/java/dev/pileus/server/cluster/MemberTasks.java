@@ -5,12 +5,15 @@ import dev.pileus.database.Database.ChangeSubscription;
 import dev.pileus.database.Database.TableListener;
 import dev.pileus.database.DatabaseException;
 import dev.pileus.domain.members.Heartbeats;
+import dev.pileus.domain.members.MembersReader;
 import dev.pileus.domain.members.RolesService;
 import dev.pileus.domain.peers.Message;
 import dev.pileus.domain.peers.Message.Done;
 import dev.pileus.domain.peers.Peers;
 import dev.pileus.server.peers.ClusterPeers;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -19,6 +22,9 @@ import org.slf4j.LoggerFactory;
 
 /// What runs in the background as long as the member does.
 public final class MemberTasks implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(MemberTasks.class);
+    private static final int ANNOUNCEMENTS = 3;
+
     private final StartupNotice arrival;
     private final Leadership leadership;
     private final RoleHandover departure;
@@ -56,11 +62,32 @@ public final class MemberTasks implements AutoCloseable {
         var table = peers.database().watch(TableListener.of(Set.of("nodes"), leadership::wake));
         peers.database().onLeadership(leadership::wake);
         leadership.start();
+        var tasks = new ArrayList<>(news);
+        tasks.add(() -> announceStart(peers, client));
         return new MemberTasks(
-                StartupNotice.start(news),
+                StartupNotice.start(tasks),
                 leadership,
                 new RoleHandover(peers, client, roles),
                 table);
+    }
+
+    /// Without this, a member that returns shortly before the offline threshold would turn offline
+    /// while it runs, until the next heartbeat.
+    private static void announceStart(ClusterPeers peers, Peers client) {
+        if (!peers.here().isClustered()) {
+            return;
+        }
+        var own = peers.here().id();
+        var others =
+                peers.database().read(MembersReader::accepted).stream()
+                        .filter(member -> member.id() != own)
+                        .toList();
+        var reached = new HashSet<Long>();
+        for (int attempt = 0; attempt < ANNOUNCEMENTS; attempt++) {
+            var rest = others.stream().filter(member -> !reached.contains(member.id())).toList();
+            reached.addAll(client.askAll(rest, new Started(own)).keySet());
+        }
+        LOG.info("Announced its start to {} of {} other members", reached.size(), others.size());
     }
 
     /// Hands over what this member has in the database, then ends.
@@ -75,7 +102,6 @@ public final class MemberTasks implements AutoCloseable {
     /// An orderly stop: others take over what this member has in the database, so that nobody has
     /// to notice its absence first.
     private static final class RoleHandover {
-        private static final Logger LOG = LoggerFactory.getLogger(RoleHandover.class);
 
         private final ClusterPeers peers;
         private final Peers client;
@@ -105,6 +131,19 @@ public final class MemberTasks implements AutoCloseable {
         }
     }
 
+    /// Tells the others that a member has started and has reached the database.
+    record Started(long member) implements Message<Done> {
+        @Override
+        public Class<Done> answer() {
+            return Done.class;
+        }
+
+        @Override
+        public Duration timeout() {
+            return GLANCE;
+        }
+    }
+
     /// Tells the leader that a member is about to stop.
     record Stopping(long member) implements Message<Done> {
         @Override
@@ -121,7 +160,7 @@ public final class MemberTasks implements AutoCloseable {
     /// What a member tells the cluster once at its start. It needs a leader, and perhaps this
     /// member is the one that the others wait for: the daemon serves meanwhile.
     private static final class StartupNotice implements AutoCloseable {
-        private static final Logger LOG = LoggerFactory.getLogger(StartupNotice.class);
+
         private static final Duration PAUSE = Duration.ofSeconds(1);
 
         private final List<Runnable> news;

@@ -2,6 +2,7 @@ package dev.pileus.server.http;
 
 import dev.pileus.server.http.Socket.SocketHandler;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Executor;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -36,7 +37,11 @@ final class Sockets {
         try {
             upgraded =
                     container.upgrade(
-                            (asked, answered, done) -> new JettySocket(handler, threads),
+                            (asked, answered, done) -> {
+                                // no compression, as on the stock servers: messages are small
+                                answered.setExtensions(List.of());
+                                return new JettySocket(handler, threads);
+                            },
                             request,
                             response,
                             callback);

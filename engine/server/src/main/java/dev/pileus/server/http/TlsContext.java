@@ -19,7 +19,9 @@ public final class TlsContext {
         factory.setIncludeProtocols("TLSv1.3");
         factory.setWantClientAuth(true);
         factory.setSniRequired(false);
-        factory.setSslContext(context(identity));
+        var context = context(identity);
+        factory.setSslContext(context);
+        factory.setIncludeCipherSuites(serverCipherSuites(context));
         try {
             // a running one belongs to no listener: it does not end with the first that stops
             factory.start();
@@ -45,6 +47,14 @@ public final class TlsContext {
 
     SslContextFactory.Server factory() {
         return factory;
+    }
+
+    /// In the order of `jdk.tls.server.cipherSuites`, where that is set. Jetty would take the JDK's
+    /// list for clients.
+    private static String[] serverCipherSuites(SSLContext context) {
+        var engine = context.createSSLEngine();
+        engine.setUseClientMode(false);
+        return engine.getEnabledCipherSuites();
     }
 
     private static SSLContext context(ClientIdentity identity) {

@@ -200,6 +200,11 @@ public final class HttpForwarder implements Forwarder {
                         headers.put(name, values.getFirst());
                     }
                 });
+        if (answer.request().method().equals("HEAD")) { // there is no body to count
+            answer.headers()
+                    .firstValue("Content-Length")
+                    .ifPresent(length -> headers.put("Content-Length", length));
+        }
         return headers;
     }
 

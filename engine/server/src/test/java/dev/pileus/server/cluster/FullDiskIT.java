@@ -78,6 +78,8 @@ class FullDiskIT {
                                 && !member("n1").isVoter());
         var asked = Command.of("incus", "project", "list").in(at("n1")).run();
         assertThat(asked.errors()).contains("this member's database has stopped");
+        cluster.client("config", "set", "user.note=unseen");
+        assertThat(cluster.clientAt("n1", "config", "get", "user.note")).isIn("", "one", "two");
 
         // one more can be lost now
         cluster.killDaemon("m2");
@@ -116,6 +118,7 @@ class FullDiskIT {
                 }
 
                 small.awaitOnline();
+                awaitDatabase(small, "d2");
                 small.client("config", "set", "user.note=after");
                 assertThat(small.clientAt("d2", "config", "get", "user.note")).isEqualTo("after");
             } finally {
@@ -126,6 +129,15 @@ class FullDiskIT {
                 }
             }
         }
+    }
+
+    /// A member whose database has stopped stays online until the offline threshold, and answers
+    /// `GET /1.0` with the configuration that it read last.
+    private static void awaitDatabase(PileusCluster cluster, String member) {
+        await("the database of " + member)
+                .atMost(TIMEOUT)
+                .ignoreExceptionsInstanceOf(CommandFailedException.class)
+                .untilAsserted(() -> cluster.clientAt(member, "config", "set", "user.note=back"));
     }
 
     private static Map<String, String> at(String member) {

@@ -1,12 +1,14 @@
 package dev.pileus.server.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealPileus;
+import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +34,25 @@ class ReturningMemberIT {
             assertThat(cluster.clientAt("m3", "cluster", "list", "-f", "csv")).contains("n1,");
             assertThat(cluster.clientAt("m3", "config", "set", "user.back=yes")).isEmpty();
         }
+    }
+
+    @Test
+    void isOnlineEverywhereAsSoonAsItHasStarted(PileusCluster cluster) {
+        var member = cluster.clusterMember("m3").isLeader() ? "m2" : "m3";
+        cluster.killDaemon(member);
+        cluster.awaitStatus(member, MemberStatus.OFFLINE);
+
+        cluster.startDaemon(member);
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() ->
+                        assertThat(cluster.root().resolve(member + ".out"))
+                                .content()
+                                .contains("Announced its start to 2 of 2"));
+
+        assertThat(cluster.members())
+                .allSatisfy(other ->
+                        assertThat(cluster.clientAt(other.name(), "cluster", "show", member))
+                                .contains("status: Online"));
     }
 
     /// Members that stop hand their leadership to any other.

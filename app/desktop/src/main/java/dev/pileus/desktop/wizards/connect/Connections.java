@@ -114,7 +114,7 @@ public final class Connections {
 
     /// Opens the wizard.
     public void add() {
-        wizard.ask();
+        shell.unfinished().beforeSwitching(wizard::ask);
     }
 
     /// Opens what a user named on the command line.
@@ -204,7 +204,7 @@ public final class Connections {
 
     private void open(Resolution resolution) {
         switch (resolution) {
-            case Resolution.Found(var connection, var origin) -> wizard.open(connection);
+            case Resolution.Found(var connection, var origin) -> switchTo(connection);
             case Resolution.UnknownName(var name, var known) ->
                     say(ConnectErrors.unknownName(name));
             case Resolution.SingleSignOn(var remote) ->
@@ -213,7 +213,11 @@ public final class Connections {
     }
 
     void pick(ClusterEntry entry) {
-        picker.connection(entry).ifPresent(wizard::open);
+        picker.connection(entry).ifPresent(this::switchTo);
+    }
+
+    private void switchTo(SavedConnection connection) {
+        shell.unfinished().beforeSwitching(() -> wizard.open(connection));
     }
 
     private void say(WizardError error) {

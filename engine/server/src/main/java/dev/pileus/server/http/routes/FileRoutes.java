@@ -115,7 +115,9 @@ public final class FileRoutes implements Routes {
                     entry.kind() == FileKind.FILE
                             ? "application/octet-stream"
                             : "application/json");
-            headers.put("Content-Length", "0");
+            headers.put(
+                    "Content-Length",
+                    Long.toString(entry.kind() == FileKind.FILE ? entry.size() : 0));
             return new ApiResponse.Stream(200, headers, output -> {});
         }
     }

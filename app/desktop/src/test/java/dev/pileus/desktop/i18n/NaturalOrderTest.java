@@ -1,4 +1,4 @@
-package dev.pileus.desktop.views;
+package dev.pileus.desktop.i18n;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

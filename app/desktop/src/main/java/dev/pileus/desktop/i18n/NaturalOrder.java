@@ -1,9 +1,9 @@
-package dev.pileus.desktop.views;
+package dev.pileus.desktop.i18n;
 
 import java.util.Comparator;
 
 /// Orders names as people do: `web-2` before `web-10`, case left aside.
-enum NaturalOrder implements Comparator<String> {
+public enum NaturalOrder implements Comparator<String> {
     IGNORING_CASE;
 
     @Override
@@ -37,12 +37,20 @@ enum NaturalOrder implements Comparator<String> {
 
     private static int compareParts(String left, String right) {
         if (isDigit(left.charAt(0)) && isDigit(right.charAt(0))) {
-            var leftNumber = left.replaceFirst("^0+(?=.)", "");
-            var rightNumber = right.replaceFirst("^0+(?=.)", "");
+            var leftNumber = withoutLeadingZeros(left);
+            var rightNumber = withoutLeadingZeros(right);
             int order = Integer.compare(leftNumber.length(), rightNumber.length());
             return order != 0 ? order : leftNumber.compareTo(rightNumber);
         }
         return left.compareToIgnoreCase(right);
+    }
+
+    private static String withoutLeadingZeros(String digits) {
+        int start = 0;
+        while (start < digits.length() && digits.charAt(start) == '0') {
+            start++;
+        }
+        return digits.substring(start);
     }
 
     private static boolean isDigit(char letter) {

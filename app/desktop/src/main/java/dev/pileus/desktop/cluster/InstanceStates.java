@@ -1,0 +1,103 @@
+package dev.pileus.desktop.cluster;
+
+import dev.pileus.api.Instance;
+import dev.pileus.api.InstanceState;
+import dev.pileus.desktop.FxThread;
+import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.actions.Entity;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.LiveCluster;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.value.ObservableValue;
+
+/// Adds addresses and usage to the instances that are in sight. For the FX thread.
+public final class InstanceStates {
+    /// For each view.
+    public static final int MOST_WATCHED = 100;
+
+    private final ObservableValue<ClusterImage> source;
+    private final ReadOnlyObjectWrapper<ClusterImage> image;
+    private final List<Supplier<Stream<Entity>>> views = new ArrayList<>();
+    private Map<InstanceKey, InstanceState> states = Map.of();
+    private Consumer<Set<InstanceKey>> watch = _ -> {};
+
+    InstanceStates(ObservableValue<ClusterImage> source) {
+        this.source = source;
+        image = new ReadOnlyObjectWrapper<>(source.getValue());
+        source.subscribe((before, now) -> {
+            boolean reusable = !states.isEmpty() && before.instances().equals(now.instances());
+            image.set(reusable ? now.withInstances(image.get().instances()) : withStates(now));
+            update();
+        });
+    }
+
+    /// Returns the image of the cluster, with [Instance#state] where that is known. Its instances
+    /// change every few seconds.
+    public ObservableValue<ClusterImage> image() {
+        return image.getReadOnlyProperty();
+    }
+
+    /// Reads states from a cluster as long as the connection lasts.
+    public void readFrom(LiveCluster cluster, Lifetime connection) {
+        var polling =
+                cluster.watchStates(read ->
+                        FxThread.later(() -> {
+                            if (!connection.hasEnded()) {
+                                show(read);
+                            }
+                        }));
+        watch = polling::watch;
+        connection.atEnd(() -> {
+            polling.close();
+            watch = _ -> {};
+            states = Map.of();
+        });
+    }
+
+    /// Registers a view until the end of `owner`.
+    ///
+    /// @param inSight returns what it shows, the most important first
+    public void watch(Supplier<Stream<Entity>> inSight, Lifetime owner) {
+        views.add(inSight);
+        owner.atEnd(() -> views.remove(inSight));
+    }
+
+    /// Asks the views again what they show.
+    public void update() {
+        watch.accept(
+                views.stream()
+                        .flatMap(view -> view.get().limit(MOST_WATCHED))
+                        .filter(Entity.Instance.class::isInstance)
+                        .map(entity -> new InstanceKey(entity.project(), entity.name()))
+                        .filter(key ->
+                                source.getValue().instance(key).filter(Instance::isUp).isPresent())
+                        .collect(Collectors.toSet()));
+    }
+
+    private void show(Map<InstanceKey, InstanceState> read) {
+        if (!read.equals(states)) {
+            states = read;
+            image.set(withStates(source.getValue()));
+        }
+    }
+
+    private ClusterImage withStates(ClusterImage plain) {
+        return states.isEmpty()
+                ? plain
+                : plain.withInstances(plain.instances().stream().map(this::withState).toList());
+    }
+
+    private Instance withState(Instance instance) {
+        var state = states.get(InstanceKey.of(instance));
+        return state != null && instance.isUp() ? instance.withState(state) : instance;
+    }
+}

@@ -1,0 +1,54 @@
+package dev.pileus.desktop.definitions;
+
+import dev.pileus.desktop.i18n.Phrase;
+import dev.pileus.desktop.plan.StepPlan;
+import java.util.List;
+
+/// The same change of several volumes, with a result for each.
+record VolumeBatch(VolumeChange.Kind kind, List<VolumeChange> changes) implements StepPlan {
+    VolumeBatch {
+        changes = List.copyOf(changes);
+    }
+
+    @Override
+    public String key() {
+        return "definitions.volumes." + kind.word() + ".";
+    }
+
+    @Override
+    public List<Object> arguments() {
+        return List.of(changes.size());
+    }
+
+    /// Each names its member: several can have a volume of the same name.
+    @Override
+    public List<Step> steps() {
+        return changes.stream().map(VolumeBatch::step).toList();
+    }
+
+    private static Step step(VolumeChange change) {
+        var step = change.steps().getFirst();
+        var member = change.volume().location();
+        return new Step(
+                member.isEmpty() ? step.subject() : step.subject() + " · " + member,
+                Phrase.of("definitions.volumes." + change.kind().word() + ".run"),
+                step.effect(),
+                step.command(),
+                step.task());
+    }
+
+    @Override
+    public Phrase failure(Step step) {
+        return Phrase.of("definitions.volume." + kind.word() + ".failed", step.subject());
+    }
+
+    @Override
+    public boolean isDestructive() {
+        return changes.stream().anyMatch(VolumeChange::isDestructive);
+    }
+
+    @Override
+    public boolean goesOnAfterFailure() {
+        return true;
+    }
+}

@@ -1,0 +1,153 @@
+package dev.pileus.desktop.instances;
+
+import dev.pileus.api.Network;
+import dev.pileus.api.Profile;
+import dev.pileus.api.StoragePool;
+import dev.pileus.desktop.i18n.Phrase;
+import dev.pileus.desktop.theme.Tone;
+import dev.pileus.desktop.wizards.Form;
+import dev.pileus.desktop.wizards.Form.Note;
+import dev.pileus.model.store.ClusterDefinitions;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.property.StringProperty;
+import javafx.beans.value.ObservableValue;
+import javafx.scene.Node;
+import javafx.scene.layout.HBox;
+
+/// Where a new instance gets its devices from: its profiles, and a pool and a network of its own.
+final class DeviceInputs {
+    private static final String DEFAULT = "default";
+
+    private final ClusterDefinitions definitions;
+    private final StringProperty project;
+    private final Map<String, BooleanProperty> ticks = new HashMap<>();
+
+    /// Empty: as the profiles say.
+    private final StringProperty pool = new SimpleStringProperty("");
+
+    private final StringProperty network = new SimpleStringProperty("");
+
+    DeviceInputs(ClusterDefinitions definitions, StringProperty project) {
+        this.definitions = definitions;
+        this.project = project;
+        definitions.profiles().forEach(this::tick);
+        project.subscribe(_ -> network.set(""));
+    }
+
+    /// Returns all that the user can change here.
+    Stream<ObservableValue<?>> inputs() {
+        return Stream.concat(Stream.of(project, pool, network), ticks.values().stream());
+    }
+
+    void addTo(Form form) {
+        form.section(Phrase.of("instances.profiles"))
+                .changing("instance-profiles", () -> Optional.of(draw(form)), project)
+                .note(this::rootNote, inputs().toArray(ObservableValue<?>[]::new));
+    }
+
+    private Node draw(Form form) {
+        var boxes = new LinkedHashMap<String, BooleanProperty>();
+        offered().forEach(profile -> boxes.put(profile.name(), tick(profile)));
+        var home = definitions.home(project.get(), "features.networks");
+        var networks =
+                definitions.networks().stream()
+                        .filter(one -> one.project().equals(home))
+                        .map(Network::name);
+        var pools = definitions.pools().stream().map(StoragePool::name);
+        var row =
+                new HBox(
+                        24,
+                        select(form, "pool", pool, pools),
+                        select(form, "network", network, networks));
+        return form.part().ticks("instance-profile", boxes).add(row).node();
+    }
+
+    private static Node select(
+            Form form, String kind, StringProperty chosen, Stream<String> names) {
+        return form.part()
+                .section(Phrase.of("instances.device." + kind))
+                .select(
+                        "instance-" + kind,
+                        chosen,
+                        Stream.concat(Stream.of(""), names).toList(),
+                        Phrase.of("instances.device.inherited"))
+                .node();
+    }
+
+    private Note rootNote() {
+        boolean missing =
+                pool.get().isEmpty() && profiles().isPresent() && inheritedRoot().isEmpty();
+        return new Note(
+                Tone.CAUTION, missing ? Phrase.of("instances.device.noRoot") : Phrase.verbatim(""));
+    }
+
+    private Optional<String> inheritedRoot() {
+        return chosen().flatMap(profile -> profile.devices().entrySet().stream())
+                .filter(device -> "/".equals(device.getValue().get("path")))
+                .map(Map.Entry::getKey)
+                .findFirst();
+    }
+
+    private BooleanProperty tick(Profile profile) {
+        return ticks.computeIfAbsent(
+                profile.name(), name -> new SimpleBooleanProperty(name.equals(DEFAULT)));
+    }
+
+    /// The default profile comes first, since later ones override earlier ones.
+    private Stream<Profile> offered() {
+        var home = definitions.home(project.get(), "features.profiles");
+        return definitions.profiles().stream()
+                .filter(profile -> profile.project().equals(home))
+                .sorted(Comparator.comparing(profile -> !profile.name().equals(DEFAULT)));
+    }
+
+    private Stream<Profile> chosen() {
+        return offered().filter(profile -> tick(profile).get());
+    }
+
+    /// Returns the names of the ticked profiles; empty if the profiles could not be read.
+    Optional<List<String>> profiles() {
+        return offered().findAny().map(_ -> chosen().map(Profile::name).toList());
+    }
+
+    /// Returns the instance's own devices.
+    Map<String, Map<String, String>> devices() {
+        var devices = new TreeMap<String, Map<String, String>>();
+        if (!pool.get().isEmpty()) {
+            devices.put(
+                    inheritedRoot().orElse("root"),
+                    Map.of("type", "disk", "path", "/", "pool", pool.get()));
+        }
+        if (!network.get().isEmpty()) {
+            devices.put("eth0", Map.of("type", "nic", "name", "eth0", "network", network.get()));
+        }
+        return devices;
+    }
+
+    /// Returns the same as arguments of the stock client.
+    List<String> arguments() {
+        var words = new ArrayList<String>();
+        chosen().forEach(profile -> words.addAll(List.of("-p", profile.name())));
+        if (words.isEmpty()) {
+            words.add("--no-profiles"); // the client would take the default one
+        }
+        if (!pool.get().isEmpty()) {
+            words.addAll(List.of("--storage", pool.get()));
+        }
+        if (!network.get().isEmpty()) {
+            words.addAll(List.of("--network", network.get()));
+        }
+        return words;
+    }
+}

@@ -1,0 +1,104 @@
+package dev.pileus.desktop.instances;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.IntFunction;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import org.jspecify.annotations.Nullable;
+
+/// Turns key events into what xterm sends. JediTermFX 1.0.0 sends NUL for every key without a text,
+/// such as Shift, and drops most modifiers.
+final class TerminalKeys {
+    private static final String ESC = "\u001b";
+    private static final int CONTROL_BITS = 0x1f;
+    private static final Set<KeyCode> COMMANDS = Set.of(KeyCode.C, KeyCode.V, KeyCode.F);
+    private static final Set<KeyCode> PAGES = Set.of(KeyCode.PAGE_UP, KeyCode.PAGE_DOWN);
+
+    /// On macOS the Option key types characters, such as `|` on many layouts.
+    private static final boolean ALT_TYPES = System.getProperty("os.name").startsWith("Mac");
+
+    private final IntFunction<byte @Nullable []> specialKeys;
+
+    /// @param specialKeys returns the sequence for a key code in the terminal's current mode, or
+    ///   null
+    TerminalKeys(IntFunction<byte @Nullable []> specialKeys) {
+        this.specialKeys = specialKeys;
+    }
+
+    /// Returns whether the key copies, pastes, finds or scrolls, instead of being sent.
+    static boolean isCommand(KeyEvent key) {
+        boolean shortcut = key.isShortcutDown() && (key.isMetaDown() || key.isShiftDown());
+        return (shortcut && COMMANDS.contains(key.getCode()))
+                || (key.isShiftDown() && PAGES.contains(key.getCode()));
+    }
+
+    /// Returns what to send for an event; may be empty.
+    String encode(KeyEvent key) {
+        if (key.isMetaDown() || key.getEventType().equals(KeyEvent.KEY_RELEASED)) {
+            return "";
+        }
+        return key.getEventType().equals(KeyEvent.KEY_TYPED) ? typed(key) : pressed(key);
+    }
+
+    /// Returns whether Ctrl or Alt changes the meaning of a character. Windows reports AltGr as
+    /// both.
+    private static boolean isChord(KeyEvent key) {
+        return key.isControlDown() != (key.isAltDown() && !ALT_TYPES);
+    }
+
+    private static String typed(KeyEvent key) {
+        var text = key.getCharacter();
+        return isChord(key) || text.chars().anyMatch(Character::isISOControl) ? "" : text;
+    }
+
+    private String pressed(KeyEvent key) {
+        var special = specialKeys.apply(key.getCode().getCode());
+        if (special != null) {
+            return withModifiers(new String(special, StandardCharsets.US_ASCII), key);
+        }
+        return switch (key.getCode()) {
+            case ESCAPE -> ESC;
+            case TAB -> key.isShiftDown() ? ESC + "[Z" : "\t";
+            default -> !isChord(key) ? "" : key.isControlDown() ? control(key) : alt(key);
+        };
+    }
+
+    private static String control(KeyEvent key) {
+        return switch (key.getCode()) {
+            case SPACE, AT -> "\0";
+            case OPEN_BRACKET, BACK_SLASH, CLOSE_BRACKET -> control(key.getCode().getCode());
+            case DIGIT6, CIRCUMFLEX -> control('^');
+            case MINUS, SLASH, UNDERSCORE -> control('_');
+            default -> key.getCode().isLetterKey() ? control(key.getCode().getCode()) : "";
+        };
+    }
+
+    private static String control(int character) {
+        return Character.toString(character & CONTROL_BITS);
+    }
+
+    private static String alt(KeyEvent key) {
+        var text = key.getCode().isLetterKey() ? key.getCode().getChar() : key.getText();
+        return text.isEmpty()
+                ? ""
+                : ESC + (key.isShiftDown() ? text : text.toLowerCase(Locale.ROOT));
+    }
+
+    /// See "PC-Style Function Keys" in xterm's list of control sequences.
+    private static String withModifiers(String sequence, KeyEvent key) {
+        if (!sequence.startsWith(ESC)) {
+            return key.isAltDown() ? ESC + sequence : sequence;
+        }
+        int modifiers =
+                (key.isShiftDown() ? 1 : 0)
+                        + (key.isAltDown() ? 2 : 0)
+                        + (key.isControlDown() ? 4 : 0);
+        int last = sequence.length() - 1;
+        var number = last > 2 ? sequence.substring(2, last) : "1";
+        return modifiers == 0
+                ? sequence
+                : ESC + "[" + number + ";" + (modifiers + 1) + sequence.charAt(last);
+    }
+}

@@ -1,0 +1,121 @@
+package dev.pileus.desktop.shell;
+
+import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.i18n.Messages;
+import dev.pileus.desktop.i18n.Phrase;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import javafx.beans.property.ObjectProperty;
+import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+
+/// Asks before terminals, transfers, unsaved texts or running plans are cut off. For the FX thread.
+public final class UnfinishedWork {
+    private static final int MOST_LISTED = 8;
+    private static final double WIDTH = 560;
+
+    private final ObjectProperty<Optional<Content>> dialog;
+    private final List<Item> items = new ArrayList<>();
+
+    private record Item(Phrase loss, boolean outlivesConnection, BooleanSupplier active) {}
+
+    UnfinishedWork(ObjectProperty<Optional<Content>> dialog) {
+        this.dialog = dialog;
+    }
+
+    /// Registers work that ends with the connection, until the end of `owner`.
+    ///
+    /// @param loss one sentence that says what would be lost
+    /// @param active whether there is anything to lose at the moment
+    public void add(Phrase loss, BooleanSupplier active, Lifetime owner) {
+        add(new Item(loss, false, active), owner);
+    }
+
+    /// Registers work that only quitting cuts off, until the end of `owner`.
+    public void addBackground(Phrase loss, BooleanSupplier active, Lifetime owner) {
+        add(new Item(loss, true, active), owner);
+    }
+
+    private void add(Item item, Lifetime owner) {
+        items.add(item);
+        owner.atEnd(() -> items.remove(item));
+    }
+
+    /// Opens another cluster, if necessary after asking.
+    public void beforeSwitching(Runnable open) {
+        confirm(
+                "shell.unfinished.switch",
+                items.stream().filter(item -> !item.outlivesConnection()).toList(),
+                open);
+    }
+
+    void beforeQuitting(Runnable quit) {
+        confirm("shell.unfinished.quit", items, quit);
+    }
+
+    private void confirm(String buttonKey, List<Item> ending, Runnable proceed) {
+        var losses =
+                ending.stream()
+                        .filter(item -> item.active().getAsBoolean())
+                        .map(Item::loss)
+                        .toList();
+        if (losses.isEmpty()) {
+            proceed.run();
+        } else {
+            var open = dialog.get();
+            var covered = open.orElse(null) instanceof Question asked ? asked.covered() : open;
+            dialog.set(Optional.of(new Question(dialog, covered, losses, buttonKey, proceed)));
+        }
+    }
+
+    /// @param covered the dialog that comes back if the user stays
+    private record Question(
+            ObjectProperty<Optional<Content>> dialog,
+            Optional<Content> covered,
+            List<Phrase> losses,
+            String buttonKey,
+            Runnable proceed)
+            implements Content {
+        @Override
+        public boolean leavesCoveredRunning() {
+            return true;
+        }
+
+        @Override
+        public Node open(Messages messages, Lifetime shown) {
+            var title = new Label(messages.text("shell.unfinished.title"));
+            title.getStyleClass().add("dialog-title");
+            var lines = losses.stream().map(messages::text).distinct().toList();
+            var list = new Label(messages.text(Phrase.firstOf(lines, MOST_LISTED, "\n")));
+            list.setWrapText(true);
+            list.setLineSpacing(6);
+            var stay = button("unfinished-stay", messages.text("wizard.cancel"), () -> {});
+            stay.setCancelButton(true);
+            var leave = button("unfinished-leave", messages.text(buttonKey), proceed);
+            leave.getStyleClass().add("dangerous");
+            var buttons = new HBox(12, stay, leave);
+            buttons.setAlignment(Pos.CENTER_RIGHT);
+            var card = new VBox(18, title, list, buttons);
+            card.getStyleClass().add("dialog-card");
+            card.setMaxSize(WIDTH, Region.USE_PREF_SIZE);
+            return card;
+        }
+
+        private Button button(String id, String text, Runnable action) {
+            var button = new Button(text);
+            button.setId(id);
+            button.setOnAction(_ -> {
+                dialog.set(covered);
+                action.run();
+            });
+            return button;
+        }
+    }
+}

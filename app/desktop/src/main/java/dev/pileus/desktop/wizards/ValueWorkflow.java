@@ -1,0 +1,52 @@
+package dev.pileus.desktop.wizards;
+
+import dev.pileus.desktop.Tasks;
+import dev.pileus.desktop.i18n.Phrase;
+import java.util.List;
+import java.util.function.Consumer;
+import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.property.StringProperty;
+
+/// Asks for a single value.
+public final class ValueWorkflow extends FormWorkflow {
+    private final StringProperty value;
+    private final Phrase label;
+    private final List<String> choices;
+    private final Consumer<String> finished;
+
+    /// @param choices the first is preselected; if there are none, the value is typed
+    public ValueWorkflow(
+            Tasks tasks,
+            Phrase title,
+            Phrase button,
+            Phrase label,
+            List<String> choices,
+            Consumer<String> finished) {
+        super(tasks, title, button);
+        this.label = label;
+        this.choices = List.copyOf(choices);
+        this.finished = finished;
+        value = new SimpleStringProperty(choices.isEmpty() ? "" : choices.getFirst());
+        watch(List.of(value));
+    }
+
+    @Override
+    protected void fill(Form form) {
+        form.section(label);
+        if (choices.isEmpty()) {
+            form.text("wizard-value", value, Phrase.verbatim(""));
+        } else {
+            form.select("wizard-value", value, choices);
+        }
+    }
+
+    @Override
+    protected boolean isComplete() {
+        return !value.get().isBlank();
+    }
+
+    @Override
+    protected void finish() {
+        finished.accept(value.get().strip());
+    }
+}

@@ -1,0 +1,172 @@
+package dev.pileus.desktop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.pileus.desktop.actions.Entity;
+import dev.pileus.testkit.Command.CommandFailedException;
+import dev.pileus.testkit.IncusCluster;
+import dev.pileus.testkit.PileusCluster;
+import dev.pileus.testkit.RealCluster;
+import dev.pileus.testkit.RealContainers;
+import dev.pileus.testkit.RealIncus;
+import dev.pileus.testkit.RealPileus;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Changes of volumes and instances that the user stops, or whose member dies, lose nothing and can
+/// be tried again.
+@RealIncus
+@RealPileus
+@RealContainers
+@ExtendWith(Desktop.class)
+class InterruptedChangesIT {
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
+    private static final Entity WEB = new Entity.Instance("default", "web");
+
+    @TempDir private Path settings;
+
+    @Test
+    void volumesSurviveOnIncus(IncusCluster incus) throws Exception {
+        volumesSurvive(incus);
+    }
+
+    @Test
+    void volumesSurviveOnPileus(PileusCluster pileus) throws Exception {
+        volumesSurvive(pileus);
+    }
+
+    @Test
+    void instancesOfADeadMemberAreTriedAgainOnIncus(IncusCluster incus) throws Exception {
+        instancesAreTriedAgain(incus);
+    }
+
+    @Test
+    void instancesOfADeadMemberAreTriedAgainOnPileus(PileusCluster pileus) throws Exception {
+        instancesAreTriedAgain(pileus);
+    }
+
+    private void volumesSurvive(RealCluster cluster) throws Exception {
+        cluster.tidy();
+        var target = follower(cluster);
+        cluster.client("storage", "volume", "create", "default", "books", "--target", "m1");
+        Files.writeString(ledger(cluster, "m1"), "kept");
+        try (var window =
+                LiveConsole.on(
+                        cluster, settings, image -> !image.definitions().pools().isEmpty())) {
+            Desktop.act(() ->
+                    window.console().shell().selection().select(new Entity.StoragePool("default")));
+            window.openTab("volumes");
+            stop("copy", window, cluster, target);
+            stop("move", window, cluster, target);
+
+            prepare("move", window, target);
+            cluster.pause(target);
+            window.click("#wizard-next");
+            window.awaitClickable("#cancel-work");
+            cluster.killDaemon(target);
+            window.awaitNotice("“books” was not moved.");
+            assertThat(ledger(cluster, "m1")).hasContent("kept");
+
+            revive(cluster, target);
+            window.tryTheRestAgain();
+            window.awaitNotice("“books” is on " + target + ".");
+            assertThat(volumes(cluster)).containsExactly("books," + target);
+            assertThat(ledger(cluster, target)).hasContent("kept");
+        }
+        cluster.client("storage", "volume", "delete", "default", "books");
+    }
+
+    private static void stop(String change, LiveConsole window, RealCluster cluster, String target)
+            throws IOException {
+        prepare(change, window, target);
+        try (var _ = cluster.pause(target)) {
+            window.click("#wizard-next");
+            window.click("#cancel-work");
+        }
+        window.awaitNotice("You have stopped it.");
+        assertThat(volumes(cluster)).containsExactly("books,m1");
+        assertThat(ledger(cluster, "m1")).hasContent("kept");
+        window.dismissNotices();
+        await("the list without the copy")
+                .atMost(TIMEOUT)
+                .until(() -> !window.says(target + " · not in use"));
+    }
+
+    private static void prepare(String change, LiveConsole window, String target) {
+        window.pick("#volume-books", "menu-volume-" + change);
+        window.choose("#volume-target", target);
+    }
+
+    private void instancesAreTriedAgain(RealCluster cluster) throws Exception {
+        cluster.tidy();
+        var home = follower(cluster);
+        cluster.launch("web", home);
+        var pid = cluster.client("list", "web", "-f", "csv", "-c", "p");
+        try (var window =
+                LiveConsole.on(cluster, settings, image -> !image.instances().isEmpty())) {
+            window.act("instance.restart", WEB);
+            window.awaitClickable("#plan-run");
+            cluster.pause(home);
+            window.click("#plan-run");
+            window.awaitClickable("#cancel-work");
+            cluster.killDaemon(home);
+            window.awaitNotice("web did not restart.");
+            revive(cluster, home);
+            window.tryTheRestAgain();
+            window.awaitNotice("web runs again.");
+            assertThat(cluster.client("list", "web", "-f", "csv", "-c", "p"))
+                    .isNotEmpty()
+                    .isNotEqualTo(pid);
+
+            window.dismissNotices();
+            cluster.client("stop", "--force", "web");
+            window.act("instance.copy", WEB);
+            window.type("#instance-name", "twin");
+            cluster.killDaemon(home);
+            window.click("#wizard-next");
+            window.awaitNotice("twin was not created.");
+            revive(cluster, home);
+            window.tryTheRestAgain();
+            window.awaitNotice("twin is there.");
+            assertThat(cluster.client("list", "-f", "csv", "-c", "n").lines())
+                    .containsExactly("twin", "web");
+        }
+    }
+
+    /// A member without which the console and the database go on.
+    private static String follower(RealCluster cluster) {
+        return cluster.clusterMember("m2").isLeader() ? "m3" : "m2";
+    }
+
+    /// A daemon that has just started refuses for a moment.
+    private static void revive(RealCluster cluster, String member) {
+        cluster.startDaemon(member);
+        cluster.awaitOnline();
+        await(member)
+                .atMost(TIMEOUT)
+                .ignoreExceptionsInstanceOf(CommandFailedException.class)
+                .until(() ->
+                        cluster.client("query", "/1.0/storage-pools/default?target=" + member)
+                                .contains("Created"));
+    }
+
+    private static List<String> volumes(RealCluster cluster) {
+        return cluster.client("storage", "volume", "list", "default", "-f", "csv", "-c", "nL")
+                .lines()
+                .filter(line -> line.startsWith("books"))
+                .toList();
+    }
+
+    private static Path ledger(RealCluster cluster, String member) {
+        return cluster.member(member)
+                .stateDir()
+                .resolve("storage-pools/default/custom/default_books/ledger");
+    }
+}
