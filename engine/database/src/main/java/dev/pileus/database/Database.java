@@ -19,7 +19,7 @@ public interface Database extends AutoCloseable {
     int ATTEMPTS = 50;
 
     /// Asks the nearest copy, which may lag behind the newest write by a moment, but never behind a
-    /// write that this member has made itself.
+    /// write that this member has made itself, unless [StaleReads] allows that.
     <T> T read(Query<T> query);
 
     /// Asks the nearest copy as it is now, and waits for nobody: it may lack even what this member

@@ -42,20 +42,24 @@ final class AppliedIndex {
 
     /// @throws NoLeaderException if the replica does not come so far in time, or ends before
     void await(long wanted, Deadline deadline) {
+        if (!tryAwait(wanted, deadline)) {
+            throw new NoLeaderException(
+                    "this member's replica is at entry %d and did not reach entry %d"
+                            .formatted(index, wanted));
+        }
+    }
+
+    /// Returns whether the replica has reached an entry by the deadline.
+    boolean tryAwait(long wanted, Deadline deadline) {
         if (index >= wanted) {
-            return;
+            return true;
         }
         lock.lock();
         try {
-            while (index < wanted) {
-                var left = deadline.left().toNanos();
-                if (ended || left <= 0) {
-                    throw new NoLeaderException(
-                            "this member's replica is at entry %d and did not reach entry %d"
-                                    .formatted(index, wanted));
-                }
-                advanced.awaitNanos(left);
+            while (index < wanted && !ended && !deadline.passed()) {
+                advanced.awaitNanos(deadline.left().toNanos());
             }
+            return index >= wanted;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new NoLeaderException("interrupted while waiting for entry " + wanted, e);

@@ -3,6 +3,7 @@ package dev.pileus.database.raft;
 import dev.pileus.database.Database.Query;
 import dev.pileus.database.DatabaseException;
 import dev.pileus.database.DatabaseException.NoLeaderException;
+import dev.pileus.database.StaleReads;
 import dev.pileus.database.raft.ReadIndex.SharedCall;
 import dev.pileus.database.raft.codec.ByteWriter;
 import dev.pileus.database.raft.wire.RequestKind;
@@ -97,7 +98,10 @@ final class DatabaseReads {
         }
         try {
             var replica = here.get().replica();
-            replica.applied().await(atLeast, deadline);
+            StaleReads.remaining()
+                    .ifPresentOrElse(
+                            left -> replica.applied().tryAwait(atLeast, Deadline.in(left)),
+                            () -> replica.applied().await(atLeast, deadline));
             return replica.read(query);
         } catch (DatabaseException e) {
             if (lifecycle.readable().isEmpty()) {

@@ -8,6 +8,7 @@ import dev.pileus.database.Batch;
 import dev.pileus.database.Database;
 import dev.pileus.database.DatabaseException.NoLeaderException;
 import dev.pileus.database.Example;
+import dev.pileus.database.StaleReads;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -68,6 +69,25 @@ class LatestReadIT {
                 group.awaitLeader().write(Batch.of(Example.member(i, "node" + i)));
             }
             assertThat(latest(group.reopen(away))).hasSize(30);
+        }
+    }
+
+    @Test
+    void aReplicaThatLacksItsOwnWriteAnswersOnlyReadsThatMayBeStale() throws Exception {
+        try (var group = TestGroup.voters(folder, 3)) {
+            var id = group.followerId();
+            var follower = group.member(id);
+            follower.write(Batch.of(Example.member(1, "applied")));
+            assertThat(TestGroup.names(follower)).containsExactly("applied");
+            group.network.silence(id);
+            follower.write(Batch.of(Example.member(2, "acknowledged")));
+            group.network.cut(id);
+
+            assertThat(StaleReads.after(Duration.ofMillis(100), () -> TestGroup.names(follower)))
+                    .containsExactly("applied");
+            assertThatThrownBy(() -> TestGroup.names(follower))
+                    .isInstanceOf(NoLeaderException.class)
+                    .hasMessageContaining("did not reach entry");
         }
     }
 

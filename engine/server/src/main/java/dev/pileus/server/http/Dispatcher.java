@@ -1,6 +1,7 @@
 package dev.pileus.server.http;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.database.StaleReads;
 import dev.pileus.domain.caller.Caller;
 import dev.pileus.domain.caller.Caller.Trust;
 import dev.pileus.server.http.ApiResponseWriter.ErrorResponses;
@@ -13,6 +14,7 @@ import java.net.InetSocketAddress;
 import java.net.URLDecoder;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -39,6 +41,9 @@ final class Dispatcher {
     /// As RFC 7234 says it; left out since RFC 9111, but nothing has taken its place.
     private static final String STALE = "110 - \"Response is Stale\"";
 
+    /// How long an answer that is marked as stale still waits for this member's own writes.
+    private static final Duration OWN_WRITES = Duration.ofSeconds(2);
+
     private final RouteTable table;
     private final Authentication authentication;
     private final Freshness freshness;
@@ -56,7 +61,8 @@ final class Dispatcher {
         try {
             var query = QueryParameters.parse(uri.getQuery());
             var peer = PeerCredentials.of(exchange);
-            if (needsNewest(uri.getPath(), peer) && !freshness.await()) {
+            boolean stale = needsNewest(uri.getPath(), peer) && !freshness.await();
+            if (stale) {
                 headers.put("Warning", STALE);
             }
             var caller = ForwardedCaller.of(authentication.identify(peer), exchange.getHeaders());
@@ -73,7 +79,8 @@ final class Dispatcher {
                         route.access().admits(caller, Request.project(query))
                                 ? answer(
                                         route,
-                                        new Request(exchange, peer, caller, query, parameters))
+                                        new Request(exchange, peer, caller, query, parameters),
+                                        stale)
                                 : unauthorized();
             };
         } catch (RuntimeException e) {
@@ -90,11 +97,13 @@ final class Dispatcher {
                         : authentication.identify(peer).trust() instanceof Trust.Member);
     }
 
-    private ApiResponse answer(Route route, Request request) {
-        Caller caller = request.caller();
-        return request.method().equals("GET")
-                ? limit.answer(caller, () -> run(route, request))
-                : run(route, request);
+    private ApiResponse answer(Route route, Request request, boolean stale) {
+        if (!request.method().equals("GET")) {
+            return run(route, request);
+        }
+        Supplier<ApiResponse> reading = () -> run(route, request);
+        return limit.answer(
+                request.caller(), stale ? () -> StaleReads.after(OWN_WRITES, reading) : reading);
     }
 
     private static ApiResponse run(Route route, Request request) {
