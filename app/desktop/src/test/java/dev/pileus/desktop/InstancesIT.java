@@ -208,7 +208,10 @@ class InstancesIT {
     }
 
     private static void takesASnapshotTwice(LiveConsole window) {
-        for (var said : List.of("There is a snapshot “one” of web.", "There is no snapshot")) {
+        for (var said :
+                List.of(
+                        "There is a snapshot “one” of web.",
+                        "The snapshot of web was not taken.")) {
             window.act("instance.snapshot", ENTITY);
             window.type("#instance-name", "one");
             window.click("#wizard-next");

@@ -1,6 +1,8 @@
 package dev.pileus.desktop;
 
+import com.sun.javafx.scene.NodeHelper;
 import com.sun.javafx.scene.SceneHelper;
+import com.sun.javafx.sg.prism.NGNode;
 import com.sun.javafx.tk.TKPulseListener;
 import com.sun.javafx.tk.Toolkit;
 import java.lang.reflect.Method;
@@ -50,6 +52,11 @@ final class UnpaintedFrames implements TKPulseListener {
                 } catch (ReflectiveOperationException e) {
                     throw new LinkageError("JavaFX has changed how it paints", e);
                 }
+                // as painting would: changes below a node that stays dirty would not reach the
+                // cached pictures of scroll panes, and snapshots would show old content
+                SceneHelper.setAllowPGAccess(true);
+                NodeHelper.<NGNode>getPeer(window.getScene().getRoot()).clearDirty();
+                SceneHelper.setAllowPGAccess(false);
             }
         }
     }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -14,8 +15,10 @@ import org.slf4j.LoggerFactory;
 
 /// Gives clusters of one product to tests; see [RealIncus].
 abstract class PeerExtension<C extends RealCluster>
-        implements ExecutionCondition, ParameterResolver, AfterAllCallback {
+        implements ExecutionCondition, ParameterResolver, AfterEachCallback, AfterAllCallback {
     private static final Logger LOG = LoggerFactory.getLogger(PeerExtension.class);
+
+    private static final String FAILED = "failed";
 
     private final Peer peer;
     private final Class<C> type;
@@ -76,20 +79,33 @@ abstract class PeerExtension<C extends RealCluster>
                 .getOrComputeIfAbsent(type, none -> start.apply(ClusterOptions.size(size)), type);
     }
 
-    /// A shared cluster that cannot be made tidy is given up; the next class starts a new one.
+    @Override
+    public void afterEach(ExtensionContext context) {
+        if (context.getExecutionException().isPresent()) {
+            context.getRoot().getStore(namespace()).put(FAILED, true);
+        }
+    }
+
+    /// Gives up a shared cluster that cannot be made tidy, or on which a test has failed: what that
+    /// test left would fail others. The next class starts a new one.
     @Override
     public void afterAll(ExtensionContext context) {
         var store = context.getRoot().getStore(namespace());
+        boolean failed = store.remove(FAILED) != null;
         var shared = store.get(type, type);
-        if (shared == null) {
-            return;
-        }
-        try {
-            shared.tidy();
-        } catch (RuntimeException e) {
-            LOG.warn("{} left the shared cluster in disorder", context.getDisplayName(), e);
+        if (shared != null && (failed || !tidy(shared, context))) {
             store.remove(type);
             shared.close();
+        }
+    }
+
+    private static boolean tidy(RealCluster shared, ExtensionContext context) {
+        try {
+            shared.tidy();
+            return true;
+        } catch (RuntimeException e) {
+            LOG.warn("{} left the shared cluster in disorder", context.getDisplayName(), e);
+            return false;
         }
     }
 
