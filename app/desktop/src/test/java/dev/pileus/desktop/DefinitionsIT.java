@@ -92,6 +92,7 @@ class DefinitionsIT {
             window.click("#nav-storage");
             select(window, new Entity.StoragePool("fast"));
             window.photograph("pool-errored-" + cluster.getClass().getSimpleName());
+            assertThat(window.says("New volume")).isFalse();
             window.act("definition.finish", new Entity.StoragePool("fast"));
             window.click("#wizard-next");
             await("the members").atMost(TIMEOUT).until(() -> window.shows("#source-" + late));
@@ -107,6 +108,14 @@ class DefinitionsIT {
             assertThat(cluster.client("storage", "show", "fast", "--target", late)).contains(right);
 
             window.dismissNotices();
+            window.run("pool.create");
+            window.type("#definition-name", "second");
+            window.choose("#definition-type", "dir");
+            window.click("#wizard-next");
+            window.type("#source-" + late, right);
+            window.awaitSaid("another storage pool was made of this");
+            window.click("#wizard-cancel");
+
             select(window, new Entity.StoragePool("fast"));
             window.openTab("usage");
             window.awaitSaid(" of ");

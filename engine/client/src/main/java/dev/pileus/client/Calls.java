@@ -7,6 +7,8 @@ import okhttp3.WebSocketListener;
 
 /// What the calls of each feature share: where requests go and how long they may take.
 final class Calls {
+    private static final Duration HOST_WORK = Duration.ofMinutes(15);
+
     private final Transport transport;
     private final Timeouts timeouts;
 
@@ -48,6 +50,12 @@ final class Calls {
                 .pingInterval(timeouts.read())
                 .build()
                 .newWebSocket(request.at(endpoint).tag(Timeouts.class, timeouts).build(), listener);
+    }
+
+    /// A change that is answered only when disks are formatted, interfaces set up or instances
+    /// updated, often on one member after the other. Incus breaks it off if the client hangs up.
+    void changeOnHosts(ApiRequest request) {
+        patiently(HOST_WORK).change(request);
     }
 
     /// A change that most servers make at once: waits where one makes it in the background.

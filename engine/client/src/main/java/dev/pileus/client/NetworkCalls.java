@@ -62,28 +62,29 @@ public final class NetworkCalls {
 
     /// Last step in a cluster, the only one elsewhere.
     public void create(String project, NewNetwork network) {
-        calls.change(networks("POST", project).body(network));
+        calls.changeOnHosts(networks("POST", project).body(network));
     }
 
     /// Replaces the writable part.
     ///
     /// @param etag of what the update was made from; empty to overwrite whatever is there
     public void update(String project, String name, ConfigUpdate update, String etag) {
-        calls.change(network("PUT", project, name).body(update).ifMatch(etag));
+        calls.changeOnHosts(network("PUT", project, name).body(update).ifMatch(etag));
     }
 
     /// Changes what is not empty in `changes`, also single keys, and leaves the rest.
     public void change(String project, String name, ConfigUpdate changes) {
-        calls.change(network("PATCH", project, name).changes(changes));
+        calls.changeOnHosts(network("PATCH", project, name).changes(changes));
     }
 
     /// The same for what a network has on one member alone.
     public void changeAt(String project, String member, String name, ConfigUpdate changes) {
-        calls.change(network("PATCH", project, name).query("target", member).changes(changes));
+        calls.changeOnHosts(
+                network("PATCH", project, name).query("target", member).changes(changes));
     }
 
     public void delete(String project, String name) {
-        calls.change(network("DELETE", project, name));
+        calls.changeOnHosts(network("DELETE", project, name));
     }
 
     private static ApiRequest networks(String method, String project) {

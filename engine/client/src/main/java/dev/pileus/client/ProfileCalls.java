@@ -38,12 +38,12 @@ public final class ProfileCalls {
     ///
     /// @param etag of what the update was made from; empty to overwrite whatever is there
     public void update(String project, String name, ProfileUpdate update, String etag) {
-        calls.change(profile("PUT", project, name).body(update).ifMatch(etag));
+        calls.changeOnHosts(profile("PUT", project, name).body(update).ifMatch(etag));
     }
 
     /// Changes what is not empty in `changes`, also single keys, and leaves the rest.
     public void change(String project, String name, ProfileUpdate changes) {
-        calls.change(profile("PATCH", project, name).changes(changes));
+        calls.changeOnHosts(profile("PATCH", project, name).changes(changes));
     }
 
     public void delete(String project, String name) {

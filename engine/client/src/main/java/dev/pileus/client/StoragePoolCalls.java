@@ -42,28 +42,28 @@ public final class StoragePoolCalls {
 
     /// Last step in a cluster, the only one elsewhere.
     public void create(NewStoragePool pool) {
-        calls.change(pools("POST").body(pool));
+        calls.changeOnHosts(pools("POST").body(pool));
     }
 
     /// Replaces the writable part.
     ///
     /// @param etag of what the update was made from; empty to overwrite whatever is there
     public void update(String name, ConfigUpdate update, String etag) {
-        calls.change(pool("PUT", name).body(update).ifMatch(etag));
+        calls.changeOnHosts(pool("PUT", name).body(update).ifMatch(etag));
     }
 
     /// Changes what is not empty in `changes`, also single keys, and leaves the rest.
     public void change(String name, ConfigUpdate changes) {
-        calls.change(pool("PATCH", name).changes(changes));
+        calls.changeOnHosts(pool("PATCH", name).changes(changes));
     }
 
     /// The same for what a pool has on one member alone.
     public void changeAt(String member, String name, ConfigUpdate changes) {
-        calls.change(pool("PATCH", name).query("target", member).changes(changes));
+        calls.changeOnHosts(pool("PATCH", name).query("target", member).changes(changes));
     }
 
     public void delete(String name) {
-        calls.change(pool("DELETE", name));
+        calls.changeOnHosts(pool("DELETE", name));
     }
 
     private static ApiRequest pools(String method) {

@@ -66,14 +66,14 @@ public final class VolumeCalls {
 
     /// Makes an empty one, on the member that is asked.
     public void create(String project, String pool, NewVolume volume) {
-        calls.change(volumes("POST", project, pool).body(volume));
+        calls.changeOnHosts(volumes("POST", project, pool).body(volume));
     }
 
     /// Makes an empty one.
     ///
     /// @param member empty: the one that is asked
     public void create(String project, String pool, String member, NewVolume volume) {
-        calls.change(volumes("POST", project, pool).query("target", member).body(volume));
+        calls.changeOnHosts(volumes("POST", project, pool).query("target", member).body(volume));
     }
 
     /// Keeps what is in a volume at this moment.
@@ -96,7 +96,7 @@ public final class VolumeCalls {
     /// Takes it back to what it was at a snapshot. Its settings stay: servers would replace them by
     /// any others that are sent along.
     public void restore(String pool, StorageVolume volume, String snapshot) {
-        calls.change(
+        calls.changeOnHosts(
                 volume("PUT", volume.project(), pool, volume.name())
                         .query("target", volume.location())
                         .body(Map.of("restore", snapshot)));
@@ -220,7 +220,7 @@ public final class VolumeCalls {
 
     /// Deletes it on the member that holds it.
     public void delete(String pool, StorageVolume volume) {
-        calls.change(
+        calls.changeOnHosts(
                 volume("DELETE", volume.project(), pool, volume.name())
                         .query("target", volume.location()));
     }
@@ -230,7 +230,8 @@ public final class VolumeCalls {
     /// @param member that holds it; may be empty where there is one of that name only
     public void change(
             String project, String pool, String member, String name, ConfigUpdate changes) {
-        calls.change(volume("PATCH", project, pool, name).query("target", member).changes(changes));
+        calls.changeOnHosts(
+                volume("PATCH", project, pool, name).query("target", member).changes(changes));
     }
 
     private static ApiRequest volume(String method, String project, String pool, String name) {

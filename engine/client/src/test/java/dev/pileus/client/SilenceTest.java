@@ -3,6 +3,7 @@ package dev.pileus.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.pileus.api.StoragePool.NewStoragePool;
 import dev.pileus.client.Failure.Unreachable;
 import dev.pileus.client.Failure.Unreachable.Reason;
 import dev.pileus.trust.ServerTrust;
@@ -16,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import mockwebserver3.MockResponse;
@@ -89,6 +91,23 @@ class SilenceTest {
                             .onResponseStart(SocketEffect.Stall.INSTANCE)
                             .build());
             Failures.of(Failure.NoAnswer.class, () -> client.server().get());
+        }
+    }
+
+    @Test
+    void waitsLongerForAPoolThanForOtherAnswers() throws Exception {
+        try (var server = FakeServer.start();
+                var client = ServerClient.open(server.settings().with(SHORT))) {
+            var late =
+                    new MockResponse.Builder()
+                            .headersDelay(SHORT.read().toMillis() * 3, TimeUnit.MILLISECONDS)
+                            .body("{\"type\":\"sync\",\"status_code\":200}")
+                            .build();
+            server.answers(late, late);
+            var pool = new NewStoragePool("fast", "zfs", "", Map.of());
+
+            client.storagePools().create(pool);
+            Failures.of(Failure.NoAnswer.class, () -> client.storagePools().define("m1", pool));
         }
     }
 

@@ -1,10 +1,10 @@
 package dev.pileus.desktop.definitions;
 
 import dev.pileus.api.ConfigKeys;
-import dev.pileus.api.HostDevices;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Product;
 import dev.pileus.api.Server.ServerEnvironment.StorageDriver;
+import dev.pileus.api.StoragePool;
 import dev.pileus.client.ServerApi;
 import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.Tasks;
@@ -39,6 +39,9 @@ import javafx.scene.control.MenuItem;
 
 /// A new storage pool or network: what it is for all members, then for each of them.
 final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
+    /// How many keys fit side by side into a wizard of the usual width.
+    private static final int NARROW_COLUMNS = 4;
+
     private final Kind kind;
     private final ClusterImage image;
     private final ServerApi server;
@@ -152,6 +155,11 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
     @Override
     protected Node open(Page page, Messages messages, Lifetime shown) {
         return page == Page.COMMON ? common(messages, shown) : members(messages, shown);
+    }
+
+    @Override
+    protected boolean isWide(Page page) {
+        return page == Page.MEMBERS && options(true).size() > NARROW_COLUMNS;
     }
 
     private Node common(Messages messages, Lifetime shown) {
@@ -308,13 +316,19 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
         }
     }
 
-    private Map<String, HostDevices> devices() {
+    private Map<String, MemberDevices> devices() {
+        var otherPools =
+                image.definitions().pools().stream()
+                        .map(StoragePool::name)
+                        .filter(pool -> kind == Kind.POOL && !pool.equals(name.get().strip()))
+                        .toList();
         return MemberDevices.read(
                 server,
                 image.members().stream()
                         .filter(member -> member.condition() != MemberStatus.OFFLINE)
                         .map(MemberImage::name)
-                        .toList());
+                        .toList(),
+                otherPools);
     }
 
     /// Members where it is not created, as far as they tell.
@@ -329,7 +343,7 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
     }
 
     /// Back and forth again keeps what was typed, unless the type is another.
-    private void showMembers(Map<String, HostDevices> devices) {
+    private void showMembers(Map<String, MemberDevices> devices) {
         var wanted = new MemberGrid(type.get(), options(true), unready(), devices);
         grid.map(MemberGrid::values)
                 .or(() -> begun.map(DefinitionRequest::members))

@@ -1,6 +1,5 @@
 package dev.pileus.desktop.definitions;
 
-import dev.pileus.api.HostDevices;
 import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.cluster.States;
 import dev.pileus.desktop.i18n.Messages;
@@ -8,6 +7,7 @@ import dev.pileus.desktop.i18n.Phrase;
 import dev.pileus.desktop.theme.Tone;
 import dev.pileus.desktop.wizards.Form.Note;
 import dev.pileus.model.definitions.ConfigOptions.ConfigOption;
+import dev.pileus.model.definitions.MemberDevices;
 import dev.pileus.model.definitions.MemberValue;
 import dev.pileus.model.store.MemberImage;
 import java.util.Comparator;
@@ -65,7 +65,7 @@ final class MemberGrid {
             String type,
             List<ConfigOption> columns,
             List<MemberImage> members,
-            Map<String, HostDevices> devices) {
+            Map<String, MemberDevices> devices) {
         this.type = type;
         this.columns = List.copyOf(columns);
         for (var member : members) {
@@ -119,12 +119,19 @@ final class MemberGrid {
         return rows.values().stream()
                 .flatMap(row -> columns.stream().map(column -> check(row, column.key())))
                 .flatMap(Optional::stream)
-                .noneMatch(value -> value.verdict() == MemberValue.Verdict.REFUSED);
+                .noneMatch(MemberValue::isRefused);
     }
 
     private Optional<MemberValue> check(GridRow row, String key) {
-        return MemberValue.check(
-                type, key, row.value(key), row.devices(), row.value(WIPE).equals(ON));
+        var value =
+                MemberValue.check(
+                        type, key, row.value(key), row.devices(), row.value(WIPE).equals(ON));
+        // not refused: disks may have other names since that pool was made
+        return key.equals(SOURCE)
+                        && row.isInPool(row.value(key))
+                        && value.filter(MemberValue::isRefused).isEmpty()
+                ? Optional.of(new MemberValue(MemberValue.Verdict.DOUBTFUL, "inPool", 0))
+                : value;
     }
 
     Node draw(Messages messages, Lifetime shown) {
@@ -152,11 +159,16 @@ final class MemberGrid {
                             column.isSwitch()
                                     ? messages.text("definitions.switch." + column.key())
                                     : column.key().toUpperCase(Locale.ROOT));
+            head.setId("head-" + id(column));
             size(head, column);
             head.setMinHeight(0);
             heads.getChildren().add(head);
         }
         return heads;
+    }
+
+    private static String id(ConfigOption column) {
+        return column.key().replace('.', '-');
     }
 
     private static void fix(Region node, double width) {
@@ -251,6 +263,7 @@ final class MemberGrid {
             this.messages = messages;
             this.shown = shown;
             drawn = shown.child();
+            setPrefWidth(0); // as wide as the list, like the heads, instead of scrolling sideways
         }
 
         @Override
@@ -295,7 +308,7 @@ final class MemberGrid {
 
         private Region input(GridRow row, ConfigOption column) {
             var value = row.at(column.key());
-            var id = column.key().replace('.', '-') + "-" + row.member().name();
+            var id = id(column) + "-" + row.member().name();
             if (column.isSwitch()) {
                 var box = new CheckBox();
                 box.setId(id);
@@ -330,10 +343,7 @@ final class MemberGrid {
                     _ ->
                             input.pseudoClassStateChanged(
                                     DANGER,
-                                    check(row, key)
-                                            .filter(value ->
-                                                    value.verdict() == MemberValue.Verdict.REFUSED)
-                                            .isPresent()));
+                                    check(row, key).filter(MemberValue::isRefused).isPresent()));
         }
 
         private void bind(TextField field, String id, StringProperty value) {
@@ -349,9 +359,7 @@ final class MemberGrid {
                 columns.stream()
                         .flatMap(column -> check(row, column.key()).stream())
                         .max(Comparator.comparing(MemberValue::verdict));
-        if (row.isSilent()
-                && worst.filter(value -> value.verdict() == MemberValue.Verdict.REFUSED)
-                        .isEmpty()) {
+        if (row.isSilent() && worst.filter(MemberValue::isRefused).isEmpty()) {
             return new Note(
                     Tone.DANGER, Phrase.of("definitions.value.silent", row.member().name()));
         }

@@ -49,7 +49,7 @@ final class VolumeTab {
                         "volume.create",
                         Phrase.of("definitions.volume.new"),
                         MaterialDesignD.DATABASE_PLUS_OUTLINE,
-                        Entity.StoragePool.class::isInstance,
+                        entity -> entity instanceof Entity.StoragePool && isCreated(entity),
                         this::create));
         Arrays.stream(Kind.values())
                 .filter(kind -> kind != Kind.CREATE)
@@ -59,6 +59,10 @@ final class VolumeTab {
         context.shell()
                 .search()
                 .add(new EntitySource(context.shell(), _ -> volumes.things()), context.lifetime());
+    }
+
+    private boolean isCreated(Entity pool) {
+        return DefinitionRequest.presence(pool, context.image().definitions()).isCreated();
     }
 
     private void create(Entity pool) {
@@ -95,6 +99,7 @@ final class VolumeTab {
         var create = new Button(messages.text("definitions.volume.new"));
         create.setId("volume-new");
         create.setOnAction(_ -> create(pool));
+        shown.follow(context.cluster().image(), _ -> create.setDisable(!isCreated(pool)));
         var list =
                 DetailPage.list(
                         context.tasks(),

@@ -227,7 +227,7 @@ final class WizardController<P> {
         var more = workflow.openBeside(wanted, messages, pageLife);
         beside.setContent(more.orElse(null));
         Form.show(more.isPresent(), beside);
-        root.setPrefWidth(more.isPresent() ? WIDE : NARROW);
+        root.setPrefWidth(more.isPresent() || workflow.isWide(wanted) ? WIDE : NARROW);
         root.setMaxWidth(root.getPrefWidth());
     }
 

@@ -91,6 +91,11 @@ public abstract class WizardWorkflow<P> implements AutoCloseable {
     /// @param shown ends when the page is left or the window changes its language
     protected abstract Node open(P page, Messages messages, Lifetime shown);
 
+    /// Returns whether a page needs the room that otherwise only one with something beside it gets.
+    protected boolean isWide(P page) {
+        return false;
+    }
+
     /// Draws what stands beside a page.
     ///
     /// @param shown ends when the page is left or the window changes its language

@@ -23,6 +23,10 @@ public record MemberValue(Verdict verdict, String kind, long about) {
         REFUSED
     }
 
+    public boolean isRefused() {
+        return verdict == Verdict.REFUSED;
+    }
+
     /// Looks at the value of a key.
     ///
     /// @param type driver of a pool, type of a network
