@@ -59,6 +59,32 @@ class BtrfsPoolIT {
     }
 
     @Test
+    void finishingAPoolAsksBeforeItErasesDisks(IncusCluster incus) throws Exception {
+        for (var member : incus.members()) {
+            incus.client(
+                    "storage",
+                    "create",
+                    "wiped",
+                    "btrfs",
+                    "source=/dev/none",
+                    "source.wipe=true",
+                    "--target",
+                    member.name());
+        }
+        try (var window =
+                LiveConsole.on(incus, settings, image -> !image.definitions().pools().isEmpty())) {
+            window.act("definition.finish", new Entity.StoragePool("wiped"));
+            window.click("#wizard-next");
+            window.awaitClickable("#source-m1");
+            window.click("#wizard-next");
+
+            window.awaitSaid("Erase everything on m1:/dev/none, m2:/dev/none, m3:/dev/none");
+            assertThat(window.node("#plan-run").isDisabled()).isTrue();
+        }
+        incus.client("storage", "delete", "wiped");
+    }
+
+    @Test
     void eachMemberMakesAFileSystemOfItsSize(IncusCluster incus) throws Exception {
         try (var window =
                 LiveConsole.on(incus, settings, image -> !image.definitions().pools().isEmpty())) {

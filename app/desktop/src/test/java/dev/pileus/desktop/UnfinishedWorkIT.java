@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.desktop.actions.Entity;
+import dev.pileus.desktop.i18n.Phrase;
+import dev.pileus.desktop.wizards.ValueWorkflow;
+import dev.pileus.desktop.wizards.WizardDialog;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealContainers;
 import dev.pileus.testkit.RealPileus;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import javafx.scene.control.TextField;
 import javafx.stage.WindowEvent;
 import org.fxmisc.richtext.CodeArea;
@@ -49,6 +53,28 @@ class UnfinishedWorkIT {
 
             window.click("#unfinished-leave");
             assertThat(window.scene().getWindow().isShowing()).isFalse();
+        }
+    }
+
+    @Test
+    void aWizardThatEndsBehindTheQuestionDoesNotComeBack() {
+        try (var window = SampleConsole.usual(settings)) {
+            var shell = window.shell();
+            var wizard = new Lifetime();
+            var text = Phrase.verbatim("Text");
+            Desktop.act(() -> {
+                shell.unfinished().add(text, () -> true, new Lifetime());
+                WizardDialog.open(
+                        shell,
+                        wizard,
+                        _ -> new ValueWorkflow(new Tasks(), text, text, text, List.of(), _ -> {}));
+                shell.unfinished().beforeSwitching(() -> {});
+                wizard.close();
+            });
+
+            window.click("#unfinished-stay");
+
+            assertThat(window.shows("#wizard")).isFalse();
         }
     }
 

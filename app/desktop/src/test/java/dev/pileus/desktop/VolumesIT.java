@@ -41,6 +41,31 @@ class VolumesIT {
         volumesComeAndGo(pileus);
     }
 
+    @Test
+    void copiesAVolumeOfAProjectOnAStandaloneServer(IncusCluster incus) throws Exception {
+        var alone = incus.startNewcomer("alone");
+        try (var window = new LiveConsole(settings)) {
+            incus.clientAt("alone", "storage", "create", "local", "dir");
+            incus.clientAt("alone", "project", "create", "shop");
+            incus.clientAt(
+                    "alone", "storage", "volume", "create", "local", "data", "--project", "shop");
+            incus.clientAt("alone", "config", "set", "core.https_address", alone.hostAndPort());
+            window.connect(
+                    incus.clientAt("alone", "config", "trust", "add", "console", "-q"), "alone");
+            window.awaitImage("the pool", TIMEOUT, image -> !image.definitions().pools().isEmpty());
+            Desktop.act(() ->
+                    window.console().shell().selection().select(new Entity.StoragePool("local")));
+            window.openTab("volumes");
+            window.pick("#volume-data", "menu-volume-copy");
+            window.click("#wizard-next");
+
+            window.awaitNotice("There is a copy of");
+            assertThat(window.says("none · ")).isFalse();
+        } finally {
+            incus.dismiss("alone");
+        }
+    }
+
     private void volumesComeAndGo(RealCluster cluster) throws Exception {
         cluster.tidy();
         var product = cluster.getClass().getSimpleName();

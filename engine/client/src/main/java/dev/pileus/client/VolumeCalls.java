@@ -57,10 +57,12 @@ public final class VolumeCalls {
                 .toList();
     }
 
-    /// Incus and LXD list the snapshots as well, as `VOLUME/SNAPSHOT`.
+    /// Incus and LXD list the snapshots as well, as `VOLUME/SNAPSHOT`. The location `none` of a
+    /// standalone server becomes empty, like that of a volume which all members share.
     private List<StorageVolume> read(ApiRequest request) {
         return calls.send(request).listOf(StorageVolume.class).stream()
                 .filter(volume -> !volume.name().contains("/"))
+                .map(volume -> volume.location().equals("none") ? volume.on("") : volume)
                 .toList();
     }
 

@@ -214,10 +214,16 @@ public final class EntitySource implements SearchSource {
                         new SearchHit(
                                 action.icon(),
                                 match.title(),
-                                shell.projects().qualify(thing.name(), entity.project()),
+                                subject(thing),
                                 distance,
                                 () -> shell.perform(action, entity)));
             }
+        }
+
+        /// Each pool and member may have a volume of the same name.
+        private String subject(Thing thing) {
+            var name = shell.projects().qualify(thing.name(), thing.entity().project());
+            return thing.entity() instanceof Entity.Volume ? name + " · " + thing.detail() : name;
         }
 
         private List<Match> actionsMatching(SearchQuery rest) {

@@ -148,28 +148,13 @@ public final class DefinitionActions {
                     definitions()
                             .pool(name)
                             .map(pool ->
-                                    new DefinitionRequest(
-                                            Kind.POOL,
-                                            "",
-                                            name,
-                                            pool.driver(),
-                                            "",
-                                            Map.of(),
-                                            Map.of(),
-                                            true));
+                                    DefinitionRequest.begun(Kind.POOL, "", name, pool.driver()));
             case Entity.Network(var project, var name) ->
                     definitions()
                             .network(project, name)
                             .map(network ->
-                                    new DefinitionRequest(
-                                            Kind.NETWORK,
-                                            project,
-                                            name,
-                                            network.type(),
-                                            "",
-                                            Map.of(),
-                                            Map.of(),
-                                            true));
+                                    DefinitionRequest.begun(
+                                            Kind.NETWORK, project, name, network.type()));
             default -> Optional.empty();
         };
     }

@@ -23,11 +23,23 @@ record DefinitionDeletion(Map<Entity, Integer> users, StockCommands commands) im
         users = Map.copyOf(users);
     }
 
+    /// Leaves out what is gone by now, so that only what has failed is tried again.
     static DefinitionDeletion of(
             List<Entity> entities, ClusterDefinitions now, StockCommands commands) {
         var users = new LinkedHashMap<Entity, Integer>();
-        entities.forEach(entity -> users.put(entity, users(entity, now)));
+        var left = entities.stream().filter(entity -> exists(entity, now)).toList();
+        (left.isEmpty() ? entities : left).forEach(entity -> users.put(entity, users(entity, now)));
         return new DefinitionDeletion(users, commands);
+    }
+
+    private static boolean exists(Entity entity, ClusterDefinitions now) {
+        return switch (entity) {
+            case Entity.StoragePool(var name) -> now.pool(name).isPresent();
+            case Entity.Network(var project, var name) -> now.network(project, name).isPresent();
+            case Entity.Image(var project, var id) -> now.image(project, id).isPresent();
+            case Entity.Profile(var project, var name) -> now.profile(project, name).isPresent();
+            default -> now.project(entity.name()).isPresent();
+        };
     }
 
     private static int users(Entity entity, ClusterDefinitions now) {

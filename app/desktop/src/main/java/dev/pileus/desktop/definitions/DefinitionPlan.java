@@ -123,15 +123,7 @@ record DefinitionPlan(
 
     @Override
     public Optional<Phrase> acknowledgement() {
-        var wiped =
-                wanted.members().entrySet().stream()
-                        .filter(member -> "true".equals(member.getValue().get("source.wipe")))
-                        .map(member ->
-                                member.getKey()
-                                        + ":"
-                                        + member.getValue().getOrDefault("source", ""))
-                        .sorted()
-                        .toList();
+        var wiped = wanted.wiped();
         return wiped.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Phrase.of("definitions.wipes", Phrase.firstOf(wiped, 4, ", ")));

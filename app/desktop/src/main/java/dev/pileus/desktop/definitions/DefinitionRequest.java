@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 /// @param config the same on all members
 /// @param members what each member has for itself
 /// @param corrects whether members where it is defined, but not created, get their settings anew
+/// @param wiped disks that creating it erases, also by settings that members have already
 record DefinitionRequest(
         Kind kind,
         String project,
@@ -28,10 +29,18 @@ record DefinitionRequest(
         String description,
         Map<String, String> config,
         Map<String, Map<String, String>> members,
-        boolean corrects) {
+        boolean corrects,
+        List<String> wiped) {
     DefinitionRequest {
         config = Map.copyOf(config);
         members = Map.copyOf(members);
+        wiped = List.copyOf(wiped);
+    }
+
+    /// Returns the request to finish what the cluster knows already.
+    static DefinitionRequest begun(Kind kind, String project, String name, String type) {
+        return new DefinitionRequest(
+                kind, project, name, type, "", Map.of(), Map.of(), true, List.of());
     }
 
     /// What is defined on each member first, and then created on all.

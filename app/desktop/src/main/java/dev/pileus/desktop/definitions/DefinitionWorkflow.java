@@ -27,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import javafx.beans.property.IntegerProperty;
@@ -201,6 +202,7 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
     private Node keys(Messages messages) {
         var menu = new MenuButton(messages.text("definitions.addKey"));
         menu.setId("definition-add-key");
+        menu.getStyleClass().add("labeled");
         for (var option : options(false)) {
             var item =
                     new MenuItem(
@@ -367,7 +369,21 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
                 description.get().strip(),
                 common(),
                 members,
-                begun.isPresent());
+                begun.isPresent(),
+                wiped());
+    }
+
+    /// A server that stands alone has its disk among the common settings.
+    private List<String> wiped() {
+        var settings = new TreeMap<>(grid.map(MemberGrid::values).orElse(Map.of()));
+        settings.put("", common());
+        return settings.entrySet().stream()
+                .filter(one ->
+                        one.getValue().getOrDefault("source.wipe", "").matches("(?i)true|1|yes|on"))
+                .map(one ->
+                        (one.getKey().isEmpty() ? "" : one.getKey() + ":")
+                                + one.getValue().getOrDefault("source", ""))
+                .toList();
     }
 
     /// What members have already is not sent again, and what they are to lose is sent empty.

@@ -58,7 +58,13 @@ final class KnownVolumes {
     /// For the search, which has them read again after something was done.
     Stream<Thing> things() {
         readAfterWork();
-        return known.keySet().stream().map(volume -> new Thing(volume, volume.pool()));
+        return known.keySet().stream()
+                .map(volume -> new Thing(volume, place(volume.pool(), volume.location())));
+    }
+
+    /// Tells volumes of one name apart.
+    static String place(String pool, String member) {
+        return member.isEmpty() ? pool : pool + " · " + member;
     }
 
     Optional<StorageVolume> find(Entity volume) {

@@ -5,8 +5,11 @@ import dev.pileus.api.Product;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.api.StorageVolume.NewVolume;
 import dev.pileus.client.ServerApi;
+import dev.pileus.desktop.i18n.Messages;
 import dev.pileus.desktop.i18n.Phrase;
+import dev.pileus.desktop.plan.Remark;
 import dev.pileus.desktop.plan.StepPlan;
+import dev.pileus.desktop.theme.Tone;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.plan.VolumeMove;
 import dev.pileus.model.store.ClusterImage;
@@ -81,7 +84,11 @@ record VolumeChange(
 
     @Override
     public List<Object> arguments() {
-        return List.of(title(volume), kind == Kind.COPY ? path : target, pool);
+        return List.of(
+                title(volume),
+                kind == Kind.COPY ? path : target,
+                pool,
+                KnownVolumes.place(pool, volume.location()));
     }
 
     /// With its project, where others may have one of the same name.
@@ -92,6 +99,19 @@ record VolumeChange(
     @Override
     public boolean isDestructive() {
         return kind == Kind.DELETE || kind.isOfSnapshot();
+    }
+
+    @Override
+    public List<Remark> cautions(Messages messages) {
+        return kind == Kind.DELETE && !volume.usedBy().isEmpty()
+                ? List.of(
+                        new Remark(
+                                Tone.CAUTION,
+                                Phrase.of(
+                                        "definitions.delete.used",
+                                        title(volume),
+                                        volume.usedBy().size())))
+                : List.of();
     }
 
     @Override

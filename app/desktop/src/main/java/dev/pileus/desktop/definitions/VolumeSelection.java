@@ -58,6 +58,7 @@ final class VolumeSelection {
     Node menu(Messages messages, Lifetime shown) {
         var menu = new MenuButton(messages.text("definitions.volumes.selected"));
         menu.setId("volumes-selected");
+        menu.getStyleClass().add("labeled");
 
         shown.follow(
                 ticked,

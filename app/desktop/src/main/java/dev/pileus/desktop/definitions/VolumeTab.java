@@ -13,7 +13,9 @@ import dev.pileus.desktop.i18n.Messages;
 import dev.pileus.desktop.i18n.Phrase;
 import dev.pileus.desktop.inspector.DetailPage;
 import dev.pileus.desktop.shell.Content;
+import dev.pileus.desktop.shell.Notice;
 import dev.pileus.desktop.theme.Icons;
+import dev.pileus.desktop.theme.Tone;
 import dev.pileus.model.history.History;
 import dev.pileus.model.store.InstanceKey;
 import java.util.Arrays;
@@ -173,7 +175,10 @@ final class VolumeTab {
 
     /// @param snapshots to choose from
     private void ask(Kind kind, String pool, StorageVolume volume, List<String> snapshots) {
-
+        if (kind.isOfSnapshot() && snapshots.isEmpty()) {
+            context.shell().tell(Notice.of(Tone.CAUTION, Phrase.of("instances.snapshots.none")));
+            return;
+        }
         context.<VolumeChange>ask(
                 done ->
                         new VolumeWorkflow(

@@ -171,6 +171,9 @@ final class VolumeWorkflow extends FormWorkflow {
             form.section(Phrase.of("definitions.volume." + meant()))
                     .select("volume-target", target, targets());
         }
+        if (kind == Kind.ATTACH && targets().isEmpty()) {
+            form.note(Phrase.of("definitions.volume.instance.none"));
+        }
         // virtual machines find their disks without a path
         if (kind == Kind.ATTACH && volume.hasFiles()) {
             form.section(Phrase.of("definitions.volume.path"))

@@ -170,7 +170,9 @@ public final class OtherClusters implements SearchSource {
                                     () -> instances(server),
                                     () -> pools(server),
                                     () -> networks(server),
-                                    () -> images(server))
+                                    () -> images(server),
+                                    () -> profiles(server),
+                                    () -> projects(server))
                             .flatMap(OtherClusters::ifTold)
                             .toList());
         }
@@ -217,6 +219,18 @@ public final class OtherClusters implements SearchSource {
                                 new Named(
                                         new Entity.Image(image.project(), image.fingerprint()),
                                         ImageTexts.name(image)));
+    }
+
+    private static Stream<Named> profiles(ServerApi server) {
+        return new ClientSource(server)
+                .profiles().stream()
+                        .map(profile ->
+                                new Named(new Entity.Profile(profile.project(), profile.name())));
+    }
+
+    private static Stream<Named> projects(ServerApi server) {
+        return server.projects().list().stream()
+                .map(project -> new Named(new Entity.Project(project.name())));
     }
 
     /// It is selected as soon as its cluster is read.

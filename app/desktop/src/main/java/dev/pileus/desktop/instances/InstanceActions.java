@@ -171,11 +171,7 @@ public final class InstanceActions {
     /// Those that are left: what was done by an earlier attempt is not done again.
     private PowerChange change(Power power, List<Instance> instances, boolean force) {
         var left = instances.stream().filter(instance -> isLeft(power, instance)).toList();
-        return new PowerChange(
-                power,
-                (left.isEmpty() ? instances : left).stream().map(InstanceKey::of).toList(),
-                force,
-                context.commands());
+        return PowerChange.of(power, left.isEmpty() ? instances : left, force, context.commands());
     }
 
     /// @param before as it was when the change was first proposed

@@ -12,21 +12,45 @@ import dev.pileus.model.store.InstanceKey;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /// Starts, stops, restarts, freezes or unfreezes instances.
 ///
 /// @param force whether they are stopped at once, as by pulling the plug
+/// @param deleted names of the ephemeral ones among them, if they are stopped
 public record PowerChange(
-        Power power, List<InstanceKey> instances, boolean force, StockCommands commands)
+        Power power,
+        List<InstanceKey> instances,
+        boolean force,
+        List<String> deleted,
+        StockCommands commands)
         implements StepPlan {
     private static final int AT_ONCE = 8;
+    private static final int NAMED = 5;
 
     public PowerChange {
         instances = List.copyOf(instances);
+        deleted = List.copyOf(deleted);
+    }
+
+    /// Returns the plan that starts instances.
+    public static PowerChange start(List<InstanceKey> instances, StockCommands commands) {
+        return new PowerChange(Power.START, instances, false, List.of(), commands);
+    }
+
+    static PowerChange of(
+            Power power, List<Instance> instances, boolean force, StockCommands commands) {
+        var deleted =
+                instances.stream()
+                        .filter(instance -> power == Power.STOP && instance.ephemeral())
+                        .map(instance -> InstanceKey.of(instance).title())
+                        .toList();
+        return new PowerChange(
+                power, instances.stream().map(InstanceKey::of).toList(), force, deleted, commands);
     }
 
     /// What to do.
-    public enum Power {
+    enum Power {
         START,
         STOP,
         RESTART,
@@ -70,6 +94,20 @@ public record PowerChange(
     @Override
     public List<Object> arguments() {
         return List.of(instances.getFirst().title(), instances.size());
+    }
+
+    @Override
+    public boolean isDestructive() {
+        return !deleted.isEmpty();
+    }
+
+    @Override
+    public Optional<Phrase> acknowledgement() {
+        return deleted.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        Phrase.of(
+                                "instances.stop.ephemeral", Phrase.firstOf(deleted, NAMED, ", ")));
     }
 
     @Override

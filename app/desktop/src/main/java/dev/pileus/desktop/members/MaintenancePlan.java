@@ -4,7 +4,6 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.desktop.i18n.Messages;
 import dev.pileus.desktop.i18n.Phrase;
 import dev.pileus.desktop.instances.PowerChange;
-import dev.pileus.desktop.instances.PowerChange.Power;
 import dev.pileus.desktop.plan.PlanSheet;
 import dev.pileus.desktop.plan.PlanSheet.State;
 import dev.pileus.desktop.plan.PlannedChange;
@@ -69,7 +68,7 @@ record MaintenancePlan(Plan plan, StockCommands commands, String domain) impleme
                         : Optional.of(
                                 new FollowUp(
                                         Phrase.of("plan.startAgain.do", stopped.size()),
-                                        new PowerChange(Power.START, stopped, false, commands))));
+                                        PowerChange.start(stopped, commands))));
     }
 
     private static State state(InstanceResult result) {

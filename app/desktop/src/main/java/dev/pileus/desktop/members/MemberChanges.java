@@ -7,7 +7,6 @@ import dev.pileus.desktop.cluster.ImageTexts;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.i18n.Phrase;
 import dev.pileus.desktop.instances.PowerChange;
-import dev.pileus.desktop.instances.PowerChange.Power;
 import dev.pileus.desktop.plan.PlanOption;
 import dev.pileus.model.definitions.PoolVolumes;
 import dev.pileus.model.plan.RemovalForecast;
@@ -94,7 +93,7 @@ public final class MemberChanges {
         context.plans()
                 .run(
                         new Entity.Cluster(context.remote()),
-                        new PowerChange(Power.START, instances, false, context.commands()));
+                        PowerChange.start(instances, context.commands()));
     }
 
     void edit(List<String> members) {

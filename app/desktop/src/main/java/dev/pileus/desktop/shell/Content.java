@@ -19,6 +19,11 @@ public interface Content {
         return Optional.empty();
     }
 
+    /// Returns whether it has ended while it was covered, and must not come back.
+    default boolean hasEnded() {
+        return false;
+    }
+
     /// Returns whether what it covers goes on working meanwhile.
     default boolean leavesCoveredRunning() {
         return false;

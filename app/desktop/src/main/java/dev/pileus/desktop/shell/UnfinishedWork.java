@@ -112,7 +112,7 @@ public final class UnfinishedWork {
             var button = new Button(text);
             button.setId(id);
             button.setOnAction(_ -> {
-                dialog.set(covered);
+                dialog.set(covered.filter(below -> !below.hasEnded()));
                 action.run();
             });
             return button;

@@ -21,7 +21,7 @@ public final class WizardDialog {
     private final Shell shell;
     private final WizardWorkflow<?> workflow;
     private final Lifetime lifetime;
-    private final Optional<Content> content = Optional.of(this::draw);
+    private final Optional<Content> content = Optional.of(new Frame());
     private boolean shown;
 
     /// @param lifetime of this run; the workflow is closed with it
@@ -72,9 +72,17 @@ public final class WizardDialog {
                 });
     }
 
-    private Node draw(Messages messages, Lifetime drawn) {
-        return Screens.WIZARD_FRAME.open(
-                messages, new WizardController<>(workflow, messages, drawn, lifetime::close));
+    private final class Frame implements Content {
+        @Override
+        public Node open(Messages messages, Lifetime drawn) {
+            return Screens.WIZARD_FRAME.open(
+                    messages, new WizardController<>(workflow, messages, drawn, lifetime::close));
+        }
+
+        @Override
+        public boolean hasEnded() {
+            return lifetime.hasEnded();
+        }
     }
 
     private void leaveWindow() {
