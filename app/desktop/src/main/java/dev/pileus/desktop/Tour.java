@@ -27,7 +27,7 @@ import javafx.stage.Stage;
 import javafx.stage.Window;
 
 /// Draws the pictures of the guide from the real program, for `--tour`: each in every language and
-/// theme. Needs a cluster such as the sandbox.
+/// theme. Needs a sandbox that `app/docs/furnish-tour` has prepared.
 final class Tour {
     /// Frames until what was opened has asked its servers and is drawn.
     private static final int OPENING = 90;
@@ -39,6 +39,7 @@ final class Tour {
     private static final int DRESSING = 10;
 
     private static final Entity POOL = new Entity.StoragePool("default");
+    private static final Entity NETWORK = new Entity.Network("default", "tourbr0");
     private static final Entity MEMBER = new Entity.Member("m2");
     private static final Entity INSTANCE = new Entity.Instance("default", "web-1");
 
@@ -58,6 +59,7 @@ final class Tour {
 
     /// A picture, and how one gets there.
     ///
+    /// @param name of the picture; empty for a step that only prepares the next one
     /// @param selected what the inspector shows, and what the action is for
     /// @param tab of the inspector; empty: the first
     /// @param action opened over the view or in a window of its own; empty: none
@@ -105,6 +107,13 @@ final class Tour {
                             .doing("connect.add")
                             .pressing("#connect-way-token"),
                     new Shot("purpose", View.Place.MAP).doing("connect.mark"),
+                    new Shot("", View.Place.MAP)
+                            .doing("connect.mark")
+                            .pressing("#mark-production", "#wizard-next"),
+                    new Shot("production", View.Place.MAP).of(INSTANCE).doing("instance.restart"),
+                    new Shot("", View.Place.MAP)
+                            .doing("connect.mark")
+                            .pressing("#mark-unknown", "#wizard-next"),
                     new Shot("map", View.Place.MAP),
                     new Shot("member", View.Place.MAP).of(MEMBER),
                     new Shot("evacuate", View.Place.MAP).of(MEMBER).doing("member.evacuate"),
@@ -128,7 +137,12 @@ final class Tour {
                             .of(POOL)
                             .on("volumes")
                             .typing(Map.of("#volume-name", "data"))
-                            .pressing("#volume-new"),
+                            .pressing("#do-volume-create"),
+                    new Shot("volumes", View.Place.STORAGE)
+                            .of(POOL)
+                            .on("volumes")
+                            .pressing("#select-volume-backups", "#select-volume-uploads"),
+                    new Shot("leases", View.Place.NETWORKS).of(NETWORK).on("leases"),
                     new Shot("network-new", View.Place.NETWORKS)
                             .doing("network.create")
                             .typing(
@@ -154,6 +168,10 @@ final class Tour {
                             .typing(Map.of("#files-path", "/etc"))
                             .pressing("#files-path"),
                     new Shot("images", View.Place.IMAGES),
+                    new Shot("image-import", View.Place.IMAGES)
+                            .doing("image.import")
+                            .typing(Map.of("#image-name", "debian/12", "#image-alias", "debian")),
+                    new Shot("projects", View.Place.PROJECTS).of(new Entity.Project("shop")),
                     new Shot("profiles", View.Place.PROFILES)
                             .of(new Entity.Profile("default", "default")),
                     new Shot("certificate", View.Place.CERTIFICATES).doing("cluster.certificate"),
@@ -170,7 +188,8 @@ final class Tour {
                 }
                 // a button may have opened the form
                 steps.add(new Step(OPENING, () -> fill(shot)));
-                for (var theme : Theme.values()) {
+                for (var theme :
+                        shot.name().isEmpty() ? List.<Theme>of() : List.of(Theme.values())) {
                     steps.add(new Step(DRESSING, () -> shell.look().show(theme)));
                     steps.add(new Step(DRESSING, () -> draw(shot.name(), language, theme)));
                 }

@@ -3,11 +3,10 @@ package dev.pileus.desktop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.desktop.actions.Entity;
-import dev.pileus.desktop.shell.Notice;
 import dev.pileus.desktop.theme.Tone;
-import dev.pileus.model.store.InstanceKey;
 import dev.pileus.testkit.GuestImage;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.OwnCluster;
@@ -22,8 +21,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
+import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,8 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(Desktop.class)
 class FailedGesturesIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
-    private static final String PROJECT = "shop";
-    private static final InstanceKey WEB = new InstanceKey(PROJECT, "web");
+    private static final String PROJECT = ProjectUser.PROJECT;
     private static final String VOLUMES = "storage volume list default -f csv -c tnL";
     private static final String INSTANCES = "list -f csv -c nsS";
 
@@ -66,295 +64,293 @@ class FailedGesturesIT {
                     window.console().shell().selection().select(new Entity.StoragePool("default")));
             window.openTab("volumes");
             var user =
-                    new User(cluster, window, cluster.clusterMember("m2").isLeader() ? "m3" : "m2");
-            user.changesAnInstance();
-            user.changesAVolume();
-            user.namesAnImage(settings);
-            user.worksOnADeadMember();
-            user.changesSeveralVolumes();
+                    new ProjectUser(
+                            cluster, window, cluster.clusterMember("m2").isLeader() ? "m3" : "m2");
+            changesAnInstance(user);
+            changesAVolume(user);
+            namesAnImage(user, settings);
+            createsAProject(user);
+            worksOnADeadMember(user, settings);
+            changesSeveralVolumes(user);
         }
     }
 
-    /// @param home the member that has the instances and volumes; not the leader
-    private record User(RealCluster cluster, LiveConsole window, String home) {
-        void changesAnInstance() {
-            window.awaitImage(
-                    "its profile",
-                    TIMEOUT,
-                    image -> image.definitions().profile(PROJECT, "default").isPresent());
-            window.run("instance.create");
-            window.type("#instance-name", "web");
-            window.type("#instance-image", RealCluster.IMAGE);
-            window.type("#instance-settings", "security.privileged=true");
-            window.choose("#instance-target", home);
-            window.awaitSaid("These profiles have no root disk.");
-            window.choose("#instance-pool", "default");
-            confirm(Tone.OK);
+    private static void changesAnInstance(ProjectUser user) {
+        var window = user.window();
+        window.awaitImage(
+                "its profile",
+                TIMEOUT,
+                image -> image.definitions().profile(PROJECT, "default").isPresent());
+        window.run("instance.create");
+        window.type("#instance-name", "web");
+        window.type("#instance-image", RealCluster.IMAGE);
+        window.type("#instance-settings", "security.privileged=true");
+        window.choose("#instance-target", user.home());
+        window.awaitSaid("These profiles have no root disk.");
+        window.choose("#instance-pool", "default");
+        user.confirm(Tone.OK);
 
-            refused(() -> act("freeze", "web"), INSTANCES, "pause web", "resume web");
-            client("resume web");
-            refused(() -> act("stop", "web"), INSTANCES, "stop -f web", "start web");
-            var hide = "rename web hidden";
-            var show = "rename hidden web";
-            refused(() -> act("snapshot", "web", "monday"), INSTANCES, hide, show);
-            client("config set web user.day=tuesday");
-            refused(
-                    () -> toPlan(() -> act("revert", "web")),
-                    "config get web user.day",
-                    hide,
-                    show);
-            refused(() -> toPlan(() -> act("forget", "web")), INSTANCES, hide, show);
-            refused(() -> act("copy", "web", "twin"), INSTANCES, hide, show);
-            refused(
-                    () -> act("rename", "twin", "spare"),
-                    INSTANCES,
-                    "rename twin hidden",
-                    "rename hidden twin");
-            assertThat(client(INSTANCES).lines())
-                    .containsExactly("spare,STOPPED,0", "web,STOPPED,0");
+        user.refused(() -> user.act("freeze", "web"), INSTANCES, "pause web", "resume web");
+        user.client("resume web");
+        user.refused(() -> user.act("stop", "web"), INSTANCES, "stop -f web", "start web");
+        var hide = "rename web hidden";
+        var show = "rename hidden web";
+        user.refused(() -> user.act("snapshot", "web", "monday"), INSTANCES, hide, show);
+        user.client("config set web user.day=tuesday");
+        user.refused(
+                () -> user.toPlan(() -> user.act("revert", "web")),
+                "config get web user.day",
+                hide,
+                show);
+        user.refused(() -> user.toPlan(() -> user.act("forget", "web")), INSTANCES, hide, show);
+        user.refused(() -> user.act("copy", "web", "twin"), INSTANCES, hide, show);
+        user.refused(
+                () -> user.act("rename", "twin", "spare"),
+                INSTANCES,
+                "rename twin hidden",
+                "rename hidden twin");
+        user.client("copy web spent -c security.protection.delete=true");
+        user.act("delete", "spent");
+        window.awaitSaid("protected against deletion.");
+        assertThat(window.node("#plan-run").isDisabled()).isTrue();
+        user.client("config unset spent security.protection.delete");
+        user.confirm(Tone.OK);
+        assertThat(user.client(INSTANCES).lines())
+                .containsExactly("spare,STOPPED,0", "web,STOPPED,0");
+    }
+
+    private static void changesAVolume(ProjectUser user) throws IOException {
+        var target = " --target " + user.home();
+        var hide = "storage volume rename default data hidden" + target;
+        var show = "storage volume rename default hidden data" + target;
+        var snapshots = "storage volume snapshot list default data -f csv";
+        var devices = "config device show web";
+        user.refused(
+                () -> user.newVolume("data"),
+                VOLUMES,
+                "storage volume create default data" + target,
+                "storage volume delete default data");
+        user.refused(() -> user.volume("snapshot", "data", "monday"), snapshots, hide, show);
+        var file = ledger(user, user.home(), PROJECT + "_data");
+        Files.writeString(file, "after the snapshot");
+        user.toPlan(() -> user.volume("revert", "data"));
+        user.client(hide);
+        var failure = user.confirm(Tone.DANGER);
+        user.client(show);
+        assertThat(file).exists();
+        user.retry(failure);
+        assertThat(file).doesNotExist();
+        user.refused(() -> user.toPlan(() -> user.volume("forget", "data")), snapshots, hide, show);
+        user.refused(() -> user.volume("copy", "data", "logs"), VOLUMES, hide, show);
+        user.refused(() -> user.attach("data"), devices, hide, show);
+        user.refused(
+                () -> {
+                    user.awaitDevice("data");
+                    user.volume("detach", "data");
+                },
+                devices,
+                "rename web hidden",
+                "rename hidden web");
+        user.refused(() -> user.volume("delete", "data"), VOLUMES, hide, show);
+        assertThat(volumes(user)).containsExactly("logs," + user.home());
+    }
+
+    private static void namesAnImage(ProjectUser user, Path folder) throws IOException {
+        var window = user.window();
+        var aliases = "image alias list -f csv";
+        var busybox = window.image().definitions().images().getFirst().fingerprint();
+        var image = new Entity.Image("default", busybox);
+        var file = GuestImage.write(folder);
+        Files.write(file, new byte[512], StandardOpenOption.APPEND); // another fingerprint
+        user.refused(
+                () -> {
+                    window.act("alias.add", image);
+                    window.type("#wizard-name", "base");
+                },
+                aliases,
+                "image alias create base " + busybox,
+                "image alias delete base");
+        user.refused(
+                () -> {
+                    window.run("image.import");
+                    window.click("#image-from-file");
+                    window.type("#image-file", file.toString());
+                    window.type("#image-alias", "own");
+                },
+                aliases,
+                "image alias create own " + busybox,
+                "image alias delete own");
+    }
+
+    private static void createsAProject(ProjectUser user) {
+        user.refused(
+                () -> {
+                    user.window().run("project.create");
+                    user.window().type("#creation-name", "blue");
+                },
+                "project list -f csv",
+                "project create blue",
+                "project delete blue");
+    }
+
+    private static void worksOnADeadMember(ProjectUser user, Path folder) throws IOException {
+        var cluster = user.cluster();
+        var window = user.window();
+        var home = user.home();
+        furnish(user);
+        cluster.killDaemon(home);
+        window.awaitCondition(home, MemberStatus.OFFLINE);
+
+        var failures =
+                Stream.<Runnable>of(
+                                () -> user.act("rename", "old", "new"),
+                                () -> user.act("snapshot", "web", "friday"),
+                                () -> user.act("delete", "doomed"),
+                                () ->
+                                        window.act(
+                                                "definition.delete",
+                                                new Entity.StoragePool("unused")),
+                                () -> user.newVolume("cache"),
+                                () -> user.volume("copy", "old", "backup"),
+                                () -> user.volume("snapshot", "logs", "friday"),
+                                () -> user.volume("delete", "doomed"),
+                                () -> user.volume("detach", "lent"),
+                                () -> user.attach("old"))
+                        .map(gesture -> {
+                            gesture.run();
+                            return user.confirm(Tone.DANGER);
+                        })
+                        .toList();
+        user.act("revert", "web");
+        window.awaitNotice("GET /1.0/instances/web/snapshots");
+        importsAnImage(user, folder);
+        assertThat(user.offeredFor("runner")).doesNotContain("instance.stop", "instance.freeze");
+
+        cluster.startDaemon(home);
+        cluster.awaitOnline();
+        window.awaitCondition(home, MemberStatus.ONLINE);
+        await("a change on " + home)
+                .atMost(TIMEOUT)
+                .ignoreExceptions()
+                .untilAsserted(() -> user.client("config set web user.back=yes"));
+        failures.forEach(user::retry);
+        user.act("freeze", "runner");
+        user.confirm(Tone.OK);
+        assertThat(user.client(INSTANCES).lines())
+                .containsExactly(
+                        "new,STOPPED,0", "runner,FROZEN,0", "spare,STOPPED,0", "web,STOPPED,1");
+        assertThat(user.client("storage list -f csv")).doesNotContain("unused");
+        user.client("resume runner");
+        user.client("storage volume delete default lent");
+        assertThat(volumes(user))
+                .map(line -> line.replace("," + home, ""))
+                .containsExactly("backup", "cache", "logs", "old");
+    }
+
+    /// The other members take it.
+    private static void importsAnImage(ProjectUser user, Path folder) throws IOException {
+        var file = GuestImage.write(Desktop.fresh(folder));
+        Files.write(file, new byte[1024], StandardOpenOption.APPEND); // another fingerprint
+        user.window().run("image.import");
+        user.window().click("#image-from-file");
+        user.window().type("#image-file", file.toString());
+        user.window().type("#image-alias", "late");
+        user.confirm(Tone.OK);
+        assertThat(user.client("image alias list -f csv")).contains("late,");
+    }
+
+    private static void furnish(ProjectUser user) {
+        var target = " --target " + user.home();
+        for (var name : List.of("old", "doomed")) {
+            user.client("init --empty %s -q -s default".formatted(name) + target);
+            user.client("storage volume create default " + name + target);
         }
-
-        void changesAVolume() {
-            var target = " --target " + home;
-            var hide = "storage volume rename default data hidden" + target;
-            var show = "storage volume rename default hidden data" + target;
-            var snapshots = "storage volume snapshot list default data -f csv";
-            var devices = "config device show web";
-            refused(
-                    () -> newVolume("data"),
-                    VOLUMES,
-                    "storage volume create default data" + target,
-                    "storage volume delete default data");
-            refused(() -> volume("snapshot", "data", "monday"), snapshots, hide, show);
-            refused(() -> toPlan(() -> volume("forget", "data")), snapshots, hide, show);
-            refused(() -> volume("copy", "data", "logs"), VOLUMES, hide, show);
-            refused(() -> attach("data"), devices, hide, show);
-            refused(
-                    () -> {
-                        awaitDevice();
-                        volume("detach", "data");
-                    },
-                    devices,
-                    "rename web hidden",
-                    "rename hidden web");
-            refused(() -> volume("delete", "data"), VOLUMES, hide, show);
-            assertThat(volumes()).containsExactly("logs," + home);
+        user.client(
+                "launch %s runner -q -s default -c security.privileged=true"
+                                .formatted(RealCluster.IMAGE)
+                        + target);
+        for (var member : user.cluster().members()) {
+            user.client("storage create unused dir --target " + member.name());
         }
+        user.client("storage create unused dir");
+        user.client("storage volume create default lent" + target);
+        user.client("storage volume attach default lent runner /mnt");
+        user.window().awaitSaid("used by runner");
+        user.window()
+                .awaitImage(
+                        "a running instance",
+                        TIMEOUT,
+                        image -> image.instances().stream().anyMatch(Instance::isRunning));
+    }
 
-        void namesAnImage(Path folder) throws IOException {
-            var aliases = "image alias list -f csv";
-            var busybox = window.image().definitions().images().getFirst().fingerprint();
-            var image = new Entity.Image("default", busybox);
-            var file = GuestImage.write(folder);
-            Files.write(file, new byte[512], StandardOpenOption.APPEND); // another fingerprint
-            refused(
-                    () -> {
-                        window.act("alias.add", image);
-                        window.type("#wizard-value", "base");
-                    },
-                    aliases,
-                    "image alias create base " + busybox,
-                    "image alias delete base");
-            refused(
-                    () -> {
-                        window.run("image.import");
-                        window.click("#image-from-file");
-                        window.type("#image-file", file.toString());
-                        window.type("#image-alias", "own");
-                    },
-                    aliases,
-                    "image alias create own " + busybox,
-                    "image alias delete own");
+    /// The volume `old` is attached, and cannot be deleted.
+    private static void changesSeveralVolumes(ProjectUser user) throws IOException {
+        var window = user.window();
+        var home = user.home();
+        user.cluster().client("storage", "volume", "create", "default", "backup", "--target", home);
+        Files.writeString(ledger(user, home, "default_backup"), "of another project");
+        Files.writeString(ledger(user, home, PROJECT + "_backup"), "kept");
+        user.client("storage volume snapshot create default backup sunday");
+        window.awaitSaid("used by web");
+        snapshotsAll(user);
+        window.click("#select-volume-backup");
+        window.click("#select-volume-cache");
+        window.photograph("volumes-selected");
+        user.selected("move");
+        user.toPlan(() -> window.choose("#wizard-value", "m1"));
+        user.confirm(Tone.OK);
+        assertThat(volumes(user)).contains("backup,m1", "cache,m1").hasSize(4);
+        assertThat(ledger(user, "m1", PROJECT + "_backup")).hasContent("kept");
+        assertThat(user.client("storage volume snapshot list default backup")).contains("sunday");
+
+        await("the new list")
+                .atMost(TIMEOUT)
+                .until(() -> window.node("#volumes-selected").isDisabled());
+        Desktop.settle();
+        window.click("#select-volume-old");
+        window.click("#select-volume-logs");
+        window.robot().push(KeyCode.DELETE);
+        window.awaitSaid("Delete 2 volumes");
+        window.photograph("volumes-delete");
+        var failure = user.confirm(Tone.DANGER);
+        assertThat(volumes(user)).containsExactly("backup,m1", "cache,m1", "old," + home);
+        user.client("config device remove web old");
+        user.retry(failure);
+        assertThat(volumes(user)).containsExactly("backup,m1", "cache,m1");
+    }
+
+    /// One of them has a snapshot of that name at first.
+    private static void snapshotsAll(ProjectUser user) {
+        var window = user.window();
+        await("the list").atMost(TIMEOUT).until(() -> !window.shows("#volume-lent"));
+        window.click("#select-volumes");
+        user.selected("snapshot");
+        window.type("#wizard-name", "no/good");
+        window.awaitSaid("A name has neither spaces nor slashes.");
+        user.toPlan(() -> window.type("#wizard-name", "friday"));
+        var failure = user.confirm(Tone.DANGER);
+        user.client("storage volume snapshot delete default logs friday");
+        user.retry(failure);
+        for (var volume : List.of("backup", "cache", "logs", "old")) {
+            assertThat(user.client("storage volume snapshot list default " + volume))
+                    .contains("friday");
         }
+        window.click("#select-volumes");
+    }
 
-        void worksOnADeadMember() {
-            for (var name : List.of("old", "doomed")) {
-                client("init --empty %s -q -s default --target %s".formatted(name, home));
-                client("storage volume create default %s --target %s".formatted(name, home));
-            }
-            window.awaitClickable("#volume-doomed");
-            window.awaitImage("all instances", TIMEOUT, image -> image.instances().size() == 4);
-            cluster.killDaemon(home);
-            window.awaitCondition(home, MemberStatus.OFFLINE);
-            var failures =
-                    Stream.<Runnable>of(
-                                    () -> act("rename", "old", "new"),
-                                    () -> act("snapshot", "web", "friday"),
-                                    () -> act("delete", "doomed"),
-                                    () -> newVolume("cache"),
-                                    () -> volume("copy", "old", "backup"),
-                                    () -> volume("snapshot", "logs", "friday"),
-                                    () -> volume("delete", "doomed"),
-                                    () -> attach("old"))
-                            .map(gesture -> {
-                                gesture.run();
-                                return confirm(Tone.DANGER);
-                            })
-                            .toList();
+    private static Path ledger(ProjectUser user, String member, String volume) {
+        return user.cluster()
+                .member(member)
+                .stateDir()
+                .resolve("storage-pools/default/custom/" + volume + "/ledger");
+    }
 
-            cluster.startDaemon(home);
-            cluster.awaitOnline();
-            window.awaitCondition(home, MemberStatus.ONLINE);
-            await("a change on " + home)
-                    .atMost(TIMEOUT)
-                    .ignoreExceptions()
-                    .untilAsserted(() -> client("config set web user.back=yes"));
-            failures.forEach(this::retry);
-
-            assertThat(client(INSTANCES).lines())
-                    .containsExactly("new,STOPPED,0", "spare,STOPPED,0", "web,STOPPED,1");
-            assertThat(volumes())
-                    .map(line -> line.replace("," + home, ""))
-                    .containsExactly("backup", "cache", "logs", "old");
-        }
-
-        /// The volume `old` is attached, and cannot be deleted.
-        void changesSeveralVolumes() throws IOException {
-            cluster.client("storage", "volume", "create", "default", "backup", "--target", home);
-            Files.writeString(ledger(home, "default"), "of another project");
-            Files.writeString(ledger(home, PROJECT), "kept");
-            client("storage volume snapshot create default backup sunday");
-            window.awaitSaid("used by web");
-            window.click("#select-volume-backup");
-            window.click("#select-volume-cache");
-            window.photograph("volumes-selected");
-            selected("move");
-            toPlan(() -> window.choose("#wizard-value", "m1"));
-            confirm(Tone.OK);
-            assertThat(volumes()).contains("backup,m1", "cache,m1").hasSize(4);
-            assertThat(ledger("m1", PROJECT)).hasContent("kept");
-            assertThat(client("storage volume snapshot list default backup")).contains("sunday");
-
-            await("the new list")
-                    .atMost(TIMEOUT)
-                    .until(() -> window.node("#volumes-selected").isDisabled());
-            Desktop.settle();
-            window.click("#select-volume-old");
-            window.click("#select-volume-logs");
-            selected("delete");
-            window.photograph("volumes-delete");
-            var failure = confirm(Tone.DANGER);
-            assertThat(volumes()).containsExactly("backup,m1", "cache,m1", "old," + home);
-            client("config device remove web old");
-            retry(failure);
-            assertThat(volumes()).containsExactly("backup,m1", "cache,m1");
-        }
-
-        /// Cancels a gesture, has the server refuse it, and tries it again.
-        ///
-        /// @param gesture leads to its last dialog
-        /// @param state command whose output the gesture changes
-        /// @param obstacle command after which the server refuses
-        /// @param remedy command that removes the obstacle
-        private void refused(Runnable gesture, String state, String obstacle, String remedy) {
-            var before = client(state);
-            gesture.run();
-            await("a dialog").atMost(TIMEOUT).until(() -> window.shows(".dialog-card"));
-            Stream.of("#plan-cancel", "#wizard-cancel")
-                    .filter(window::shows)
-                    .forEach(window::click);
-
-            gesture.run();
-            await("a dialog").atMost(TIMEOUT).until(() -> window.shows(".dialog-card"));
-            client(obstacle);
-            var failure = confirm(Tone.DANGER);
-            client(remedy);
-            assertThat(client(state)).isEqualTo(before);
-
-            retry(failure);
-            assertThat(client(state)).isNotEqualTo(before);
-        }
-
-        private void retry(Notice failure) {
-            Desktop.act(failure.choices().getLast().run());
-            confirm(Tone.OK);
-        }
-
-        /// Confirms the open dialog, and returns the notice of the outcome.
-        private Notice confirm(Tone expected) {
-            window.dismissNotices();
-            window.click(window.shows("#plan-run") ? "#plan-run" : "#wizard-next");
-            window.awaitShown("an outcome", () -> outcome().isPresent());
-            var outcome = outcome().orElseThrow();
-            assertThat(outcome.tone()).as("%s", window.notices()).isEqualTo(expected);
-            return outcome;
-        }
-
-        private Optional<Notice> outcome() {
-            var notices = window.console().shell().notices();
-            return FxThread.ask(() -> notices.stream().filter(User::isOutcome).findFirst());
-        }
-
-        private static boolean isOutcome(Notice notice) {
-            return notice.choices().stream()
-                    .anyMatch(choice -> choice.title().equals(Notice.DETAILS));
-        }
-
-        private void toPlan(Runnable form) {
-            form.run();
-            window.click("#wizard-next");
-            window.awaitClickable("#plan-run");
-        }
-
-        private void act(String verb, String instance, String... name) {
-            awaitCurrent();
-            window.act("instance." + verb, new Entity.Instance(PROJECT, instance));
-            Stream.of(name).forEach(typed -> window.type("#instance-name", typed));
-        }
-
-        private void volume(String verb, String volume, String... name) {
-            awaitCurrent();
-            window.act("volume." + verb, new Entity.Volume("default", PROJECT, volume, home));
-            Stream.of(name).forEach(typed -> window.type("#volume-name", typed));
-        }
-
-        /// Waits until the console has seen that an obstacle was removed.
-        private void awaitCurrent() {
-            window.awaitImage("web", TIMEOUT, image -> image.instance(WEB).isPresent());
-        }
-
-        private void awaitDevice() {
-            window.awaitImage(
-                    "the device",
-                    TIMEOUT,
-                    image ->
-                            image.instance(WEB)
-                                    .filter(web -> web.devices().containsKey("data"))
-                                    .isPresent());
-        }
-
-        private void attach(String volume) {
-            volume("attach", volume);
-            window.choose("#volume-target", PROJECT + "/web");
-        }
-
-        private void newVolume(String name) {
-            window.click("#volume-new");
-            window.type("#volume-name", name);
-            window.choose("#volume-target", home);
-        }
-
-        private void selected(String verb) {
-            window.pick("#volumes-selected", "menu-volumes-" + verb);
-        }
-
-        private Path ledger(String member, String project) {
-            return cluster.member(member)
-                    .stateDir()
-                    .resolve("storage-pools/default/custom/" + project + "_backup/ledger");
-        }
-
-        private List<String> volumes() {
-            return client(VOLUMES)
-                    .lines()
-                    .filter(line -> line.startsWith("custom,"))
-                    .map(line -> line.substring("custom,".length()))
-                    .sorted()
-                    .toList();
-        }
-
-        private String client(String command) {
-            return cluster.client((command + " --project " + PROJECT).split(" ", -1));
-        }
+    private static List<String> volumes(ProjectUser user) {
+        return user.client(VOLUMES)
+                .lines()
+                .filter(line -> line.startsWith("custom,"))
+                .map(line -> line.substring("custom,".length()))
+                .sorted()
+                .toList();
     }
 }

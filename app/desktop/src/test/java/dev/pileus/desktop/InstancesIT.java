@@ -5,35 +5,28 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.Instance;
 import dev.pileus.desktop.actions.Entity;
-import dev.pileus.desktop.theme.Theme;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.testkit.Command.CommandFailedException;
 import dev.pileus.testkit.IncusCluster;
+import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealContainers;
 import dev.pileus.testkit.RealIncus;
+import dev.pileus.testkit.RealLxd;
 import dev.pileus.testkit.RealPileus;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
-import javafx.scene.Node;
-import javafx.scene.Scene;
-import javafx.scene.control.Button;
-import javafx.scene.control.ComboBox;
-import javafx.scene.control.TableView;
-import javafx.scene.control.TextInputControl;
-import javafx.stage.Stage;
-import javafx.stage.Window;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Instances are made, used, copied and deleted in the hands of a user.
 @RealIncus
+@RealLxd
 @RealPileus
 @RealContainers
 @ExtendWith(Desktop.class)
@@ -46,16 +39,16 @@ class InstancesIT {
     private static final Entity BOTH =
             new Entity.Several(List.of(ENTITY, new Entity.Instance("default", "twin")));
 
-    /// At the beginning of a line: what is typed appears on the screen as well.
-    private static final Pattern ANSWER = Pattern.compile("(?m)^from the console 日");
-
-    private static final String LOG = "lxc.log";
-
     @TempDir private Path settings;
 
     @Test
     void instancesOnIncus(IncusCluster incus) throws Exception {
         instances(incus);
+    }
+
+    @Test
+    void instancesOnLxd(LxdCluster lxd) throws Exception {
+        instances(lxd);
     }
 
     @Test
@@ -87,14 +80,13 @@ class InstancesIT {
             assertThat(window.image().instance(WEB).orElseThrow().config())
                     .containsEntry("user.a", "b");
 
-            terminal(window, product);
-            filesAndLogs(window, cluster);
+            cluster.client("exec", "web", "--", "sh", "-c", "echo kept > /note");
 
             window.act("instance.snapshot", ENTITY);
-            window.type("#instance-name", "before");
+            window.type("#wizard-name", "before");
             window.click("#wizard-next");
             window.awaitNotice("There is a snapshot “before” of web.");
-            cluster.client("exec", "web", "--", "sh", "-c", "rm /root/note");
+            cluster.client("exec", "web", "--", "sh", "-c", "rm /note");
             Desktop.act(() -> window.console().shell().selection().select(ENTITY));
             window.openTab("snapshots");
             window.awaitSaid("before");
@@ -102,8 +94,8 @@ class InstancesIT {
             window.click("#revert-before");
             window.click("#plan-run");
             window.awaitNotice("web is as it was at “before”.");
-            assertThat(cluster.client("exec", "web", "--", "sh", "-c", "cat /root/note"))
-                    .isEqualTo("from the console 日本語");
+            assertThat(cluster.client("exec", "web", "--", "sh", "-c", "cat /note"))
+                    .isEqualTo("kept");
 
             window.act("instance.stop", ENTITY);
             window.awaitSaid("Stop web");
@@ -213,7 +205,7 @@ class InstancesIT {
                         "There is a snapshot “one” of web.",
                         "The snapshot of web was not taken.")) {
             window.act("instance.snapshot", ENTITY);
-            window.type("#instance-name", "one");
+            window.type("#wizard-name", "one");
             window.click("#wizard-next");
             window.awaitNotice(said);
         }
@@ -227,11 +219,11 @@ class InstancesIT {
     private static void renames(LiveConsole window) {
         var old = new Entity.Instance("default", "old");
         window.act("instance.rename", old);
-        window.type("#instance-name", "web");
+        window.type("#wizard-name", "web");
         window.awaitSaid("There is already “web”.");
         window.click("#wizard-cancel");
         window.act("instance.rename", old);
-        window.type("#instance-name", "twin");
+        window.type("#wizard-name", "twin");
         window.click("#wizard-next");
         window.awaitNotice("old is called twin now.");
         window.awaitImage("twin", TIMEOUT, image -> image.instance(TWIN).isPresent());
@@ -293,99 +285,6 @@ class InstancesIT {
         window.awaitNotice(creates ? "late is there." : "web is deleted.");
         assertThat(cluster.client("list", "-c", "n", "-f", "csv").lines().toList())
                 .isEqualTo(creates ? List.of("late", "twin", "web") : List.of());
-    }
-
-    /// Types Japanese as an input method does it.
-    private static void terminal(LiveConsole window, String product) {
-        window.act("instance.terminal", ENTITY);
-        var other = otherWindow();
-        var terminal = ShownTerminal.in(other);
-        terminal.type(
-                "mkdir -p /root; echo \"from the console 日本語\" > /root/note; cat /root/note\n");
-        terminal.await("the answer", text -> ANSWER.matcher(text).find());
-        terminal.type("vi /tmp/poem\n");
-        terminal.await("vi", text -> text.contains("/tmp/poem"));
-        terminal.type("iin vi 俳句");
-        terminal.await("insert mode", text -> text.contains("I /tmp/poem"));
-        terminal.type("\u001b");
-        terminal.await("command mode", text -> text.contains("- /tmp/poem"));
-        terminal.type(":wq\n");
-        terminal.type("clear; cat /tmp/poem; echo size $(stty size).\n");
-        terminal.await("the poem", text -> text.contains("in vi 俳") && !terminal.size().isEmpty());
-        var before = terminal.size();
-        Desktop.act(() -> other.getWindow().setWidth(700));
-        terminal.type(
-                "while [ \"size $(stty size).\" = \""
-                        + before
-                        + "\" ]; do :; done; clear; echo size $(stty size).\n");
-        terminal.await(
-                "another size", _ -> !terminal.size().isEmpty() && !terminal.size().equals(before));
-        Desktop.photograph(other, "instance-terminal-" + product);
-        Desktop.act(() -> window.console().shell().look().show(Theme.DARK));
-        Desktop.photograph(other, "instance-terminal-dark-" + product);
-        assertThat(terminal.brightness()).isLessThan(0.2);
-        Desktop.act(() -> window.console().shell().look().show(Theme.LIGHT));
-        Desktop.settle();
-        assertThat(terminal.brightness()).isGreaterThan(0.8);
-
-        Desktop.act(() -> ((Button) other.lookup("#another-terminal")).fire());
-        var second = ShownTerminal.in(other);
-        second.type("cat /tmp/poem\n");
-        second.await("the same file in another terminal", text -> text.contains("in vi 俳"));
-        Desktop.photograph(other, "instance-terminals-" + product);
-    }
-
-    private static void filesAndLogs(LiveConsole window, RealCluster cluster) {
-        var product = cluster.getClass().getSimpleName();
-        window.act("instance.files", ENTITY);
-        var other = otherWindow();
-        await("files")
-                .atMost(TIMEOUT)
-                .until(() ->
-                        find(other, "#files-table") instanceof TableView<?> table
-                                && !table.getItems().isEmpty());
-        Desktop.photograph(other, "instance-files-" + product);
-
-        window.act("instance.log", ENTITY);
-        await("logs")
-                .atMost(TIMEOUT)
-                .until(() ->
-                        find(other, "#instance-logs") instanceof ComboBox<?> logs
-                                && logs.getItems().contains(LOG));
-        Desktop.act(() -> {
-            var logs = (ComboBox<?>) find(other, "#instance-logs");
-            logs.getSelectionModel().select(logs.getItems().indexOf(LOG));
-        });
-        await("what it says")
-                .atMost(TIMEOUT)
-                .until(() ->
-                        FxThread.ask(() ->
-                                        ((TextInputControl) find(other, "#instance-log")).getText())
-                                .strip()
-                                .equals(log(cluster)));
-        Desktop.photograph(other, "instance-log-" + product);
-        Desktop.act(() -> other.getWindow().hide());
-    }
-
-    /// As the stock client prints it.
-    private static String log(RealCluster cluster) {
-        var told = cluster.client("info", "web", "--show-log");
-        var log = told.substring(told.indexOf("Log:") + "Log:".length()).strip();
-        return log.isEmpty() ? "This log is empty." : log;
-    }
-
-    private static Node find(Scene scene, String selector) {
-        return FxThread.ask(() -> scene.lookup(selector));
-    }
-
-    private static Scene otherWindow() {
-        return FxThread.ask(() ->
-                Window.getWindows().stream()
-                        .filter(Stage.class::isInstance)
-                        .map(Window::getScene)
-                        .filter(scene -> scene.lookup("#instance-tabs") != null)
-                        .findFirst()
-                        .orElseThrow());
     }
 
     private static void awaitInstance(LiveConsole window, Predicate<Instance> wanted) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.desktop.actions.Entity;
+import dev.pileus.desktop.i18n.Phrase;
 import dev.pileus.testkit.Command.CommandFailedException;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.PileusCluster;
@@ -16,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -88,6 +90,8 @@ class InterruptedChangesIT {
         prepare(change, window, target);
         try (var _ = cluster.pause(target)) {
             window.click("#wizard-next");
+            assertThat(hindrances(window))
+                    .containsOnly(Optional.of(Phrase.of("definitions.volumes.busy")));
             window.click("#cancel-work");
         }
         window.awaitNotice("You have stopped it.");
@@ -97,6 +101,16 @@ class InterruptedChangesIT {
         await("the list without the copy")
                 .atMost(TIMEOUT)
                 .until(() -> !window.says(target + " · not in use"));
+    }
+
+    /// Returns what keeps each action from the volume.
+    private static List<Optional<Phrase>> hindrances(LiveConsole window) {
+        var volume = new Entity.Volume("default", "default", "books", "m1");
+        var actions = window.console().shell().actions();
+        return FxThread.ask(() ->
+                actions.offeredFor(volume).stream()
+                        .map(action -> action.hindrance(volume))
+                        .toList());
     }
 
     private static void prepare(String change, LiveConsole window, String target) {

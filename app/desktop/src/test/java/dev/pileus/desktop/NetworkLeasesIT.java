@@ -1,5 +1,7 @@
 package dev.pileus.desktop;
 
+import static org.awaitility.Awaitility.await;
+
 import dev.pileus.desktop.actions.Entity;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.PileusCluster;
@@ -7,6 +9,7 @@ import dev.pileus.testkit.RealContainers;
 import dev.pileus.testkit.RealIncus;
 import dev.pileus.testkit.RealPileus;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,7 +34,7 @@ class NetworkLeasesIT {
             var added = beside.clientAt("alone", "config", "trust", "add", "console");
             window.connect(added.lines().reduce("", (_, line) -> line), "alone");
             openLeases(window);
-            window.awaitSaid("10.211.9.1");
+            awaitLease(window, "10.211.9.1");
             window.photograph("leases-incus");
         } finally {
             beside.clientAt("alone", "network", "delete", NETWORK);
@@ -53,14 +56,25 @@ class NetworkLeasesIT {
             window.awaitSaid("No addresses are given out.");
             pileus.launch("c1", "m1", "--network", NETWORK);
             pileus.takeAddress("c1");
-            // whatever is done to an instance may change them
-            pileus.client("config", "set", "c1", "user.seen=yes");
-            window.awaitSaid("10.211.9.");
+            awaitLease(window, "10.211.9.");
             window.photograph("leases");
+
+            window.openTab("traffic");
+            window.awaitSaid("Up · MTU 1500");
+            window.photograph("network-state");
         } finally {
             pileus.tidy();
             pileus.client("network", "delete", NETWORK);
         }
+    }
+
+    /// The table shows the address of the network, too.
+    private static void awaitLease(LiveConsole window, String prefix) {
+        await(prefix)
+                .atMost(Duration.ofMinutes(1))
+                .until(() ->
+                        window.texts(".inspector-tabs", ".label.mono").stream()
+                                .anyMatch(text -> text.startsWith(prefix)));
     }
 
     private static void openLeases(LiveConsole window) {

@@ -188,6 +188,8 @@ class OtherClustersIT {
             throws Exception {
         pileus.tidy();
         pileus.launch("needle", "m2");
+        incus.client("profile", "create", "thimble");
+        incus.client("storage", "volume", "create", "default", "bobbin", "--target", "m1");
         try (var silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
                 var window = open()) {
             // a cluster that takes connections and says nothing delays nobody
@@ -202,7 +204,8 @@ class OtherClustersIT {
                                     new IdentityChoice.Own(),
                                     ""));
             window.connect(pileus.issueTrustToken("console"), "far");
-            window.connect(incus.socket("m1"), image -> !image.groups().isEmpty());
+            window.connect(incus.issueTrustToken("seamstress"), "near");
+            window.awaitImage("the cluster", TIMEOUT, image -> !image.groups().isEmpty());
             assertThat(window.image().server().environment().server()).isEqualTo("incus");
             window.click("#search");
             window.type("#search", "needle");
@@ -219,7 +222,24 @@ class OtherClustersIT {
             window.awaitSaid("needle");
             assertThat(FxThread.ask(() -> window.console().shell().selection().entity().get()))
                     .isEqualTo(Optional.of(new Entity.Instance("default", "needle")));
+
+            window.click("#search");
+            window.type("#search", "bobbin");
+            await("the volume")
+                    .atMost(TIMEOUT)
+                    .until(() -> window.texts("#search-hits", ".quiet-text").contains("near"));
+            window.type("#search", "thimble");
+            window.click("#search-hits .list-cell");
+            await("the profile")
+                    .atMost(TIMEOUT)
+                    .until(
+                            () ->
+                                    FxThread.ask(() ->
+                                            window.console().shell().selection().entity().get()),
+                            Optional.of(new Entity.Profile("default", "thimble"))::equals);
         }
+        incus.client("profile", "delete", "thimble");
+        incus.client("storage", "volume", "delete", "default", "bobbin");
         pileus.tidy();
     }
 }

@@ -45,14 +45,15 @@ class TerminalKeysIT {
             press(terminal, "b", ALT, KeyCode.B);
             press(terminal, "", CONTROL, KeyCode.LEFT);
             press(terminal, "", SHIFT, KeyCode.TAB);
-            press(terminal, "@", CONTROL, ALT, KeyCode.Q);
+            press(terminal, "@", KeyCode.ALT_GRAPH, KeyCode.Q);
+            press(terminal, "e", CONTROL, ALT, KeyCode.E);
             press(terminal, "\r", KeyCode.ENTER);
             press(terminal, "j", CONTROL, KeyCode.J);
 
             terminal.await("the last key", text -> text.contains("^M"));
             assertThat(terminal.text().lines())
                     .map(String::strip)
-                    .contains("A^F^\\^[b^[[1;5D^[[Z@^M");
+                    .contains("A^F^\\^[b^[[1;5D^[[Z@^[^E^M");
         }
     }
 

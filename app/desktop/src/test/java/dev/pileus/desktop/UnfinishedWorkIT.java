@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pileus.desktop.actions.Entity;
 import dev.pileus.desktop.i18n.Phrase;
-import dev.pileus.desktop.wizards.ValueWorkflow;
+import dev.pileus.desktop.wizards.ChoiceWorkflow;
 import dev.pileus.desktop.wizards.WizardDialog;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.testkit.PileusCluster;
@@ -67,7 +67,7 @@ class UnfinishedWorkIT {
                 WizardDialog.open(
                         shell,
                         wizard,
-                        _ -> new ValueWorkflow(new Tasks(), text, text, text, List.of(), _ -> {}));
+                        _ -> new ChoiceWorkflow(new Tasks(), text, text, text, List.of(), _ -> {}));
                 shell.unfinished().beforeSwitching(() -> {});
                 wizard.close();
             });

@@ -1,6 +1,7 @@
 package dev.pileus.desktop;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.pileus.desktop.actions.Entity;
 import dev.pileus.testkit.IncusCluster;
@@ -75,7 +76,7 @@ class VolumesIT {
             Desktop.act(() ->
                     window.console().shell().selection().select(new Entity.StoragePool("default")));
             window.openTab("volumes");
-            window.click("#volume-new");
+            window.click("#do-volume-create");
             window.type("#volume-name", "data");
             window.click("#wizard-next");
             window.awaitSaid("m1 · not in use");
@@ -115,6 +116,13 @@ class VolumesIT {
             window.awaitSaid("No custom volumes yet.");
             window.click("#nav-storage");
             window.awaitSaid(" % · m");
+            await("the use on each member")
+                    .atMost(TIMEOUT)
+                    .until(() ->
+                            window.texts("#pool-usage", ".table-cell").stream()
+                                            .filter(text -> String.valueOf(text).contains(" of "))
+                                            .count()
+                                    == cluster.members().size());
             window.openTab("usage");
             window.photograph("pool-usage-" + product);
         }
@@ -160,7 +168,7 @@ class VolumesIT {
 
     /// It is a disk for virtual machines.
     private static void createsABlockVolume(LiveConsole window, RealCluster cluster) {
-        window.click("#volume-new");
+        window.click("#do-volume-create");
         window.type("#volume-name", "disk");
         window.type("#volume-size", "1GiB");
         window.choose("#volume-content", "block");
@@ -175,6 +183,7 @@ class VolumesIT {
     /// There is one of the same name at first.
     private static void movesAVolume(LiveConsole window, RealCluster cluster) {
         window.pick("#volume-data", "menu-volume-move");
+        cluster.client("storage", "volume", "set", "default", "data", "user.note=newer");
         cluster.client("storage", "volume", "create", "default", "data", "--target", "m2");
         window.dismissNotices();
         window.click("#wizard-next");
@@ -182,6 +191,8 @@ class VolumesIT {
         cluster.client("storage", "volume", "delete", "default", "data", "--target", "m2");
         window.tryTheRestAgain();
         window.awaitNotice("“data” is on m2.");
+        assertThat(cluster.client("storage", "volume", "get", "default", "data", "user.note"))
+                .isEqualTo("newer");
         window.awaitSaid("m2 · not in use");
         assertThat(window.says("data/before")).isFalse();
         window.dismissNotices();

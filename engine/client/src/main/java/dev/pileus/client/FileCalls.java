@@ -18,10 +18,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.function.LongConsumer;
+import java.util.regex.Pattern;
 import okhttp3.RequestBody;
 import okhttp3.Response;
 
@@ -40,6 +42,13 @@ public final class FileCalls {
     private static final Entry UNKNOWN =
             new Entry("", "", "", "", Instant.EPOCH, OptionalLong.empty());
     private static final Entry FOLDER = ownedByRoot("directory", "0755");
+
+    private static final RequestBody EMPTY = RequestBody.create(new byte[0], Transfer.OCTETS);
+
+    /// How servers refuse a new file in `/proc`, `/sys` and read-only folders. A full disk is not
+    /// among these: writing in place would destroy the old file there.
+    private static final Pattern CLOSED_FOLDER =
+            Pattern.compile("(?i)not found|not exist|no such file|permi(ssion|tted)|read-only");
 
     /// `2026-11-20 15:43:53 +0000 UTC`, as Go writes it.
     private static final DateTimeFormatter MODIFIED =
@@ -99,17 +108,27 @@ public final class FileCalls {
     /// Empty when there is nothing of that name.
     public Optional<Entry> stat(String path) {
         try (var response = new Transfer(calls, file("HEAD", path)).send(null, Map.of())) {
-            return response.code() == NOT_FOUND
-                    ? Optional.empty()
-                    : Optional.of(
-                            new Entry(
-                                    header(response, "type"),
-                                    header(response, "mode"),
-                                    header(response, "uid"),
-                                    header(response, "gid"),
-                                    modified(header(response, "modified")),
-                                    size(response)));
+            if (response.code() == NOT_FOUND) {
+                return Optional.empty();
+            }
+            if (response.isSuccessful()) {
+                return Optional.of(entry(response));
+            }
         }
+        // an answer to HEAD cannot say what is wrong
+        try (var response = new Transfer(calls, file("GET", path)).get()) {
+            return Optional.of(entry(response));
+        }
+    }
+
+    private static Entry entry(Response response) {
+        return new Entry(
+                header(response, "type"),
+                header(response, "mode"),
+                header(response, "uid"),
+                header(response, "gid"),
+                modified(header(response, "modified")),
+                size(response));
     }
 
     private static Entry ownedByRoot(String type, String mode) {
@@ -184,16 +203,89 @@ public final class FileCalls {
         }
     }
 
-    /// Brings a file, in the place of one that may be there, whose owner and rights it then gets. A
-    /// new one belongs to root and keeps its rights.
+    /// Uploads a file. A new one belongs to root and keeps its mode; one that replaces another gets
+    /// the other's owner and mode.
+    ///
+    /// The content goes to a temporary file, which is renamed when it is complete: an upload that
+    /// breaks off leaves the old file as it was. As with `sed -i`, hard links and extended
+    /// attributes stay with the old file. What cannot be replaced by renaming, such as a mount
+    /// point or a file in `/proc`, is overwritten in place.
     ///
     /// @param progress hears how many bytes have left
     /// @throws UncheckedIOException when it cannot be read
     public void upload(Path source, String path, LongConsumer progress) {
-        new Transfer(calls, file("POST", path))
-                .put(
-                        Transfer.file(source, progress),
-                        headers(stat(path).orElseGet(() -> ownedByRoot("file", mode(source)))));
+        var content = Transfer.file(source, progress);
+        var present = stat(path);
+        if (present.isEmpty()) {
+            create(path, content, ownedByRoot("file", mode(source)));
+        } else if (!replace(path, content, present.get())) {
+            write(path, Transfer.file(source, progress), present.get());
+        }
+    }
+
+    /// Returns false, and changes nothing, if the file cannot be replaced by renaming.
+    private boolean replace(String path, RequestBody content, Entry present) {
+        var temporary =
+                path.substring(0, path.lastIndexOf('/') + 1) + ".pileus-" + UUID.randomUUID();
+        if (!present.type().equals("file") || !createEmpty(temporary, present)) {
+            return false;
+        }
+        create(temporary, content, present);
+        boolean renamed = false;
+        try {
+            var sftp =
+                    ApiRequest.of("GET", "instances", instance, "sftp").query("project", project);
+            renamed =
+                    new Transfer(calls, sftp)
+                            .upgrade("sftp", socket -> SftpRename.rename(socket, temporary, path));
+            return renamed;
+        } finally {
+            if (!renamed) {
+                discard(temporary);
+            }
+        }
+    }
+
+    /// Returns false if the folder takes no new files.
+    private boolean createEmpty(String path, Entry entry) {
+        try {
+            write(path, EMPTY, entry);
+            return true;
+        } catch (ClientException failure) {
+            if (failure.failure() instanceof Failure.Refused refused
+                    && CLOSED_FOLDER.matcher(refused.text()).find()) {
+                return false;
+            }
+            throw failure;
+        }
+    }
+
+    /// Deletes the file again unless all of it arrives.
+    private void create(String path, RequestBody content, Entry entry) {
+        try {
+            write(path, content, entry);
+        } catch (RuntimeException incomplete) {
+            discard(path);
+            throw incomplete;
+        }
+    }
+
+    private void write(String path, RequestBody content, Entry entry) {
+        new Transfer(calls, file("POST", path)).put(content, headers(entry));
+    }
+
+    /// Deletes a file if the server can be reached, also after an interrupt.
+    private void discard(String path) {
+        boolean interrupted = Thread.interrupted();
+        try {
+            delete(path);
+        } catch (ClientException unreachable) {
+            // the failure that led here is the one to report
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 
     /// Windows has no such rights.
@@ -210,8 +302,7 @@ public final class FileCalls {
 
     /// Makes a folder in one that exists.
     public void makeFolder(String path) {
-        new Transfer(calls, file("POST", path))
-                .put(RequestBody.create(new byte[0], Transfer.OCTETS), headers(FOLDER));
+        write(path, EMPTY, FOLDER);
     }
 
     private static Map<String, String> headers(Entry entry) {

@@ -4,12 +4,16 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.net.Socket;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
+import okhttp3.Interceptor;
 import okhttp3.MediaType;
 import okhttp3.RequestBody;
 import okhttp3.Response;
@@ -20,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// and however long that takes.
 final class Transfer {
     static final MediaType OCTETS = MediaType.get("application/octet-stream");
+    private static final int SWITCHING_PROTOCOLS = 101;
     private static final int PIECE = 1 << 16;
 
     private final Calls calls;
@@ -49,6 +54,48 @@ final class Transfer {
         } catch (IOException e) {
             throw lost(e);
         }
+    }
+
+    /// Switches a connection of its own to another protocol, talks on it, and closes it. OkHttp
+    /// hands over the socket only after `Connection: Upgrade`, which not all servers send.
+    ///
+    /// @return the result of the conversation; false if the server does not switch
+    boolean upgrade(String protocol, Conversation conversation) {
+        var succeeded = new AtomicBoolean();
+        Interceptor talk =
+                chain -> {
+                    var response = chain.proceed(chain.request());
+                    if (response.code() == SWITCHING_PROTOCOLS) {
+                        try (var socket = Objects.requireNonNull(chain.connection()).socket()) {
+                            socket.setSoTimeout(chain.readTimeoutMillis());
+                            succeeded.set(conversation.run(socket));
+                        }
+                    }
+                    return response;
+                };
+        var wanted =
+                request.at(endpoint)
+                        .tag(Timeouts.class, calls.timeouts())
+                        .header("Connection", "Upgrade")
+                        .header("Upgrade", protocol);
+        var client = calls.transport().wire().clientForChanges(endpoint).newBuilder();
+        var call = client.addNetworkInterceptor(talk).build().newCall(wanted.build());
+        try (var response = call.execute()) {
+            var handedOver = response.socket();
+            if (handedOver != null) {
+                handedOver.getSource().close();
+                handedOver.getSink().close();
+            }
+            return succeeded.get();
+        } catch (IOException e) {
+            throw lost(e);
+        }
+    }
+
+    /// What is said after [#upgrade].
+    @FunctionalInterface
+    interface Conversation {
+        boolean run(Socket socket) throws IOException;
     }
 
     /// Sends something, and reads the answer, which is JSON.

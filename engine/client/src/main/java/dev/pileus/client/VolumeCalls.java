@@ -107,16 +107,30 @@ public final class VolumeCalls {
     /// Sets the size, such as `10GiB`. The description is sent again: a `PATCH` without one erases
     /// it.
     public void resize(String pool, StorageVolume volume, String size) {
-        var request =
-                volume("GET", volume.project(), pool, volume.name())
-                        .query("target", volume.location());
-        var description = calls.send(request).as(StorageVolume.class).description();
+        var description = current(pool, volume).description();
         change(
                 volume.project(),
                 pool,
                 volume.location(),
                 volume.name(),
                 new ConfigUpdate(description, Map.of("size", size)));
+    }
+
+    private StorageVolume current(String pool, StorageVolume listed) {
+        var request =
+                volume("GET", listed.project(), pool, listed.name())
+                        .query("target", listed.location());
+        var read = calls.send(request).as(StorageVolume.class);
+        return new StorageVolume(
+                read.config(),
+                read.description(),
+                listed.name(),
+                listed.type(),
+                read.usedBy(),
+                listed.location(),
+                listed.contentType(),
+                listed.project(),
+                listed.createdAt());
     }
 
     public Accepted deleteSnapshot(String pool, StorageVolume volume, String snapshot) {
@@ -140,7 +154,8 @@ public final class VolumeCalls {
                 .query("target", volume.location());
     }
 
-    /// Copies a volume with its snapshots, as the stock clients do.
+    /// Copies a volume with its snapshots, as the stock clients do. Its settings are read anew:
+    /// those of an old list would undo a change of its size.
     ///
     /// @param volume as listed, with the member that holds it
     /// @param place the pool of the copy
@@ -148,12 +163,13 @@ public final class VolumeCalls {
     /// @param target the member that gets it
     public Accepted copy(
             String pool, StorageVolume volume, String place, String name, String target) {
+        var current = current(pool, volume);
         boolean leavesMember = !volume.location().isEmpty() && !volume.location().equals(target);
         if (leavesMember && !volume.project().equals(Project.DEFAULT)) {
             var server = calls.send(ApiRequest.root("GET")).as(Server.class);
             if (server.product() != Product.PILEUS) {
                 var creation = volumes("POST", volume.project(), place).query("target", target);
-                return pull(pool, volume, creation, name, server.environment().certificate());
+                return pull(pool, current, creation, name, server.environment().certificate());
             }
         }
         var source =
@@ -164,8 +180,8 @@ public final class VolumeCalls {
                         name,
                         StorageVolume.CUSTOM,
                         volume.contentType(),
-                        volume.description(),
-                        volume.config(),
+                        current.description(),
+                        current.config(),
                         source);
         return calls.send(
                         volumes("POST", volume.project(), place).query("target", target).body(copy))

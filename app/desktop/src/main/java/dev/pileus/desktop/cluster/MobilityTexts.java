@@ -12,7 +12,7 @@ public final class MobilityTexts {
     ///
     /// @param hindrance what stops it; empty when it can move
     public static Phrase of(Optional<Reason> hindrance) {
-        return hindrance.map(MobilityTexts::of).orElse(Phrase.of("views.yes"));
+        return hindrance.map(MobilityTexts::of).orElse(Phrase.of("views.movable.yes"));
     }
 
     private static Phrase of(Reason reason) {
@@ -28,7 +28,7 @@ public final class MobilityTexts {
             case Reason.DiskMayMove(var device, var pool) ->
                     Phrase.of("plan.why.diskMayMove", device, pool);
             case Reason.OwnSetting(var value) -> Phrase.of("plan.why.own", value);
-            default -> Phrase.of("views.no");
+            default -> Phrase.of("views.movable.no");
         };
     }
 }

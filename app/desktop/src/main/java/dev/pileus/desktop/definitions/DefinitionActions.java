@@ -11,7 +11,8 @@ import dev.pileus.desktop.definitions.DefinitionRequest.Kind;
 import dev.pileus.desktop.definitions.DefinitionRequest.Share;
 import dev.pileus.desktop.i18n.Phrase;
 import dev.pileus.desktop.shell.ClusterEntry;
-import dev.pileus.desktop.wizards.ValueWorkflow;
+import dev.pileus.desktop.wizards.ChoiceWorkflow;
+import dev.pileus.desktop.wizards.NameWorkflow;
 import dev.pileus.model.connections.ConnectionBook;
 import dev.pileus.model.connections.Connector;
 import dev.pileus.model.connections.SavedConnection;
@@ -105,15 +106,21 @@ public final class DefinitionActions {
     private void askAlias(Entity.Image image, boolean removes) {
         Function<String, ImageNaming> plan =
                 alias -> new ImageNaming(image, alias, removes, context.commands());
+        var title = Phrase.of("definitions.aliases.of", image.name());
+        var button = plan.apply("").text("run");
+        var label = Phrase.of("definitions.name");
         context.<String>ask(
                 done ->
-                        new ValueWorkflow(
-                                context.tasks(),
-                                Phrase.of("definitions.aliases.of", image.name()),
-                                plan.apply("").text("run"),
-                                Phrase.of("definitions.name"),
-                                removes ? aliases(image) : List.of(),
-                                done),
+                        removes
+                                ? new ChoiceWorkflow(
+                                        context.tasks(), title, button, label, aliases(image), done)
+                                : new NameWorkflow(
+                                        context.tasks(),
+                                        title,
+                                        button,
+                                        "",
+                                        _ -> Optional.empty(),
+                                        done),
                 (alias, edit) -> context.plans().run(image, plan.apply(alias), edit));
     }
 

@@ -2,8 +2,6 @@ package dev.pileus.desktop.definitions;
 
 import dev.pileus.api.MemberState.Usage;
 import dev.pileus.api.MemberStatus;
-import dev.pileus.api.Network.NetworkLease;
-import dev.pileus.api.Network.NetworkState.Counters;
 import dev.pileus.api.StoragePool;
 import dev.pileus.client.ClientException;
 import dev.pileus.desktop.Lifetime;
@@ -18,7 +16,6 @@ import dev.pileus.desktop.inspector.Inspector;
 import dev.pileus.desktop.theme.Tone;
 import dev.pileus.model.history.History;
 import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
 import java.util.List;
 import java.util.Map;
@@ -26,10 +23,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
-import javafx.beans.property.SimpleObjectProperty;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -41,7 +36,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/// Further pages on storage pools and networks: how full each member is, volumes, leases.
+/// Further pages on storage pools, images and networks.
 public final class DefinitionTabs {
     /// Members that are asked at the same time.
     private static final int AT_ONCE = 8;
@@ -81,24 +76,7 @@ public final class DefinitionTabs {
                                 (messages, shown) ->
                                         aliases((Entity.Image) image, messages, shown)),
                 context.lifetime());
-        inspector.add(
-                new DetailTab(
-                        "traffic",
-                        Phrase.of("definitions.traffic"),
-                        Entity.Network.class::isInstance,
-                        network ->
-                                (messages, shown) ->
-                                        traffic((Entity.Network) network, messages, shown)),
-                context.lifetime());
-        inspector.add(
-                new DetailTab(
-                        "leases",
-                        Phrase.of("definitions.leases"),
-                        Entity.Network.class::isInstance,
-                        network ->
-                                (messages, shown) ->
-                                        leases((Entity.Network) network, messages, shown)),
-                context.lifetime());
+        new NetworkTabs(context).addTo(inspector);
     }
 
     /// How full a pool is on a member.
@@ -285,97 +263,5 @@ public final class DefinitionTabs {
                 context.plans()
                         .run(image, new ImageNaming(image, alias, true, context.commands())));
         return DetailPage.row(name, remove);
-    }
-
-    private Node leases(Entity.Network network, Messages messages, Lifetime shown) {
-        return DetailPage.of(
-                list(
-                        image -> List.of(image.instances(), image.definitions().networks()),
-                        () -> leases(network),
-                        DefinitionTabs::lease,
-                        messages.text("definitions.leases.none"),
-                        shown));
-    }
-
-    /// Servers list only the instances of the project that is asked for.
-    private List<NetworkLease> leases(Entity.Network network) {
-        var users =
-                context.image().definitions().network(network.project(), network.name()).stream()
-                        .flatMap(found -> found.usedBy().stream())
-                        .flatMap(url -> InstanceKey.ofUrl(url).stream());
-        return Stream.concat(Stream.of(network.project()), users.map(InstanceKey::project))
-                .distinct()
-                .flatMap(project ->
-                        context.server().networks().leases(project, network.name()).stream())
-                .distinct()
-                .toList();
-    }
-
-    private static Node lease(NetworkLease lease) {
-        var address = new Label(lease.address());
-        address.getStyleClass().add("mono");
-        var where =
-                Stream.of(lease.location(), lease.hwaddr())
-                        .filter(word -> !word.isEmpty())
-                        .collect(Collectors.joining(" · "));
-        return DetailPage.row(
-                new VBox(new Label(lease.hostname()), DetailPage.remark(where)), address);
-    }
-
-    /// What a network does on a member.
-    private record Traffic(String member, Phrase amount) {}
-
-    private Node traffic(Entity.Network network, Messages messages, Lifetime shown) {
-        return DetailPage.of(
-                DetailPage.list(
-                        context.tasks(),
-                        shown,
-                        new SimpleObjectProperty<>(network),
-                        () -> traffic(network, context.image()),
-                        traffic -> traffic(traffic, messages),
-                        messages.text("definitions.traffic.none")));
-    }
-
-    private List<Traffic> traffic(Entity.Network network, ClusterImage image) {
-        if (image.members().isEmpty()) {
-            return List.of(traffic(network, image.server().environment().serverName(), ""));
-        }
-        return image.members().stream()
-                .filter(member -> member.condition() != MemberStatus.OFFLINE)
-                .gather(
-                        Gatherers.mapConcurrent(
-                                AT_ONCE, member -> traffic(network, member.name(), member.name())))
-                .toList();
-    }
-
-    /// @param target empty on a server that stands alone
-    private Traffic traffic(Entity.Network network, String member, String target) {
-        try {
-            return new Traffic(
-                    member,
-                    amount(
-                            context.server()
-                                    .networks()
-                                    .state(network.project(), network.name(), target)
-                                    .counters()));
-        } catch (ClientException failure) {
-            return new Traffic(
-                    member,
-                    failure.isNotFound()
-                            ? Phrase.of("definitions.traffic.unused")
-                            : Phrase.verbatim(String.valueOf(failure.getMessage())));
-        }
-    }
-
-    private static Phrase amount(Counters counters) {
-        return Phrase.of(
-                "definitions.traffic.amount",
-                new Phrase.Bytes(counters.bytesReceived()),
-                new Phrase.Bytes(counters.bytesSent()));
-    }
-
-    private static Node traffic(Traffic traffic, Messages messages) {
-        return DetailPage.row(
-                new Label(traffic.member()), DetailPage.remark(messages.text(traffic.amount())));
     }
 }

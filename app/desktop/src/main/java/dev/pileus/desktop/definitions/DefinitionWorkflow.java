@@ -1,6 +1,7 @@
 package dev.pileus.desktop.definitions;
 
 import dev.pileus.api.ConfigKeys;
+import dev.pileus.api.Flags;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Product;
 import dev.pileus.api.Server.ServerEnvironment.StorageDriver;
@@ -378,8 +379,7 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
         var settings = new TreeMap<>(grid.map(MemberGrid::values).orElse(Map.of()));
         settings.put("", common());
         return settings.entrySet().stream()
-                .filter(one ->
-                        one.getValue().getOrDefault("source.wipe", "").matches("(?i)true|1|yes|on"))
+                .filter(one -> Flags.isOn(one.getValue().getOrDefault("source.wipe", "")))
                 .map(one ->
                         (one.getKey().isEmpty() ? "" : one.getKey() + ":")
                                 + one.getValue().getOrDefault("source", ""))

@@ -1,5 +1,6 @@
 package dev.pileus.desktop.definitions;
 
+import dev.pileus.api.MemberStatus;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.actions.Action;
@@ -9,15 +10,20 @@ import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.definitions.VolumeChange.Kind;
 import dev.pileus.desktop.i18n.Messages;
 import dev.pileus.desktop.i18n.Phrase;
-import dev.pileus.desktop.wizards.ValueWorkflow;
+import dev.pileus.desktop.wizards.ChoiceWorkflow;
+import dev.pileus.desktop.wizards.NameWorkflow;
 import dev.pileus.model.store.MemberImage;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.MenuButton;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignD;
 
 /// The volumes that are ticked on the page of a pool, and what can be done to all of them at once.
@@ -27,6 +33,7 @@ final class VolumeSelection {
     private final ClusterContext context;
     private final KnownVolumes volumes;
     private final ObservableList<Entity.Volume> ticked = FXCollections.observableArrayList();
+    private final ObservableList<Entity.Volume> listed = FXCollections.observableArrayList();
     private final List<Action> actions;
 
     VolumeSelection(ClusterContext context, KnownVolumes volumes) {
@@ -41,11 +48,12 @@ final class VolumeSelection {
         context.lifetime().follow(context.shell().selection().entity(), _ -> ticked.clear());
     }
 
-    Node checkBox(Entity.Volume volume) {
+    /// @param shown until the page is closed
+    Node checkBox(Entity.Volume volume, Lifetime shown) {
         var box = new CheckBox();
         box.setId("select-volume-" + volume.name());
         box.setAccessibleText(volume.name());
-        box.setSelected(ticked.contains(volume));
+        shown.follow(ticked, () -> box.setSelected(ticked.contains(volume)));
         box.setOnAction(_ -> {
             if (!ticked.remove(volume)) {
                 ticked.add(volume);
@@ -54,36 +62,56 @@ final class VolumeSelection {
         return box;
     }
 
+    /// Returns the box that ticks all volumes of the page, or none.
+    CheckBox selectAll(Messages messages, Lifetime shown) {
+        var box = new CheckBox(messages.text("definitions.volumes.all"));
+        box.setId("select-volumes");
+        shown.follow(listed, () -> box.setDisable(listed.isEmpty()));
+        Runnable update =
+                () -> box.setSelected(!listed.isEmpty() && ticked.size() == listed.size());
+        shown.follow(listed, update);
+        shown.follow(ticked, update);
+        box.setOnAction(_ -> ticked.setAll(box.isSelected() ? listed : List.of()));
+        return box;
+    }
+
+    /// Takes the Delete key on the page, which would otherwise mean the pool.
+    void handleKey(KeyEvent key) {
+        if (key.getCode() == KeyCode.DELETE && !ticked.isEmpty()) {
+            key.consume();
+            context.shell().perform(action(Kind.DELETE), CONSOLE);
+        }
+    }
+
     /// Returns the menu of the actions.
     Node menu(Messages messages, Lifetime shown) {
         var menu = new MenuButton(messages.text("definitions.volumes.selected"));
         menu.setId("volumes-selected");
         menu.getStyleClass().add("labeled");
 
-        shown.follow(
-                ticked,
-                () -> {
-                    var offered =
-                            actions.stream().filter(one -> one.offered().test(CONSOLE)).toList();
-                    menu.getItems().setAll(ActionMenu.items(offered, CONSOLE, messages));
-                    menu.setDisable(offered.isEmpty());
-                });
+        shown.follow(ticked, () -> menu.setDisable(ticked.isEmpty()));
+        menu.setOnShowing(_ -> {
+            var offered = actions.stream().filter(one -> one.offered().test(CONSOLE)).toList();
+            menu.getItems().setAll(ActionMenu.items(offered, CONSOLE, messages));
+        });
         return menu;
     }
 
-    /// Unticks the volumes that are no longer listed.
-    void prune() {
-        ticked.removeIf(volume -> volumes.find(volume).isEmpty());
+    /// Takes the volumes that the page lists now, and unticks all others.
+    void list(List<Entity.Volume> now) {
+        listed.setAll(now);
+        ticked.retainAll(new HashSet<>(now));
     }
 
     private Action action(Kind kind) {
         var action =
                 Action.of(
-                        "volumes." + kind.word(),
-                        Phrase.of("definitions.volumes." + kind.word() + ".action"),
-                        MaterialDesignD.DATABASE_OUTLINE,
-                        entity -> entity.equals(CONSOLE) && isPossible(kind),
-                        _ -> ask(kind));
+                                "volumes." + kind.word(),
+                                Phrase.of("definitions.volumes." + kind.word() + ".action"),
+                                MaterialDesignD.DATABASE_OUTLINE,
+                                entity -> entity.equals(CONSOLE) && isPossible(kind),
+                                _ -> ask(kind))
+                        .unless(_ -> busy(context, subject()));
         return kind == Kind.DELETE ? action.dangerous() : action;
     }
 
@@ -97,33 +125,50 @@ final class VolumeSelection {
         return ticked.stream().flatMap(volume -> volumes.find(volume).stream()).toList();
     }
 
+    /// Returns why volumes cannot be changed now: a copy would miss what is still being changed.
+    static Optional<Phrase> busy(ClusterContext context, Entity volumes) {
+        return context.plans().isChanging(volumes)
+                ? Optional.of(Phrase.of("definitions.volumes.busy"))
+                : Optional.empty();
+    }
+
     private void ask(Kind kind) {
-        var batch = batch(kind, "");
         if (kind == Kind.DELETE) {
-            propose(batch);
+            propose(batch(kind, ""));
             return;
         }
-        boolean moves = kind == Kind.MOVE;
-        var members =
-                context.image().members().stream()
-                        .map(MemberImage::name)
-                        .filter(name ->
-                                !ticked.stream().allMatch(one -> one.location().equals(name)))
-                        .toList();
+        var title = batch(kind, "").text("title");
+        var button = Phrase.of("wizard.plan");
+        var label = Phrase.of("definitions.volume.member");
         context.<String>ask(
                 done ->
-                        new ValueWorkflow(
-                                context.tasks(),
-                                batch.text("title"),
-                                Phrase.of("wizard.plan"),
-                                Phrase.of(moves ? "definitions.volume.member" : "definitions.name"),
-                                moves ? members : List.of(),
-                                done),
+                        kind == Kind.MOVE
+                                ? new ChoiceWorkflow(
+                                        context.tasks(), title, button, label, targets(), done)
+                                : new NameWorkflow(
+                                        context.tasks(),
+                                        title,
+                                        button,
+                                        "",
+                                        NameWorkflow::checkSnapshot,
+                                        done),
                 target -> propose(batch(kind, target)));
     }
 
+    private List<String> targets() {
+        return context.image().members().stream()
+                .filter(member -> member.condition() != MemberStatus.OFFLINE)
+                .map(MemberImage::name)
+                .filter(name -> !ticked.stream().allMatch(one -> one.location().equals(name)))
+                .toList();
+    }
+
+    private Entity subject() {
+        return Entity.of(List.copyOf(ticked)).orElse(CONSOLE);
+    }
+
     private void propose(VolumeBatch batch) {
-        context.plans().propose(Entity.of(List.copyOf(ticked)).orElse(CONSOLE), batch);
+        context.plans().propose(subject(), batch);
     }
 
     private VolumeBatch batch(Kind kind, String target) {

@@ -25,9 +25,9 @@ import java.util.stream.Stream;
 import javafx.beans.binding.Bindings;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignD;
@@ -79,16 +79,18 @@ final class VolumeTab {
     private Action action(Kind kind) {
         var action =
                 Action.of(
-                        "volume." + kind.word(),
-                        Phrase.of(
-                                "actions.dialog",
-                                Phrase.of("definitions.volume." + kind.word() + ".run")),
-                        MaterialDesignD.DATABASE_OUTLINE,
-                        entity ->
-                                volumes.find(entity)
-                                        .filter(volume -> kind.isPossible(volume, context.image()))
-                                        .isPresent(),
-                        entity -> ask(kind, (Entity.Volume) entity));
+                                "volume." + kind.word(),
+                                Phrase.of(
+                                        "actions.dialog",
+                                        Phrase.of("definitions.volume." + kind.word() + ".run")),
+                                MaterialDesignD.DATABASE_OUTLINE,
+                                entity ->
+                                        volumes.find(entity)
+                                                .filter(volume ->
+                                                        kind.isPossible(volume, context.image()))
+                                                .isPresent(),
+                                entity -> ask(kind, (Entity.Volume) entity))
+                        .unless(entity -> VolumeSelection.busy(context, entity));
         return kind == Kind.DELETE ? action.dangerous() : action;
     }
 
@@ -98,10 +100,6 @@ final class VolumeTab {
     }
 
     private Node open(Entity pool, Messages messages, Lifetime shown) {
-        var create = new Button(messages.text("definitions.volume.new"));
-        create.setId("volume-new");
-        create.setOnAction(_ -> create(pool));
-        shown.follow(context.cluster().image(), _ -> create.setDisable(!isCreated(pool)));
         var list =
                 DetailPage.list(
                         context.tasks(),
@@ -113,15 +111,34 @@ final class VolumeTab {
                                 context.shell().projects().chosen()),
                         () -> {
                             var found = volumes.read(pool.name());
-                            FxThread.later(selection::prune);
+                            var listed =
+                                    found.stream()
+                                            .map(one -> KnownVolumes.entity(pool.name(), one))
+                                            .toList();
+                            FxThread.later(() -> {
+                                if (!shown.hasEnded()) {
+                                    selection.list(listed);
+                                }
+                            });
                             return found;
                         },
-                        volume -> line(KnownVolumes.entity(pool.name(), volume), volume, messages),
+                        volume ->
+                                line(
+                                        KnownVolumes.entity(pool.name(), volume),
+                                        volume,
+                                        messages,
+                                        shown),
                         messages.text("definitions.volumes.none"));
-        return DetailPage.of(new HBox(8, create, selection.menu(messages, shown)), list);
+        var bar =
+                DetailPage.row(
+                        selection.selectAll(messages, shown), selection.menu(messages, shown));
+        var page = DetailPage.of(bar, list);
+        page.addEventHandler(KeyEvent.KEY_PRESSED, selection::handleKey);
+        return page;
     }
 
-    private Node line(Entity.Volume entity, StorageVolume volume, Messages messages) {
+    private Node line(
+            Entity.Volume entity, StorageVolume volume, Messages messages, Lifetime shown) {
         var name = new Label(new InstanceKey(entity.project(), entity.name()).title());
         name.getStyleClass().add("fact-value");
         var users =
@@ -149,7 +166,10 @@ final class VolumeTab {
             menu.getItems().setAll(ActionMenu.items(actions, entity, messages));
         });
         var title =
-                new HBox(8, selection.checkBox(entity), new VBox(name, DetailPage.remark(place)));
+                new HBox(
+                        8,
+                        selection.checkBox(entity, shown),
+                        new VBox(name, DetailPage.remark(place)));
         title.setAlignment(Pos.CENTER_LEFT);
         return DetailPage.row(title, menu);
     }

@@ -1,6 +1,7 @@
 package dev.pileus.desktop.definitions;
 
 import dev.pileus.api.Instance;
+import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Product;
 import dev.pileus.api.StoragePool;
 import dev.pileus.api.StorageVolume;
@@ -14,6 +15,7 @@ import dev.pileus.desktop.wizards.FormWorkflow;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.plan.VolumeMove;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
 import java.time.Instant;
 import java.util.List;
@@ -101,14 +103,7 @@ final class VolumeWorkflow extends FormWorkflow {
     private List<String> targets() {
         return switch (kind) {
             case ATTACH -> titles(instances());
-            case DETACH ->
-                    titles(
-                            instances()
-                                    .filter(instance ->
-                                            instance.devices().values().stream()
-                                                    .anyMatch(device ->
-                                                            VolumeChange.isOf(
-                                                                    pool, volume, device))));
+            case DETACH -> titles(instances().filter(this::hasVolume));
             case REVERT, FORGET -> snapshots;
             default ->
                     image.members().stream()
@@ -116,6 +111,23 @@ final class VolumeWorkflow extends FormWorkflow {
                             .filter(member -> canTake(member))
                             .toList();
         };
+    }
+
+    /// Incus lists the instances of an offline member without their devices.
+    private boolean hasVolume(Instance instance) {
+        if (isOffline(instance.location())) {
+            return volume.usedBy().stream()
+                    .flatMap(url -> InstanceKey.ofUrl(url).stream())
+                    .anyMatch(InstanceKey.of(instance)::equals);
+        }
+        return instance.devices().values().stream()
+                .anyMatch(device -> VolumeChange.isOf(pool, volume, device));
+    }
+
+    private boolean isOffline(String member) {
+        return image.member(member)
+                .filter(one -> one.condition() == MemberStatus.OFFLINE)
+                .isPresent();
     }
 
     private boolean canTake(String member) {
@@ -173,6 +185,9 @@ final class VolumeWorkflow extends FormWorkflow {
         }
         if (kind == Kind.ATTACH && targets().isEmpty()) {
             form.note(Phrase.of("definitions.volume.instance.none"));
+        }
+        if (kind == Kind.DETACH && targets().isEmpty()) {
+            form.note(Phrase.of("definitions.volume.detach.none"));
         }
         // virtual machines find their disks without a path
         if (kind == Kind.ATTACH && volume.hasFiles()) {

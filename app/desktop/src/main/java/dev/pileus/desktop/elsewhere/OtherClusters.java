@@ -1,5 +1,6 @@
 package dev.pileus.desktop.elsewhere;
 
+import dev.pileus.api.StoragePool;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.desktop.Lifetime;
@@ -169,6 +170,7 @@ public final class OtherClusters implements SearchSource {
                                     () -> members(server),
                                     () -> instances(server),
                                     () -> pools(server),
+                                    () -> volumes(server),
                                     () -> networks(server),
                                     () -> images(server),
                                     () -> profiles(server),
@@ -203,6 +205,20 @@ public final class OtherClusters implements SearchSource {
     private static Stream<Named> pools(ServerApi server) {
         return server.storagePools().list().stream()
                 .map(pool -> new Named(new Entity.StoragePool(pool.name())));
+    }
+
+    private static Stream<Named> volumes(ServerApi server) {
+        return server.storagePools().list().stream()
+                .map(StoragePool::name)
+                .flatMap(pool -> ifTold(() -> volumes(server, pool)));
+    }
+
+    private static Stream<Named> volumes(ServerApi server, String pool) {
+        return server.volumes().listAll(pool).stream()
+                .map(one ->
+                        new Named(
+                                new Entity.Volume(
+                                        pool, one.project(), one.name(), one.location())));
     }
 
     private static Stream<Named> networks(ServerApi server) {
@@ -263,6 +279,10 @@ public final class OtherClusters implements SearchSource {
                     image.definitions().network(project, name).isPresent();
             case Entity.Image(var project, var fingerprint) ->
                     image.definitions().image(project, fingerprint).isPresent();
+            case Entity.Volume volume -> image.definitions().pool(volume.pool()).isPresent();
+            case Entity.Profile(var project, var name) ->
+                    image.definitions().profile(project, name).isPresent();
+            case Entity.Project(var name) -> image.definitions().project(name).isPresent();
             default -> false;
         };
     }

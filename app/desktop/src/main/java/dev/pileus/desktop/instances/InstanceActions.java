@@ -12,13 +12,13 @@ import dev.pileus.desktop.instances.PowerChange.Power;
 import dev.pileus.desktop.plan.PlanOption;
 import dev.pileus.desktop.shell.Notice;
 import dev.pileus.desktop.theme.Tone;
-import dev.pileus.desktop.wizards.ValueWorkflow;
+import dev.pileus.desktop.wizards.ChoiceWorkflow;
+import dev.pileus.desktop.wizards.NameWorkflow;
 import dev.pileus.model.store.InstanceKey;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
+import java.util.function.Function;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignD;
@@ -28,8 +28,6 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
 /// What menus, inspector, command palette and keys offer for instances.
 public final class InstanceActions {
-    private static final Pattern SNAPSHOT = Pattern.compile("[^/\\s]+");
-
     private final ClusterContext context;
 
     public InstanceActions(ClusterContext context) {
@@ -230,15 +228,21 @@ public final class InstanceActions {
                 InstanceEdit.Kind.RENAME,
                 new Entity.Instance(instance.project(), instance.name()),
                 instance.name(),
-                InstanceWorkflow.NAME,
-                name ->
-                        context.image()
-                                .instance(new InstanceKey(instance.project(), name))
-                                .isPresent());
+                name -> checkNewName(instance, name));
+    }
+
+    private Optional<Phrase> checkNewName(InstanceKey instance, String name) {
+        if (!InstanceWorkflow.NAME.matcher(name).matches()) {
+            return Optional.of(Phrase.of("instances.name.bad"));
+        }
+        return context.image()
+                .instance(new InstanceKey(instance.project(), name))
+                .filter(_ -> !name.equals(instance.name()))
+                .map(_ -> Phrase.of("instances.name.taken", name));
     }
 
     private void takeSnapshots(Entity entity) {
-        ask(InstanceEdit.Kind.SNAPSHOT, entity, "", SNAPSHOT, _ -> false);
+        ask(InstanceEdit.Kind.SNAPSHOT, entity, "", NameWorkflow::checkSnapshot);
     }
 
     private void readSnapshots(InstanceEdit.Kind kind, InstanceKey instance) {
@@ -263,7 +267,7 @@ public final class InstanceActions {
         var entity = new Entity.Instance(instance.project(), instance.name());
         context.<String>ask(
                 done ->
-                        new ValueWorkflow(
+                        new ChoiceWorkflow(
                                 context.tasks(),
                                 Phrase.of("instances.snapshots.choose", instance.title()),
                                 Phrase.of("wizard.plan"),
@@ -280,8 +284,7 @@ public final class InstanceActions {
             InstanceEdit.Kind kind,
             Entity entity,
             String before,
-            Pattern shape,
-            Predicate<String> taken) {
+            Function<String, Optional<Phrase>> check) {
         var instances = instances(entity).stream().map(InstanceKey::of).toList();
         var texts = new InstanceEdit(kind, instances, before, context.commands());
         context.<String>ask(
@@ -291,8 +294,7 @@ public final class InstanceActions {
                                 texts.text("title"),
                                 texts.text("run"),
                                 before,
-                                shape,
-                                taken,
+                                check,
                                 done),
                 (name, edit) ->
                         context.plans()

@@ -1,5 +1,6 @@
 package dev.pileus.desktop.instances;
 
+import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceState.InstanceStateChange;
 import dev.pileus.client.ClientException;
@@ -8,6 +9,8 @@ import dev.pileus.desktop.i18n.Messages;
 import dev.pileus.desktop.i18n.Phrase;
 import dev.pileus.desktop.plan.Remark;
 import dev.pileus.desktop.plan.StepPlan;
+import dev.pileus.desktop.plan.StepPlan.Step;
+import dev.pileus.desktop.plan.StepPlan.Task;
 import dev.pileus.desktop.theme.Tone;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.InstanceKey;
@@ -31,7 +34,7 @@ record InstanceDeletion(List<Doomed> instances, StockCommands commands) implemen
             return new Doomed(
                     InstanceKey.of(instance),
                     instance.isUp(),
-                    instance.setting("security.protection.delete").matches("(?i)true|1|yes|on"));
+                    Flags.isOn(instance.setting("security.protection.delete")));
         }
     }
 

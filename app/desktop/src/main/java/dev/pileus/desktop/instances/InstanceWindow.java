@@ -1,8 +1,5 @@
 package dev.pileus.desktop.instances;
 
-import dev.pileus.api.InstanceExec;
-import dev.pileus.client.TerminalSession;
-import dev.pileus.desktop.FxThread;
 import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.actions.Entity;
@@ -11,16 +8,15 @@ import dev.pileus.desktop.i18n.Messages;
 import dev.pileus.desktop.i18n.Phrase;
 import dev.pileus.desktop.shell.ClusterEntry;
 import dev.pileus.desktop.shell.ShellWindow.WindowIcons;
+import dev.pileus.desktop.shell.UnfinishedWork;
 import dev.pileus.desktop.theme.Icons;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.store.InstanceKey;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import javafx.event.Event;
-import javafx.geometry.Insets;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.Scene;
@@ -45,17 +41,11 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 /// A window of its own for what one does within instances: terminals, files and logs, each in a
 /// tab. It goes with the connection.
 public final class InstanceWindow {
-    /// Whatever the instance has: a better shell, if there is one.
-    private static final List<String> SHELL =
-            List.of("sh", "-c", "cd; exec \"$(command -v bash || echo sh)\" -l");
-
     private static final KeyCombination MORE_TERMINALS = KeyCombination.valueOf("Shortcut+Shift+T");
-
-    private static final int COLUMNS = 80;
-    private static final int ROWS = 25;
 
     private final ClusterContext context;
     private final TabPane tabs = new TabPane();
+    private final UnfinishedWork terminals = new UnfinishedWork();
     private Optional<Stage> stage = Optional.empty();
 
     public InstanceWindow(ClusterContext context) {
@@ -178,7 +168,7 @@ public final class InstanceWindow {
         var instance = place.instance();
         var instances = context.server().instances();
         switch (place.page()) {
-            case TERMINAL -> tab.setContent(terminal(instance, shown));
+            case TERMINAL -> showTerminal(tab, place, shown);
             case FILES -> {
                 var files =
                         new FilesPane(
@@ -220,7 +210,10 @@ public final class InstanceWindow {
         var window = new Stage();
         var content = new StackPane(tabs, moreTerminals());
         VBox.setVgrow(content, Priority.ALWAYS);
-        var scene = new Scene(new VBox(bar(), content), 900, 600);
+        var messages = context.shell().messages().get();
+        var root = new StackPane(new VBox(bar(), content));
+        var scene = new Scene(root, 900, 600);
+        root.getChildren().add(terminals.layer(messages, context.lifetime(), scene));
         // a filter, since a terminal takes every key
         scene.addEventFilter(
                 KeyEvent.KEY_PRESSED,
@@ -233,10 +226,11 @@ public final class InstanceWindow {
         context.shell().look().dress(scene, context.lifetime());
         window.setScene(scene);
         window.getIcons().setAll(WindowIcons.all());
-        window.setTitle(context.shell().messages().get().text("instances.window", clusterName()));
+        window.setTitle(messages.text("instances.window", clusterName()));
         window.setOnCloseRequest(request -> {
-            if (!tabs.getTabs().stream().allMatch(this::canClose)) {
-                request.consume();
+            request.consume();
+            if (tabs.getTabs().stream().allMatch(this::canClose)) {
+                terminals.beforeClosing(window::close);
             }
         });
         window.setOnHidden(_ -> List.copyOf(tabs.getTabs()).forEach(this::close));
@@ -306,73 +300,17 @@ public final class InstanceWindow {
         tab.getOnClosed().handle(new Event(Tab.CLOSED_EVENT));
     }
 
-    private Node terminal(InstanceKey instance, Lifetime shown) {
-        var place = new StackPane(new Label("…"));
-        var command =
-                new InstanceExec(
-                        SHELL,
-                        Map.of("TERM", "xterm-256color", "LANG", "C.UTF-8"),
-                        true,
-                        true,
-                        COLUMNS,
-                        ROWS,
-                        false,
-                        0,
-                        0,
-                        "");
-        context.tasks()
-                .start(
-                        "open a terminal",
-                        shown,
-                        () -> {
-                            var session =
-                                    context.server()
-                                            .instances()
-                                            .terminal(instance.project(), instance.name(), command);
-                            // also when the tab was closed meanwhile
-                            shown.atEnd(session::close);
-                            return session;
-                        },
-                        session -> fill(place, instance, session, shown),
-                        failure -> fail(place, failure));
-        return place;
-    }
-
-    private void fill(
-            StackPane place, InstanceKey instance, TerminalSession session, Lifetime shown) {
-        var loss = Phrase.of("instances.terminal.unfinished", instance.title());
-        context.shell().unfinished().add(loss, session::isOpen, shown);
+    private void showTerminal(Tab tab, Place place, Lifetime shown) {
         var terminal =
-                new TerminalPane(session, context.shell().look(), shown, () -> forget(place));
-        place.getChildren().setAll(terminal.node());
-        shown.follow(
-                tabs.getSelectionModel()
-                        .selectedItemProperty()
-                        .map(tab -> place.equals(tab.getContent()))
-                        .orElse(false),
-                selected -> {
-                    if (selected) {
-                        FxThread.later(terminal::focus);
-                    }
-                });
-    }
-
-    /// A shell that has ended stays to be read; the next terminal is a new one.
-    private void forget(StackPane place) {
-        var words = new Label(context.shell().messages().get().text("instances.terminal.ended"));
-        words.setId("terminal-ended");
-        words.getStyleClass().add("pill");
-        StackPane.setAlignment(words, Pos.BOTTOM_RIGHT);
-        StackPane.setMargin(words, new Insets(8));
-        place.getChildren().add(words);
-        tabs.getTabs().stream()
-                .filter(tab -> place.equals(tab.getContent()))
-                .forEach(tab -> tab.setUserData(((Place) tab.getUserData()).ended()));
-    }
-
-    private static void fail(StackPane place, Throwable failure) {
-        var words = new Label(String.valueOf(failure.getMessage()));
-        words.setWrapText(true);
-        place.getChildren().setAll(words);
+                new TerminalTab(
+                        context,
+                        place.instance(),
+                        tab,
+                        shown,
+                        () -> tab.setUserData(place.ended()));
+        var loss = Phrase.of("instances.terminal.unfinished", place.instance().title());
+        context.shell().unfinished().add(loss, terminal::isOpen, shown);
+        terminals.add(loss, terminal::isOpen, shown);
+        terminal.connect();
     }
 }

@@ -19,6 +19,9 @@ final class TerminalKeys {
     /// On macOS the Option key types characters, such as `|` on many layouts.
     private static final boolean ALT_TYPES = System.getProperty("os.name").startsWith("Mac");
 
+    private static final boolean ALT_GRAPH_IS_CONTROL_ALT =
+            System.getProperty("os.name").startsWith("Windows");
+
     private final IntFunction<byte @Nullable []> specialKeys;
 
     /// @param specialKeys returns the sequence for a key code in the terminal's current mode, or
@@ -43,9 +46,10 @@ final class TerminalKeys {
     }
 
     /// Returns whether Ctrl or Alt changes the meaning of a character. Windows reports AltGr as
-    /// both.
+    /// both, which types a character.
     private static boolean isChord(KeyEvent key) {
-        return key.isControlDown() != (key.isAltDown() && !ALT_TYPES);
+        boolean alt = key.isAltDown() && !ALT_TYPES;
+        return key.isControlDown() ? !(alt && ALT_GRAPH_IS_CONTROL_ALT) : alt;
     }
 
     private static String typed(KeyEvent key) {
@@ -61,8 +65,16 @@ final class TerminalKeys {
         return switch (key.getCode()) {
             case ESCAPE -> ESC;
             case TAB -> key.isShiftDown() ? ESC + "[Z" : "\t";
-            default -> !isChord(key) ? "" : key.isControlDown() ? control(key) : alt(key);
+            default -> isChord(key) ? chord(key) : "";
         };
+    }
+
+    private static String chord(KeyEvent key) {
+        if (!key.isControlDown()) {
+            return alt(key);
+        }
+        var control = control(key);
+        return key.isAltDown() && !control.isEmpty() ? ESC + control : control;
     }
 
     private static String control(KeyEvent key) {

@@ -107,7 +107,7 @@ final class TransferLine {
         }
     }
 
-    /// Transfers something. Whatever ends it early leaves a part of a file behind, which is said.
+    /// Runs a transfer that the user can stop.
     <T> void transfer(
             String title,
             Callable<T> work,

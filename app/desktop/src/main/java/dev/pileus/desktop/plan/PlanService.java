@@ -117,6 +117,15 @@ public final class PlanService {
         shell.dialog().set(Optional.of(new Dialog(subject, options, execution, covered)));
     }
 
+    /// Returns whether a running change concerns the subject, or one of several.
+    public boolean isChanging(Entity subject) {
+        var asked = Set.copyOf(subject.all());
+        return executions.entrySet().stream()
+                .filter(execution -> execution.getValue().isRunning())
+                .flatMap(execution -> execution.getKey().all().stream())
+                .anyMatch(asked::contains);
+    }
+
     /// Whether nothing may be changed over this connection; says so.
     public boolean refuseIfReadOnly() {
         if (lifetime.hasEnded()) {

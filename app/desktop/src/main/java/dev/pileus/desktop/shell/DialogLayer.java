@@ -5,6 +5,7 @@ import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.i18n.Messages;
 import dev.pileus.desktop.shell.FrameController.ContentSlot;
 import java.util.Optional;
+import javafx.beans.value.ObservableValue;
 import javafx.geometry.Insets;
 import javafx.scene.Node;
 import javafx.scene.Parent;
@@ -18,13 +19,17 @@ final class DialogLayer extends StackPane {
     private final Scene scene;
     private @Nullable Node before;
 
-    DialogLayer(Shell shell, Messages messages, Lifetime lifetime, Scene scene) {
+    DialogLayer(
+            ObservableValue<Optional<Content>> dialog,
+            Messages messages,
+            Lifetime lifetime,
+            Scene scene) {
         this.scene = scene;
         getStyleClass().add("scrim");
         setPadding(new Insets(24));
         var tenant = new ContentSlot(messages, lifetime, getChildren());
         lifetime.follow(
-                shell.dialog(),
+                dialog,
                 content -> {
                     tenant.change(content);
                     opened(content);

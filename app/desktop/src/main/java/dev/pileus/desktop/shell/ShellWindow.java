@@ -113,7 +113,9 @@ public final class ShellWindow {
                         messages, new NavigationController(shell.views(), messages, drawn));
         fresh.furnish(topBar, navigation);
         frame = fresh;
-        scene.setRoot(new StackPane(root, layer, new DialogLayer(shell, messages, drawn, scene)));
+        scene.setRoot(
+                new StackPane(
+                        root, layer, new DialogLayer(shell.dialog(), messages, drawn, scene)));
         stage.setTitle(messages.text("shell.product"));
     }
 

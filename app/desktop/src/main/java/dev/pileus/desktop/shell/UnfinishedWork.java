@@ -8,8 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
+import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
@@ -28,6 +30,16 @@ public final class UnfinishedWork {
 
     UnfinishedWork(ObjectProperty<Optional<Content>> dialog) {
         this.dialog = dialog;
+    }
+
+    /// For a window that has no other dialogs; it has to show the [#layer].
+    public UnfinishedWork() {
+        this(new SimpleObjectProperty<>(Optional.empty()));
+    }
+
+    /// Returns the node that covers such a window while it asks.
+    public Node layer(Messages messages, Lifetime lifetime, Scene scene) {
+        return new DialogLayer(dialog, messages, lifetime, scene);
     }
 
     /// Registers work that ends with the connection, until the end of `owner`.
@@ -54,6 +66,11 @@ public final class UnfinishedWork {
                 "shell.unfinished.switch",
                 items.stream().filter(item -> !item.outlivesConnection()).toList(),
                 open);
+    }
+
+    /// Closes a window, if necessary after asking.
+    public void beforeClosing(Runnable close) {
+        confirm("shell.unfinished.close", items, close);
     }
 
     void beforeQuitting(Runnable quit) {

@@ -22,6 +22,9 @@ final class ColumnFit {
     /// Of a cell, with a little to spare.
     private static final double PADDING = 22;
 
+    /// Width of a letter of the style class `mono`, rounded up.
+    private static final double MONOSPACED_LETTER = 8;
+
     private final TableView<?> view;
     private final Text ruler = new Text();
     private final Map<TableColumn<?, ?>, Double> needed = new HashMap<>();
@@ -38,7 +41,7 @@ final class ColumnFit {
         view.setColumnResizePolicy(TableView.UNCONSTRAINED_RESIZE_POLICY);
         view.widthProperty().addListener((_, _, _) -> fit());
         for (var column : view.getColumns()) {
-            makeRoom(column, column.getText(), 0);
+            makeRoom(column, column.getText(), false, 0);
             column.visibleProperty().addListener((_, _, _) -> fit());
             column.widthProperty()
                     .addListener((_, _, width) -> resized(column, width.doubleValue()));
@@ -49,8 +52,9 @@ final class ColumnFit {
     /// Widens a column for a text, unless the user has chosen its width.
     ///
     /// @param graphic what stands before the text
-    void makeRoom(TableColumn<?, ?> column, String text, double graphic) {
-        double width = Math.min(WIDEST, measure(text) + graphic);
+    void makeRoom(TableColumn<?, ?> column, String text, boolean monospaced, double graphic) {
+        double letters = monospaced ? text.length() * MONOSPACED_LETTER + PADDING : measure(text);
+        double width = Math.min(WIDEST, letters + graphic);
         if (width > needed.getOrDefault(column, 0.0)) {
             needed.put(column, width);
             fit();

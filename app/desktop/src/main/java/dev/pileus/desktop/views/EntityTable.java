@@ -100,7 +100,7 @@ final class EntityTable<T> {
                 .limit(MEASURED)
                 .map(row -> messages.text(column.text().apply(row.value().get())))
                 .max(Comparator.comparingInt(String::length))
-                .ifPresent(longest -> fit.makeRoom(shown, longest, dot));
+                .ifPresent(longest -> fit.makeRoom(shown, longest, column.manner().code(), dot));
     }
 
     void narrow(TableFilter wanted) {

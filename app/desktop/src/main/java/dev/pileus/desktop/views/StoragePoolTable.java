@@ -3,9 +3,12 @@ package dev.pileus.desktop.views;
 import dev.pileus.api.MemberState.Usage;
 import dev.pileus.api.StoragePool;
 import dev.pileus.desktop.actions.Entity;
+import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.desktop.cluster.States;
 import dev.pileus.desktop.i18n.Phrase;
+import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.shell.CountBadge;
+import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.UnreadPart;
@@ -125,6 +128,12 @@ final class StoragePoolTable implements TableDefinition<StoragePoolTable.Row> {
     @Override
     public Optional<String> adding() {
         return Optional.of("pool.create");
+    }
+
+    @Override
+    public Optional<Content> footer(Shell shell, ShownCluster cluster) {
+        return Optional.of(
+                (messages, shown) -> new PoolUsageGrid(shell, cluster, messages, shown).node());
     }
 
     @Override

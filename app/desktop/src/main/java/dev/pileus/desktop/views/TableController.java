@@ -80,6 +80,8 @@ final class TableController<T> {
         table.addEventFilter(KeyEvent.KEY_PRESSED, this::begin);
         table.setOnKeyPressed(press -> inspect(press.getCode() == KeyCode.ENTER));
         table.setOnMouseClicked(click -> inspect(click.getClickCount() == 2));
+        listing.footer(shell, cluster)
+                .ifPresent(footer -> root.getChildren().add(footer.open(messages, lifetime)));
         watchStates();
         lifetime.follow(cluster.states().image(), _ -> show());
         lifetime.follow(root.sceneProperty(), _ -> show());

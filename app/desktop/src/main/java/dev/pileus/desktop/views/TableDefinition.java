@@ -1,8 +1,11 @@
 package dev.pileus.desktop.views;
 
 import dev.pileus.desktop.actions.Entity;
+import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.desktop.i18n.Phrase;
+import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.shell.CountBadge;
+import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.UnreadPart;
@@ -39,6 +42,11 @@ interface TableDefinition<T> {
 
     /// The action that makes another one; empty where there is none.
     default Optional<String> adding() {
+        return Optional.empty();
+    }
+
+    /// Returns what stands below the table.
+    default Optional<Content> footer(Shell shell, ShownCluster cluster) {
         return Optional.empty();
     }
 

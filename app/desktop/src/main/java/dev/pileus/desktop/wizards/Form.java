@@ -346,20 +346,6 @@ public final class Form {
         return add(line);
     }
 
-    /// A fingerprint to compare.
-    ///
-    /// @param right false for one that is not the expected one
-    public Form fingerprint(String id, Fingerprint fingerprint, boolean right) {
-        var label = label("mono", Phrase.verbatim(grouped(fingerprint)));
-        label.setId(id);
-        label.setMaxWidth(Double.MAX_VALUE);
-        label.getStyleClass().addAll("command-box", "fingerprint");
-        if (!right) {
-            label.getStyleClass().add("wrong");
-        }
-        return add(label);
-    }
-
     /// Two lines of eight groups, which people can compare.
     public static String grouped(Fingerprint fingerprint) {
         return fingerprint.hex().replaceAll("(.{4})(?=.)", "$1 ").replaceFirst("(.{39}) ", "$1\n");

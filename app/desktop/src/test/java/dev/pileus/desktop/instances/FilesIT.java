@@ -17,13 +17,16 @@ import dev.pileus.desktop.i18n.Phrase;
 import dev.pileus.desktop.theme.Look;
 import dev.pileus.desktop.theme.Theme;
 import dev.pileus.testkit.IncusCluster;
+import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealContainers;
 import dev.pileus.testkit.RealIncus;
+import dev.pileus.testkit.RealLxd;
 import dev.pileus.testkit.RealPileus;
 import java.io.File;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +34,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import javafx.event.ActionEvent;
 import javafx.scene.Node;
 import javafx.scene.Scene;
@@ -46,6 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Files and folders go into an instance that does not run, and come back.
 @RealIncus
+@RealLxd
 @RealPileus
 @RealContainers
 @ExtendWith(Desktop.class)
@@ -66,6 +71,11 @@ class FilesIT {
     }
 
     @Test
+    void filesOfLxd(LxdCluster lxd) throws IOException {
+        files(lxd);
+    }
+
+    @Test
     void filesOfPileus(PileusCluster pileus) throws IOException {
         files(pileus);
     }
@@ -81,7 +91,12 @@ class FilesIT {
             bring(pane, site);
             awaitNames("site");
             assertThat(files.stat("/site/bin/run").orElseThrow().mode()).isEqualTo("0755");
-            assertThat(files.stat("/site/index.html").orElseThrow().size()).hasValue(5);
+            // LXD 5.0 tells no sizes
+            assertThat(files.stat("/site/index.html").orElseThrow().size())
+                    .isEqualTo(
+                            cluster instanceof LxdCluster
+                                    ? OptionalLong.empty()
+                                    : OptionalLong.of(5));
             try (var other = ServerClient.open(ClientSettings.unix(cluster.socket("m2")))) {
                 var forwarded = other.instances().files("default", INSTANCE);
                 assertThat(forwarded.list("/site")).isEqualTo(files.list("/site"));
@@ -136,6 +151,7 @@ class FilesIT {
             assertThat(copies.resolve("index.html")).hasContent("edited in the console");
 
             keepsLocalFiles(pane, copies);
+            stopsAnUpload(pane, files);
             asksInProduction(pane, files);
 
             press("site", "#files-delete");
@@ -164,6 +180,30 @@ class FilesIT {
         awaitSaid(mine + " is there already.");
         assertThat(mine).hasContent("mine");
         assertThat(copies.resolve("run")).doesNotExist();
+    }
+
+    /// The file that it was to replace stays, and nothing of the upload does.
+    private void stopsAnUpload(FilesPane pane, FileCalls files) throws IOException {
+        var endless = here.resolve("index.html");
+        try (var content = new RandomAccessFile(endless.toFile(), "rw")) {
+            content.setLength(1L << 34);
+        }
+        look("/site");
+        awaitNames("index.html");
+        bring(pane, endless);
+        awaitSaid("/site/index.html already exists.");
+        bring(pane, endless);
+        awaitSaid("MiB");
+        Desktop.act(() -> ((Button) find("#files-stop")).fire());
+
+        awaitSaid("Stopped.");
+        await("no temporary file")
+                .atMost(TIMEOUT)
+                .untilAsserted(() ->
+                        assertThat(files.list("/site")).containsOnlyKeys("bin", "index.html"));
+        assertThat(fetched(files, "/site/index.html")).isEqualTo("edited in the console");
+        look("/");
+        awaitNames("site");
     }
 
     private void asksInProduction(FilesPane pane, FileCalls files) throws IOException {

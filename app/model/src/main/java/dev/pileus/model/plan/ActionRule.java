@@ -1,9 +1,9 @@
 package dev.pileus.model.plan;
 
+import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
 import dev.pileus.api.StoragePool;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -17,6 +17,8 @@ import java.util.TreeMap;
 ///
 /// @param pools those that are known; a disk on any other pool may or may not move
 record ActionRule(ServerRules rules, List<StoragePool> pools) {
+    static final String STATEFUL_MIGRATION = "migration.stateful";
+
     private static final String AUTO = "auto";
 
     /// Disks that the server makes itself, on every member.
@@ -45,7 +47,7 @@ record ActionRule(ServerRules rules, List<StoragePool> pools) {
         boolean live =
                 instance.isVirtualMachine()
                         && instance.isUp()
-                        && SettingParser.isTrue(instance.setting(SettingParser.STATEFUL_MIGRATION));
+                        && Flags.isOn(instance.setting(STATEFUL_MIGRATION));
         return live
                 ? new Decision(EvacuationAction.LIVE_MIGRATE, new Reason.StatefulMigration())
                 : new Decision(EvacuationAction.MIGRATE, new Reason.Automatic());
@@ -117,19 +119,6 @@ record ActionRule(ServerRules rules, List<StoragePool> pools) {
 
     private static String text(Map<String, String> device, String key) {
         return device.getOrDefault(key, "");
-    }
-
-    /// How servers read their settings.
-    static final class SettingParser {
-        static final String STATEFUL_MIGRATION = "migration.stateful";
-
-        private static final Set<String> TRUE = Set.of("true", "1", "yes", "on");
-
-        private SettingParser() {}
-
-        static boolean isTrue(String value) {
-            return TRUE.contains(value.toLowerCase(Locale.ROOT));
-        }
     }
 
     /// What an evacuation does with one instance.

@@ -1,9 +1,9 @@
 package dev.pileus.model.plan;
 
+import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.model.plan.ActionRule.EvacuationAction;
-import dev.pileus.model.plan.ActionRule.SettingParser;
 import dev.pileus.model.plan.Caution.Refusal;
 import dev.pileus.model.plan.LeftoverInstances.Origins;
 import dev.pileus.model.plan.Quorum.QuorumForecast;
@@ -150,8 +150,7 @@ final class EvacuationCautions {
             if (!instance.isUp()) {
                 return Optional.empty();
             }
-            boolean stateful =
-                    SettingParser.isTrue(instance.setting(SettingParser.STATEFUL_MIGRATION));
+            boolean stateful = Flags.isOn(instance.setting(ActionRule.STATEFUL_MIGRATION));
             return switch (action) {
                 case STATEFUL_STOP ->
                         stateful ? Optional.empty() : Optional.of(Refusal.NOT_STATEFUL);

@@ -1,9 +1,9 @@
 package dev.pileus.model.plan;
 
+import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Json;
 import dev.pileus.api.Project;
-import dev.pileus.model.plan.ActionRule.SettingParser;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
 import java.util.List;
@@ -52,7 +52,7 @@ public final class InstancePrediction {
     private List<MemberImage> allowedMembers(String project) {
         var config = image.definitions().project(project).map(Project::config).orElse(Map.of());
         var groups = config.getOrDefault("restricted.cluster.groups", "").strip();
-        if (groups.isEmpty() || !SettingParser.isTrue(config.getOrDefault("restricted", ""))) {
+        if (groups.isEmpty() || !Flags.isOn(config.getOrDefault("restricted", ""))) {
             return image.members();
         }
         var allowed = List.of(groups.split(" *, *", -1));

@@ -1,7 +1,7 @@
 package dev.pileus.model.plan;
 
+import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
-import dev.pileus.model.plan.ActionRule.SettingParser;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
@@ -87,7 +87,7 @@ public record LeftoverInstances(
         static boolean startsByItself(Instance instance) {
             var autostart = instance.setting("boot.autostart");
             boolean asBefore = autostart.isEmpty() || autostart.equals("last-state");
-            return SettingParser.isTrue(autostart) || (asBefore && wasUp(instance));
+            return Flags.isOn(autostart) || (asBefore && wasUp(instance));
         }
 
         private static boolean wasUp(Instance instance) {

@@ -1,11 +1,11 @@
 package dev.pileus.domain.instances;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.api.Flags;
 import dev.pileus.api.InstanceUpdate;
 import dev.pileus.database.Batch;
 import dev.pileus.database.Reader;
 import dev.pileus.domain.Revision;
-import dev.pileus.domain.options.Flags;
 import dev.pileus.domain.profiles.Devices;
 import dev.pileus.domain.projects.Feature;
 import dev.pileus.domain.projects.Projects;

@@ -1,8 +1,8 @@
 package dev.pileus.domain.instances;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.api.Flags;
 import dev.pileus.database.Database;
-import dev.pileus.domain.options.Flags;
 import dev.pileus.domain.projects.Feature;
 import dev.pileus.domain.projects.Projects;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.pileus.domain.instances;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.api.Flags;
 import dev.pileus.domain.caller.Caller;
-import dev.pileus.domain.options.Flags;
 import dev.pileus.domain.projects.StoredProject;
 import java.nio.file.Path;
 import java.util.Arrays;

@@ -1,12 +1,12 @@
 package dev.pileus.domain.instances;
 
+import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.api.InstanceState;
 import dev.pileus.api.InstanceUpdate;
 import dev.pileus.api.Project;
 import dev.pileus.domain.Urls;
-import dev.pileus.domain.options.Flags;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

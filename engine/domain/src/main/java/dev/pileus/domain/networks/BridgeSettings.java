@@ -1,8 +1,8 @@
 package dev.pileus.domain.networks;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.api.Flags;
 import dev.pileus.api.Network;
-import dev.pileus.domain.options.Flags;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

@@ -2,13 +2,13 @@ package dev.pileus.domain.placement;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.ClusterMember;
+import dev.pileus.api.Flags;
 import dev.pileus.database.Reader;
 import dev.pileus.domain.groups.GroupMembership;
 import dev.pileus.domain.members.Architecture;
 import dev.pileus.domain.members.Member;
 import dev.pileus.domain.members.MembersReader;
 import dev.pileus.domain.members.MembersService;
-import dev.pileus.domain.options.Flags;
 import dev.pileus.domain.placement.Placement.PlacementCandidate;
 import dev.pileus.domain.placement.Placement.PlacementCandidate.Scheduling;
 import dev.pileus.domain.placement.Placement.PlacementNeeds;

@@ -1,6 +1,6 @@
 package dev.pileus.domain.projects;
 
-import dev.pileus.domain.options.Flags;
+import dev.pileus.api.Flags;
 import java.util.Map;
 
 /// What a project can have of its own; where it does not, it uses the default project's.

@@ -1,10 +1,10 @@
 package dev.pileus.domain.projects;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.api.Flags;
 import dev.pileus.api.Project;
 import dev.pileus.database.Batch;
 import dev.pileus.domain.Revision;
-import dev.pileus.domain.options.Flags;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -13,6 +13,7 @@ public final class ErrnoException extends IOException {
     public static final int ENXIO = 6;
     public static final int EAGAIN = 11;
     public static final int EACCES = 13;
+    public static final int EBUSY = 16;
     public static final int EEXIST = 17;
     public static final int EXDEV = 18;
     public static final int ENOTDIR = 20;
@@ -36,6 +37,7 @@ public final class ErrnoException extends IOException {
                     Map.entry(EIO, "input/output error"),
                     Map.entry(EAGAIN, "try again"),
                     Map.entry(EACCES, "permission denied"),
+                    Map.entry(EBUSY, "device or resource busy"),
                     Map.entry(EEXIST, "file exists"),
                     Map.entry(EXDEV, "invalid cross-device link"),
                     Map.entry(ENOTDIR, "not a directory"),

@@ -31,6 +31,7 @@ public final class RootDirectory implements AutoCloseable {
     private static final int LONGEST_PATH = 4096;
 
     private static final long OPENAT2 = 437;
+    private static final long NO_XDEV = 0x01;
     private static final long NO_MAGIC_LINKS = 0x02;
     private static final long IN_ROOT = 0x10;
 
@@ -186,14 +187,19 @@ public final class RootDirectory implements AutoCloseable {
         }
     }
 
-    /// In a sticky directory, such as `/tmp`, everybody moves and removes only what is his.
+    /// In a sticky directory, such as `/tmp`, everybody moves and removes only what is his. Mount
+    /// points stay: the kernel protects them only within their own mount namespace, and from here
+    /// would unmount them.
     private void demandMovable(Place place) throws IOException {
-        if (guard == null || !FileStatus.of(place.parent).isSticky()) {
-            return;
-        }
-        try (var entry = step(place.parent, place.name)) {
-            guard.own(entry);
+        long resolve = IN_ROOT | NO_MAGIC_LINKS | NO_XDEV;
+        try (var entry = open(place.parent.number(), place.name, O_PATH | O_NOFOLLOW, 0, resolve)) {
+            if (guard != null && FileStatus.of(place.parent).isSticky()) {
+                guard.own(entry);
+            }
         } catch (ErrnoException e) {
+            if (e.errno() == ErrnoException.EXDEV) {
+                throw new ErrnoException("mount point", ErrnoException.EBUSY);
+            }
             if (e.errno() != ErrnoException.ENOENT) {
                 throw e;
             }

@@ -178,11 +178,21 @@ final class ConnectPages {
                         Phrase.of("connect.mismatch", ConnectionNames.addressOf(page.connection())),
                         Phrase.of("connect.mismatch." + kind))
                 .section(Phrase.of("connect.mismatch.expected." + kind))
-                .fingerprint("connect-mismatch-expected", page.expected(), true)
+                .add(fingerprint("connect-mismatch-expected", page.expected()))
                 .section(Phrase.of("connect.mismatch.presented"))
-                .fingerprint("connect-mismatch-presented", page.presented(), false)
+                .add(fingerprint("connect-mismatch-presented", page.presented(), "wrong"))
                 .explanation(Phrase.of("connect.mismatch.advice." + kind))
                 .node();
+    }
+
+    private static Node fingerprint(String id, Fingerprint fingerprint, String... styleClasses) {
+        var label = new Label(Form.grouped(fingerprint));
+        label.setId(id);
+        label.setWrapText(true);
+        label.setMaxWidth(Double.MAX_VALUE);
+        label.getStyleClass().addAll("mono", "command-box", "fingerprint");
+        label.getStyleClass().addAll(styleClasses);
+        return label;
     }
 
     private Node trust(ConnectPage.Trust page) {

@@ -7,15 +7,15 @@ import java.util.function.Consumer;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 
-/// Asks for a single value.
-public final class ValueWorkflow extends FormWorkflow {
+/// Asks for one of several values.
+public final class ChoiceWorkflow extends FormWorkflow {
     private final StringProperty value;
     private final Phrase label;
     private final List<String> choices;
     private final Consumer<String> finished;
 
-    /// @param choices the first is preselected; if there are none, the value is typed
-    public ValueWorkflow(
+    /// @param choices the first is preselected
+    public ChoiceWorkflow(
             Tasks tasks,
             Phrase title,
             Phrase button,
@@ -32,12 +32,7 @@ public final class ValueWorkflow extends FormWorkflow {
 
     @Override
     protected void fill(Form form) {
-        form.section(label);
-        if (choices.isEmpty()) {
-            form.text("wizard-value", value, Phrase.verbatim(""));
-        } else {
-            form.select("wizard-value", value, choices);
-        }
+        form.section(label).select("wizard-value", value, choices);
     }
 
     @Override
@@ -47,6 +42,6 @@ public final class ValueWorkflow extends FormWorkflow {
 
     @Override
     protected void finish() {
-        finished.accept(value.get().strip());
+        finished.accept(value.get());
     }
 }

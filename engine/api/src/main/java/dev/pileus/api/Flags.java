@@ -1,9 +1,9 @@
-package dev.pileus.domain.options;
+package dev.pileus.api;
 
 import java.util.Locale;
 import java.util.Set;
 
-/// Keys that are either on or off.
+/// Configuration keys that are either on or off, read as the servers read them.
 public final class Flags {
     private static final Set<String> ON = Set.of("true", "1", "yes", "on");
 

@@ -1,0 +1,169 @@
+package dev.pileus.desktop.definitions;
+
+import dev.pileus.api.MemberStatus;
+import dev.pileus.api.Network.NetworkLease;
+import dev.pileus.api.Network.NetworkState;
+import dev.pileus.client.ClientException;
+import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.actions.Entity;
+import dev.pileus.desktop.cluster.States;
+import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.desktop.i18n.Messages;
+import dev.pileus.desktop.i18n.Phrase;
+import dev.pileus.desktop.inspector.DetailPage;
+import dev.pileus.desktop.inspector.DetailPage.DetailTab;
+import dev.pileus.desktop.inspector.Inspector;
+import dev.pileus.desktop.theme.Tone;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.MemberImage;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import javafx.animation.Animation;
+import javafx.animation.KeyFrame;
+import javafx.animation.Timeline;
+import javafx.beans.property.SimpleLongProperty;
+import javafx.beans.value.ObservableValue;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+import javafx.util.Duration;
+
+/// The inspector's pages of a network: its state on each member, and its leases. No event reports a
+/// change of either, so they are polled while they are shown.
+final class NetworkTabs {
+    /// Members that are asked at the same time.
+    private static final int AT_ONCE = 8;
+
+    private static final Duration POLL_INTERVAL = Duration.seconds(2);
+
+    /// Added to the interval: each member is asked for each reading.
+    private static final Duration PER_MEMBER = Duration.millis(50);
+
+    private final ClusterContext context;
+
+    NetworkTabs(ClusterContext context) {
+        this.context = context;
+    }
+
+    /// Adds the pages while the connection lasts.
+    void addTo(Inspector inspector) {
+        inspector.add(tab("traffic", this::states, NetworkTabs::state), context.lifetime());
+        inspector.add(tab("leases", this::leases, (lease, _) -> lease(lease)), context.lifetime());
+    }
+
+    private <T> DetailTab tab(
+            String id, Function<Entity.Network, List<T>> read, BiFunction<T, Messages, Node> row) {
+        return new DetailTab(
+                id,
+                Phrase.of("definitions." + id),
+                Entity.Network.class::isInstance,
+                network ->
+                        (messages, shown) ->
+                                DetailPage.of(
+                                        DetailPage.list(
+                                                context.tasks(),
+                                                shown,
+                                                ticks(shown),
+                                                () -> read.apply((Entity.Network) network),
+                                                value -> row.apply(value, messages),
+                                                messages.text("definitions." + id + ".none"))));
+    }
+
+    private ObservableValue<Number> ticks(Lifetime shown) {
+        var ticks = new SimpleLongProperty();
+        var interval = POLL_INTERVAL.add(PER_MEMBER.multiply(context.image().members().size()));
+        var timer = new Timeline(new KeyFrame(interval, _ -> ticks.set(ticks.get() + 1)));
+        timer.setCycleCount(Animation.INDEFINITE);
+        timer.play();
+        shown.atEnd(timer::stop);
+        return ticks;
+    }
+
+    /// Servers list only the instances of the project that is asked for.
+    private List<NetworkLease> leases(Entity.Network network) {
+        var users =
+                context.image().definitions().network(network.project(), network.name()).stream()
+                        .flatMap(found -> found.usedBy().stream())
+                        .flatMap(url -> InstanceKey.ofUrl(url).stream());
+        return Stream.concat(Stream.of(network.project()), users.map(InstanceKey::project))
+                .distinct()
+                .flatMap(project ->
+                        context.server().networks().leases(project, network.name()).stream())
+                .distinct()
+                .toList();
+    }
+
+    private static Node lease(NetworkLease lease) {
+        var address = new Label(lease.address());
+        address.getStyleClass().add("mono");
+        var where =
+                Stream.of(lease.location(), lease.hwaddr())
+                        .filter(word -> !word.isEmpty())
+                        .collect(Collectors.joining(" · "));
+        return DetailPage.row(
+                new VBox(new Label(lease.hostname()), DetailPage.remark(where)), address);
+    }
+
+    /// What a network does on a member.
+    private record LinkState(String member, Tone tone, List<Phrase> lines) {}
+
+    private List<LinkState> states(Entity.Network network) {
+        var image = context.image();
+        if (image.members().isEmpty()) {
+            return List.of(read(network, image.server().environment().serverName(), ""));
+        }
+        return image.members().stream()
+                .gather(Gatherers.mapConcurrent(AT_ONCE, member -> read(network, member)))
+                .toList();
+    }
+
+    private LinkState read(Entity.Network network, MemberImage member) {
+        return member.condition() == MemberStatus.OFFLINE
+                ? new LinkState(member.name(), Tone.DANGER, List.of(States.name(member)))
+                : read(network, member.name(), member.name());
+    }
+
+    /// @param target empty on a server that stands alone
+    private LinkState read(Entity.Network network, String member, String target) {
+        try {
+            var state =
+                    context.server().networks().state(network.project(), network.name(), target);
+            boolean up = state.state().equals("up");
+            return new LinkState(member, up ? Tone.OK : Tone.CAUTION, lines(state, up));
+        } catch (ClientException failure) {
+            return failure.isNotFound()
+                    ? new LinkState(
+                            member, Tone.NEUTRAL, List.of(Phrase.of("definitions.traffic.unused")))
+                    : new LinkState(
+                            member,
+                            Tone.DANGER,
+                            List.of(Phrase.verbatim(String.valueOf(failure.getMessage()))));
+        }
+    }
+
+    private static List<Phrase> lines(NetworkState state, boolean up) {
+        return List.of(
+                Phrase.of(
+                        up ? "definitions.traffic.up" : "definitions.traffic.down",
+                        Integer.toString(state.mtu())),
+                Phrase.of(
+                        "definitions.traffic.amount",
+                        new Phrase.Bytes(state.counters().bytesReceived()),
+                        new Phrase.Bytes(state.counters().bytesSent())));
+    }
+
+    private static Node state(LinkState state, Messages messages) {
+        var dot = new Region();
+        dot.getStyleClass().add("dot");
+        state.tone().paint(dot);
+        var name = new Label(state.member(), dot);
+        name.setGraphicTextGap(8);
+        return new VBox(
+                name, DetailPage.remark(messages.text(new Phrase.Joined("\n", state.lines()))));
+    }
+}

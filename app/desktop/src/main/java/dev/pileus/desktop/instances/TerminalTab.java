@@ -1,0 +1,109 @@
+package dev.pileus.desktop.instances;
+
+import dev.pileus.api.InstanceExec;
+import dev.pileus.client.TerminalSession;
+import dev.pileus.desktop.FxThread;
+import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.model.store.InstanceKey;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import javafx.geometry.Insets;
+import javafx.geometry.Pos;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.Tab;
+import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
+
+/// The tab of a terminal: connects to a shell, and shows it or why there is none.
+final class TerminalTab {
+    /// Whatever the instance has: a better shell, if there is one.
+    private static final List<String> SHELL =
+            List.of("sh", "-c", "cd; exec \"$(command -v bash || echo sh)\" -l");
+
+    private static final int COLUMNS = 80;
+    private static final int ROWS = 25;
+
+    private final ClusterContext context;
+    private final InstanceKey instance;
+    private final Tab tab;
+    private final Lifetime shown;
+    private final Runnable ended;
+    private final StackPane node = new StackPane();
+    private Optional<TerminalSession> session = Optional.empty();
+
+    /// @param shown hangs up in the end
+    /// @param ended is run when the shell has ended
+    TerminalTab(
+            ClusterContext context, InstanceKey instance, Tab tab, Lifetime shown, Runnable ended) {
+        this.context = context;
+        this.instance = instance;
+        this.tab = tab;
+        this.shown = shown;
+        this.ended = ended;
+        tab.setContent(node);
+    }
+
+    /// Returns whether its shell runs.
+    boolean isOpen() {
+        return session.filter(TerminalSession::isOpen).isPresent();
+    }
+
+    void connect() {
+        node.getChildren().setAll(new Label("…"));
+        context.tasks().start("open a terminal", shown, this::startShell, this::show, this::fail);
+    }
+
+    private TerminalSession startShell() {
+        var environment = Map.of("TERM", "xterm-256color", "LANG", "C.UTF-8");
+        var command =
+                new InstanceExec(SHELL, environment, true, true, COLUMNS, ROWS, false, 0, 0, "");
+        var started =
+                context.server().instances().terminal(instance.project(), instance.name(), command);
+        // also when the tab was closed meanwhile
+        shown.atEnd(started::close);
+        return started;
+    }
+
+    private void show(TerminalSession started) {
+        session = Optional.of(started);
+        var terminal = new TerminalPane(started, context.shell().look(), shown, this::showEnd);
+        node.getChildren().setAll(terminal.node());
+        shown.follow(
+                tab.selectedProperty(),
+                selected -> {
+                    if (selected) {
+                        FxThread.later(terminal::focus);
+                    }
+                });
+    }
+
+    /// A shell that has ended stays to be read; the next terminal is a new one.
+    private void showEnd() {
+        var words = new Label(text("instances.terminal.ended"));
+        words.setId("terminal-ended");
+        words.getStyleClass().add("pill");
+        StackPane.setAlignment(words, Pos.BOTTOM_RIGHT);
+        StackPane.setMargin(words, new Insets(8));
+        node.getChildren().add(words);
+        ended.run();
+    }
+
+    private void fail(Throwable failure) {
+        var words = new Label(String.valueOf(failure.getMessage()));
+        words.setWrapText(true);
+        var retry = new Button(text("instances.terminal.retry"));
+        retry.setId("terminal-retry");
+        retry.setOnAction(_ -> connect());
+        var page = new VBox(12, words, retry);
+        page.setAlignment(Pos.CENTER);
+        page.getStyleClass().add("instance-page");
+        node.getChildren().setAll(page);
+    }
+
+    private String text(String key) {
+        return context.shell().messages().get().text(key);
+    }
+}

@@ -1,0 +1,188 @@
+package dev.pileus.desktop.views;
+
+import dev.pileus.api.MemberState.Usage;
+import dev.pileus.api.StoragePool;
+import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.actions.Actions;
+import dev.pileus.desktop.actions.Entity;
+import dev.pileus.desktop.cluster.ShownCluster;
+import dev.pileus.desktop.cluster.States;
+import dev.pileus.desktop.i18n.Messages;
+import dev.pileus.desktop.i18n.NaturalOrder;
+import dev.pileus.desktop.i18n.Phrase;
+import dev.pileus.desktop.shell.Shell;
+import dev.pileus.desktop.theme.Tone;
+import dev.pileus.desktop.wizards.Form;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.store.MemberImage.MemberLoad;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.collections.FXCollections;
+import javafx.collections.ObservableList;
+import javafx.collections.transformation.SortedList;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.control.ProgressBar;
+import javafx.scene.control.TableCell;
+import javafx.scene.control.TableColumn;
+import javafx.scene.control.TableView;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
+
+/// Members × storage pools: how large and how full each pool is on each member.
+final class PoolUsageGrid {
+    private static final double ROW_HEIGHT = 34;
+    private static final double MEMBER_WIDTH = 140;
+    private static final double POOL_WIDTH = 240;
+    private static final double BAR_WIDTH = 60;
+
+    /// From this share on, a pool is shown as nearly full.
+    private static final double NEARLY_FULL = 0.9;
+
+    private final Actions.Selection selection;
+    private final Messages messages;
+    private final ObservableList<Row> rows = FXCollections.observableArrayList();
+    private final TableView<Row> table = new TableView<>();
+    private final VBox node;
+    private List<String> pools = List.of();
+
+    /// @param usages by pool; without those of which the member tells nothing
+    private record Row(String member, Tone tone, Map<String, Usage> usages) {
+        static Row of(MemberImage member) {
+            return new Row(
+                    member.name(),
+                    States.tone(member.condition()),
+                    member.load().map(MemberLoad::pools).orElse(Map.of()));
+        }
+
+        Optional<Usage> usage(String pool) {
+            return Optional.ofNullable(usages.get(pool)).filter(usage -> usage.total() > 0);
+        }
+
+        double share(String pool) {
+            return usage(pool).map(usage -> (double) usage.used() / usage.total()).orElse(-1.0);
+        }
+    }
+
+    PoolUsageGrid(Shell shell, ShownCluster cluster, Messages messages, Lifetime shown) {
+        this.selection = shell.selection();
+        this.messages = messages;
+        var sorted = new SortedList<>(rows);
+        sorted.comparatorProperty().bind(table.comparatorProperty());
+        table.setItems(sorted);
+        table.setId("pool-usage");
+        table.setFixedCellSize(ROW_HEIGHT);
+        table.getStyleClass().add("entity-table");
+        table.getColumns().add(memberColumn());
+        var title = new Label(messages.text("views.storage.usage"));
+        title.getStyleClass().add("field-title");
+        title.setLabelFor(table);
+        node = new VBox(6, title, table);
+        VBox.setVgrow(table, Priority.ALWAYS);
+        VBox.setVgrow(node, Priority.ALWAYS);
+        shown.follow(cluster.image(), this::show);
+        shown.follow(node.sceneProperty(), _ -> show(cluster.image().get()));
+    }
+
+    Node node() {
+        return node;
+    }
+
+    private void show(ClusterImage image) {
+        if (node.getScene() == null) {
+            return;
+        }
+        var names = image.definitions().pools().stream().map(StoragePool::name).toList();
+        if (!names.equals(pools)) {
+            pools = names;
+            table.getColumns().remove(1, table.getColumns().size());
+            table.getColumns().addAll(names.stream().map(this::poolColumn).toList());
+        }
+        var wanted = image.members().stream().map(Row::of).toList();
+        if (!wanted.equals(rows)) {
+            rows.setAll(wanted);
+        }
+        Form.show(!wanted.isEmpty() && !names.isEmpty(), node);
+    }
+
+    private TableColumn<Row, Row> memberColumn() {
+        var title = messages.text("definitions.volume.member");
+        var column = column(title.toUpperCase(messages.language().locale()), MEMBER_WIDTH);
+        column.setComparator(Comparator.comparing(Row::member, NaturalOrder.IGNORING_CASE));
+        column.setCellFactory(_ -> new MemberCell());
+        return column;
+    }
+
+    private TableColumn<Row, Row> poolColumn(String pool) {
+        var column = column(pool, POOL_WIDTH);
+        column.setComparator(Comparator.comparingDouble(row -> row.share(pool)));
+        column.setCellFactory(_ -> new UsageCell(pool));
+        return column;
+    }
+
+    private static TableColumn<Row, Row> column(String title, double width) {
+        var column = new TableColumn<Row, Row>(title);
+        column.setPrefWidth(width);
+        column.setReorderable(false);
+        column.setCellValueFactory(cell -> new SimpleObjectProperty<>(cell.getValue()));
+        return column;
+    }
+
+    private static final class MemberCell extends TableCell<Row, Row> {
+        private final Region dot = new Region();
+
+        MemberCell() {
+            dot.getStyleClass().add("dot");
+            getStyleClass().add("column-name");
+        }
+
+        @Override
+        protected void updateItem(@Nullable Row row, boolean empty) {
+            super.updateItem(row, empty);
+            setGraphic(row == null ? null : dot);
+            setText(row == null ? null : row.member());
+            if (row != null) {
+                row.tone().paint(dot);
+            }
+        }
+    }
+
+    /// A click selects the pool.
+    private final class UsageCell extends TableCell<Row, Row> {
+        private final String pool;
+        private final ProgressBar bar = new ProgressBar(0);
+
+        UsageCell(String pool) {
+            this.pool = pool;
+            bar.setPrefWidth(BAR_WIDTH);
+            bar.getStyleClass().add("usage-bar");
+            setOnMouseClicked(_ -> selection.select(new Entity.StoragePool(pool)));
+        }
+
+        @Override
+        protected void updateItem(@Nullable Row row, boolean empty) {
+            super.updateItem(row, empty);
+            var usage = Optional.ofNullable(row).flatMap(one -> one.usage(pool));
+            setGraphic(usage.isPresent() ? bar : null);
+            setText(row == null ? null : usage.map(this::text).orElse("–"));
+            if (row != null && usage.isPresent()) {
+                bar.setProgress(row.share(pool));
+                (row.share(pool) < NEARLY_FULL ? Tone.NEUTRAL : Tone.DANGER).paint(bar);
+            }
+        }
+
+        private String text(Usage usage) {
+            return messages.text(
+                    Phrase.of(
+                            "members.state.used",
+                            new Phrase.Bytes(usage.used()),
+                            new Phrase.Bytes(usage.total())));
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package dev.pileus.desktop.wizards;
+
+import dev.pileus.desktop.Tasks;
+import dev.pileus.desktop.i18n.Phrase;
+import dev.pileus.desktop.theme.Tone;
+import dev.pileus.desktop.wizards.Form.Note;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.property.StringProperty;
+
+/// Asks for a name, and checks it while it is typed.
+public final class NameWorkflow extends FormWorkflow {
+    private final StringProperty name;
+    private final Function<String, Optional<Phrase>> check;
+    private final Consumer<String> finished;
+
+    /// @param check returns what is wrong with a name that is not empty
+    public NameWorkflow(
+            Tasks tasks,
+            Phrase title,
+            Phrase button,
+            String initial,
+            Function<String, Optional<Phrase>> check,
+            Consumer<String> finished) {
+        super(tasks, title, button);
+        this.check = check;
+        this.finished = finished;
+        name = new SimpleStringProperty(initial);
+        watch(List.of(name));
+    }
+
+    /// Checks the name of a snapshot.
+    public static Optional<Phrase> checkSnapshot(String name) {
+        return name.matches("[^/\\s]+")
+                ? Optional.empty()
+                : Optional.of(Phrase.of("definitions.pool.name.bad"));
+    }
+
+    @Override
+    protected void fill(Form form) {
+        form.section(Phrase.of("definitions.name"))
+                .text("wizard-name", name, Phrase.verbatim(""))
+                .note(() -> new Note(Tone.DANGER, problem().orElse(Phrase.verbatim(""))), name);
+    }
+
+    private Optional<Phrase> problem() {
+        return name.get().isBlank() ? Optional.empty() : check.apply(name.get().strip());
+    }
+
+    @Override
+    protected boolean isComplete() {
+        return !name.get().isBlank() && problem().isEmpty();
+    }
+
+    @Override
+    protected void finish() {
+        finished.accept(name.get().strip());
+    }
+}

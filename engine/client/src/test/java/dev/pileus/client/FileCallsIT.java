@@ -1,0 +1,110 @@
+package dev.pileus.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.pileus.testkit.IncusCluster;
+import dev.pileus.testkit.PileusCluster;
+import dev.pileus.testkit.RealCluster;
+import dev.pileus.testkit.RealContainers;
+import dev.pileus.testkit.RealIncus;
+import dev.pileus.testkit.RealPileus;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongConsumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// An upload replaces a file as a whole, or not at all.
+@RealIncus
+@RealPileus
+@RealContainers
+class FileCallsIT {
+    @TempDir private Path here;
+
+    @Test
+    void replacesFilesOnIncus(IncusCluster incus) throws IOException {
+        replacesFiles(incus);
+    }
+
+    @Test
+    void replacesFilesOnPileus(PileusCluster pileus) throws IOException {
+        replacesFiles(pileus);
+    }
+
+    /// The instance is on another member than the one that is asked.
+    private void replacesFiles(RealCluster cluster) throws IOException {
+        cluster.tidy();
+        var home = cluster.clusterMember("m2").isLeader() ? "m3" : "m2";
+        cluster.launch("web", home);
+        shell(
+                cluster,
+                "mkdir /small; busybox mount -t tmpfs -o size=64k none /small; echo old > /small/note;"
+                        + " busybox chown 7:8 /small/note; busybox chmod 640 /small/note");
+        var large = Files.write(here.resolve("large"), new byte[1 << 20]);
+        var small = Files.writeString(here.resolve("small"), "new");
+        try (var client = ServerClient.open(ClientSettings.unix(cluster.socket("m1")))) {
+            var files = client.instances().files("default", "web");
+
+            assertThatThrownBy(() -> files.upload(large, "/small/note", _ -> {}))
+                    .isInstanceOf(ClientException.class);
+            assertThatThrownBy(() -> files.upload(large, "/small/other", _ -> {}))
+                    .isInstanceOf(ClientException.class);
+            assertThat(shell(cluster, "cat /small/note")).isEqualTo("old");
+            assertThat(files.list("/small")).containsOnlyKeys("note");
+
+            var inode = shell(cluster, "busybox stat -c %i /small/note");
+            files.upload(small, "/small/note", _ -> {});
+            assertThat(shell(cluster, "busybox stat -c '%u:%g %a' /small/note; cat /small/note"))
+                    .isEqualTo("7:8 640\nnew");
+            assertThat(shell(cluster, "busybox stat -c %i /small/note")).isNotEqualTo(inode);
+
+            overwritesAMountPoint(cluster, files, small);
+            survivesTheLossOfTheMember(cluster, files, home);
+        }
+    }
+
+    private static void overwritesAMountPoint(RealCluster cluster, FileCalls files, Path content) {
+        shell(
+                cluster,
+                "echo old > /small/real; : > /small/bound; busybox mount --bind /small/real /small/bound");
+
+        files.upload(content, "/small/bound", _ -> {});
+
+        assertThatThrownBy(() -> files.delete("/small/bound")).isInstanceOf(ClientException.class);
+        assertThat(shell(cluster, "cat /small/real")).isEqualTo("new");
+        assertThat(files.list("/small")).containsOnlyKeys("bound", "note", "real");
+    }
+
+    private void survivesTheLossOfTheMember(RealCluster cluster, FileCalls files, String home)
+            throws IOException {
+        shell(cluster, "echo old > /note");
+        var huge = Files.write(here.resolve("huge"), new byte[64 << 20]);
+        var killed = new AtomicBoolean();
+        LongConsumer kill =
+                sent -> {
+                    if (sent > 32 << 20 && !killed.getAndSet(true)) {
+                        cluster.killDaemon(home);
+                    }
+                };
+
+        assertThatThrownBy(() -> files.upload(huge, "/note", kill))
+                .isInstanceOf(ClientException.class);
+
+        cluster.startDaemon(home);
+        cluster.awaitOnline();
+        await().atMost(Duration.ofMinutes(1))
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(shell(cluster, "cat /note")).isEqualTo("old"));
+        files.upload(huge, "/note", _ -> {});
+        assertThat(files.stat("/note").orElseThrow().size()).hasValue(Files.size(huge));
+    }
+
+    private static String shell(RealCluster cluster, String script) {
+        return cluster.client("exec", "web", "--", "sh", "-ec", script);
+    }
+}
