@@ -151,6 +151,10 @@ final class Tour {
                                             "br0",
                                             "#definition-settings",
                                             "ipv4.nat=true")),
+                    new Shot("network-members", View.Place.NETWORKS)
+                            .doing("network.create")
+                            .typing(Map.of("#definition-name", "br0"))
+                            .pressing("#wizard-next"),
                     new Shot("instances", View.Place.INSTANCES).of(INSTANCE),
                     new Shot("instance-new", View.Place.INSTANCES)
                             .doing("instance.create")

@@ -115,7 +115,7 @@ class BtrfsPoolIT {
             window.awaitSaid(" of 2");
             window.photograph("pool-btrfs");
 
-            window.act("definition.delete", POOL);
+            window.act("pool.delete", POOL);
             window.click("#plan-run");
             await("the pool is gone")
                     .atMost(TIMEOUT)

@@ -154,7 +154,7 @@ class DefinitionsIT {
             window.tryTheRestAgain();
             awaitPool(window, "half", "Created");
             window.dismissNotices();
-            window.act("definition.delete", pool);
+            window.act("pool.delete", pool);
             window.click("#plan-run");
             await().atMost(TIMEOUT)
                     .until(() -> window.image().definitions().pool("half").isEmpty());
@@ -203,7 +203,7 @@ class DefinitionsIT {
             // what was asked for at first
             assertThat(cluster.client("storage", "get", "late", "user.rack")).isEqualTo("7");
             window.dismissNotices();
-            window.act("definition.delete", pool);
+            window.act("pool.delete", pool);
             window.click("#plan-run");
             await().atMost(TIMEOUT)
                     .until(() -> window.image().definitions().pool("late").isEmpty());

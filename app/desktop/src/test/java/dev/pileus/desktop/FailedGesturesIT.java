@@ -206,10 +206,7 @@ class FailedGesturesIT {
                                 () -> user.act("rename", "old", "new"),
                                 () -> user.act("snapshot", "web", "friday"),
                                 () -> user.act("delete", "doomed"),
-                                () ->
-                                        window.act(
-                                                "definition.delete",
-                                                new Entity.StoragePool("unused")),
+                                () -> window.act("pool.delete", new Entity.StoragePool("unused")),
                                 () -> user.newVolume("cache"),
                                 () -> user.volume("copy", "old", "backup"),
                                 () -> user.volume("snapshot", "logs", "friday"),

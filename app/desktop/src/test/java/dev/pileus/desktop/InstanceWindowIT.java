@@ -16,11 +16,14 @@ import dev.pileus.testkit.RealPileus;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.regex.Pattern;
+import javafx.event.Event;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.Tab;
+import javafx.scene.control.TabPane;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextInputControl;
 import javafx.stage.Stage;
@@ -84,6 +87,12 @@ class InstanceWindowIT {
         Desktop.photograph(other, "instance-window-closing");
         press(other, "#unfinished-stay");
         assertThat(other.getWindow().isShowing()).isTrue();
+
+        var tabs = ((TabPane) find(other, "#instance-tabs")).getTabs();
+        Desktop.act(() -> Event.fireEvent(tabs.get(1), new Event(Tab.TAB_CLOSE_REQUEST_EVENT)));
+        assertThat(FxThread.ask(tabs::size)).isEqualTo(4);
+        press(other, "#unfinished-leave");
+        assertThat(FxThread.ask(tabs::size)).isEqualTo(3);
 
         window.act("instance.terminal", ENTITY);
         var terminal = ShownTerminal.in(other);

@@ -5,7 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pileus.client.JoinTokenCalls;
 import dev.pileus.desktop.actions.Entity;
+import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.PileusCluster;
+import dev.pileus.testkit.RealCluster;
+import dev.pileus.testkit.RealIncus;
 import dev.pileus.testkit.RealPileus;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,6 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A connection can be marked as production, where everything is asked, or as read-only.
+@RealIncus
 @RealPileus
 @ExtendWith(Desktop.class)
 class MarksIT {
@@ -24,8 +28,17 @@ class MarksIT {
     @TempDir private Path settings;
 
     @Test
-    void asksForEveryChangeInProduction(PileusCluster pileus) throws Exception {
-        try (var window = open(pileus)) {
+    void asksForEveryChangeInProductionOnIncus(IncusCluster incus) throws Exception {
+        asksForEveryChangeInProduction(incus);
+    }
+
+    @Test
+    void asksForEveryChangeInProductionOnPileus(PileusCluster pileus) throws Exception {
+        asksForEveryChangeInProduction(pileus);
+    }
+
+    private void asksForEveryChangeInProduction(RealCluster cluster) throws Exception {
+        try (var window = open(cluster)) {
             window.run("connect.mark");
             window.click("#mark-production");
             window.photograph("connection-mark");
@@ -44,13 +57,13 @@ class MarksIT {
             window.click("#plan-cancel");
             window.click("#wizard-cancel");
 
-            editsAMember(pileus, window);
+            editsAMember(cluster, window);
             makesAndRevokesAToken(window);
-            replacesTheCertificate(pileus, window);
+            replacesTheCertificate(cluster, window);
         }
     }
 
-    private static void editsAMember(PileusCluster pileus, LiveConsole window) {
+    private static void editsAMember(RealCluster cluster, LiveConsole window) {
         window.click("#card-m2");
         window.openTab("config");
         var text = (CodeArea) window.node("#config-text");
@@ -66,7 +79,7 @@ class MarksIT {
         window.click("#config-agreement");
         window.click("#config-apply");
         window.awaitSaid("Applied.");
-        pileus.client("cluster", "set", "m2", "--property", "description=");
+        cluster.client("cluster", "set", "m2", "--property", "description=");
     }
 
     private static void makesAndRevokesAToken(LiveConsole window) {
@@ -89,21 +102,30 @@ class MarksIT {
         window.awaitNotice("The token for m8 is revoked.");
     }
 
-    private static void replacesTheCertificate(PileusCluster pileus, LiveConsole window) {
-        var before = pileus.fingerprint();
+    private static void replacesTheCertificate(RealCluster cluster, LiveConsole window) {
+        var before = cluster.fingerprint();
         window.run("cluster.certificate");
         window.click("#wizard-next");
         window.awaitSaid(QUESTION);
         assertThat(window.node("#wizard-next").isDisabled()).isTrue();
         window.photograph("certificate-production");
         window.click("#wizard-cancel");
-        assertThat(pileus.fingerprint()).isEqualTo(before);
+        assertThat(cluster.fingerprint()).isEqualTo(before);
     }
 
     /// Nothing can be changed by accident over a connection that is only for looking.
     @Test
-    void changesNothingOverAReadOnlyConnection(PileusCluster pileus) throws Exception {
-        try (var window = open(pileus)) {
+    void changesNothingOverAReadOnlyConnectionOnIncus(IncusCluster incus) throws Exception {
+        changesNothingOverAReadOnlyConnection(incus);
+    }
+
+    @Test
+    void changesNothingOverAReadOnlyConnectionOnPileus(PileusCluster pileus) throws Exception {
+        changesNothingOverAReadOnlyConnection(pileus);
+    }
+
+    private void changesNothingOverAReadOnlyConnection(RealCluster cluster) throws Exception {
+        try (var window = open(cluster)) {
             window.run("connect.mark");
             window.click("#mark-read-only");
             window.click("#wizard-next");
@@ -121,7 +143,8 @@ class MarksIT {
         }
     }
 
-    private LiveConsole open(PileusCluster pileus) throws Exception {
-        return LiveConsole.on(pileus, settings, image -> !image.definitions().projects().isEmpty());
+    private LiveConsole open(RealCluster cluster) throws Exception {
+        return LiveConsole.on(
+                cluster, settings, image -> !image.definitions().projects().isEmpty());
     }
 }

@@ -7,9 +7,11 @@ import dev.pileus.api.MemberStatus;
 import dev.pileus.desktop.actions.Entity;
 import dev.pileus.testkit.Command;
 import dev.pileus.testkit.IncusCluster;
+import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealIncus;
+import dev.pileus.testkit.RealLxd;
 import dev.pileus.testkit.RealPileus;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Networks come and go in the hands of a user.
 @RealIncus
+@RealLxd
 @RealPileus
 @ExtendWith(Desktop.class)
 class NetworksIT {
@@ -61,6 +64,18 @@ class NetworksIT {
             createsAndDeletes(window, "shared", way);
         } finally {
             deleteLink("eth77");
+        }
+    }
+
+    @Test
+    void networksOnLxd(LxdCluster lxd) throws Exception {
+        try (var window = open(lxd)) {
+            begin(window, "shared", "macvlan");
+            window.type("#parent-m1", "eth78");
+            window.type("#parent-m2", "eth78");
+            createsAndDeletes(window, "shared", () -> addLink("eth78"));
+        } finally {
+            deleteLink("eth78");
         }
     }
 

@@ -10,10 +10,12 @@ import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.testkit.Command;
 import dev.pileus.testkit.GuestImage;
 import dev.pileus.testkit.IncusCluster;
+import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealContainers;
 import dev.pileus.testkit.RealIncus;
+import dev.pileus.testkit.RealLxd;
 import dev.pileus.testkit.RealPileus;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -32,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// What other saved clusters have is found from the open one, and opened there.
 @RealIncus
+@RealLxd
 @RealPileus
 @RealContainers
 @ExtendWith(Desktop.class)
@@ -103,6 +106,11 @@ class OtherClustersIT {
     @RealContainers
     void importsAnImageInTwoFilesOnPileus(PileusCluster pileus) throws Exception {
         importsAnImageInTwoFiles(pileus);
+    }
+
+    @Test
+    void importsAnImageInTwoFilesOnLxd(LxdCluster lxd) throws Exception {
+        importsAnImageInTwoFiles(lxd);
     }
 
     private void importsAnImageInTwoFiles(RealCluster cluster) throws Exception {

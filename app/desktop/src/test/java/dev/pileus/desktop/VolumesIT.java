@@ -99,8 +99,9 @@ class VolumesIT {
                 resizesAVolume(window, cluster);
                 createsABlockVolume(window, cluster);
             }
+            givesAVolumeToAnInstance(window, cluster);
+            // LXD 5.0 moves none
             if (!(cluster instanceof LxdCluster)) {
-                givesAVolumeToAnInstance(window, cluster);
                 movesAVolume(window, cluster);
             }
             window.dismissNotices();

@@ -209,7 +209,8 @@ public final class FileCalls {
     /// The content goes to a temporary file, which is renamed when it is complete: an upload that
     /// breaks off leaves the old file as it was. As with `sed -i`, hard links and extended
     /// attributes stay with the old file. What cannot be replaced by renaming, such as a mount
-    /// point or a file in `/proc`, is overwritten in place.
+    /// point, a setuid program or a file in `/proc`, is overwritten in place. Devices and pipes are
+    /// refused.
     ///
     /// @param progress hears how many bytes have left
     /// @throws UncheckedIOException when it cannot be read
@@ -227,17 +228,18 @@ public final class FileCalls {
     private boolean replace(String path, RequestBody content, Entry present) {
         var temporary =
                 path.substring(0, path.lastIndexOf('/') + 1) + ".pileus-" + UUID.randomUUID();
-        if (!present.type().equals("file") || !createEmpty(temporary, present)) {
+        if (!present.type().equals("file") || !createIfAllowed(temporary, content, present)) {
             return false;
         }
-        create(temporary, content, present);
         boolean renamed = false;
         try {
             var sftp =
                     ApiRequest.of("GET", "instances", instance, "sftp").query("project", project);
             renamed =
                     new Transfer(calls, sftp)
-                            .upgrade("sftp", socket -> SftpRename.rename(socket, temporary, path));
+                            .upgrade(
+                                    "sftp",
+                                    socket -> new SftpReplacement(socket).replace(path, temporary));
             return renamed;
         } finally {
             if (!renamed) {
@@ -247,9 +249,9 @@ public final class FileCalls {
     }
 
     /// Returns false if the folder takes no new files.
-    private boolean createEmpty(String path, Entry entry) {
+    private boolean createIfAllowed(String path, RequestBody content, Entry entry) {
         try {
-            write(path, EMPTY, entry);
+            create(path, content, entry);
             return true;
         } catch (ClientException failure) {
             if (failure.failure() instanceof Failure.Refused refused

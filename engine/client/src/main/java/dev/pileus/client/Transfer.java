@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
 import java.net.Socket;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -59,7 +60,8 @@ final class Transfer {
     /// Switches a connection of its own to another protocol, talks on it, and closes it. OkHttp
     /// hands over the socket only after `Connection: Upgrade`, which not all servers send.
     ///
-    /// @return the result of the conversation; false if the server does not switch
+    /// @return the result of the conversation
+    /// @throws ClientException also if the server does not switch
     boolean upgrade(String protocol, Conversation conversation) {
         var succeeded = new AtomicBoolean();
         Interceptor talk =
@@ -86,7 +88,14 @@ final class Transfer {
                 handedOver.getSource().close();
                 handedOver.getSink().close();
             }
+            if (response.code() != SWITCHING_PROTOCOLS) {
+                throw unexpected(response);
+            }
             return succeeded.get();
+        } catch (SftpReplacement.RefusedException refusal) {
+            var failure =
+                    new Failure.Refused(HttpURLConnection.HTTP_BAD_REQUEST, Faults.text(refusal));
+            throw new ClientException(failure, endpoint, request.toString(), refusal);
         } catch (IOException e) {
             throw lost(e);
         }
@@ -116,11 +125,16 @@ final class Transfer {
             return response;
         }
         try (response) {
-            var unexpected = new AnswerReader(endpoint, request).read(response);
-            throw unexpected.failed(new Failure.NotAServer("HTTP " + response.code()));
+            throw unexpected(response);
         } catch (IOException e) {
             throw lost(e);
         }
+    }
+
+    /// Reading the answer throws the server's own error, where it is one.
+    private ClientException unexpected(Response response) throws IOException {
+        var answer = new AnswerReader(endpoint, request).read(response);
+        return answer.failed(new Failure.NotAServer("HTTP " + response.code()));
     }
 
     /// Copies what the server has.

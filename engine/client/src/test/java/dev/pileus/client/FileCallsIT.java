@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.testkit.IncusCluster;
+import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealContainers;
 import dev.pileus.testkit.RealIncus;
+import dev.pileus.testkit.RealLxd;
 import dev.pileus.testkit.RealPileus;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// An upload replaces a file as a whole, or not at all.
 @RealIncus
+@RealLxd
 @RealPileus
 @RealContainers
 class FileCallsIT {
@@ -32,6 +35,11 @@ class FileCallsIT {
     }
 
     @Test
+    void replacesFilesOnLxd(LxdCluster lxd) throws IOException {
+        replacesFiles(lxd);
+    }
+
+    @Test
     void replacesFilesOnPileus(PileusCluster pileus) throws IOException {
         replacesFiles(pileus);
     }
@@ -39,7 +47,9 @@ class FileCallsIT {
     /// The instance is on another member than the one that is asked.
     private void replacesFiles(RealCluster cluster) throws IOException {
         cluster.tidy();
-        var home = cluster.clusterMember("m2").isLeader() ? "m3" : "m2";
+        // two members have no majority without one of them
+        boolean canLoseOne = cluster.members().size() > 2;
+        var home = canLoseOne && cluster.clusterMember("m2").isLeader() ? "m3" : "m2";
         cluster.launch("web", home);
         shell(
                 cluster,
@@ -63,8 +73,20 @@ class FileCallsIT {
                     .isEqualTo("7:8 640\nnew");
             assertThat(shell(cluster, "busybox stat -c %i /small/note")).isNotEqualTo(inode);
 
+            shell(cluster, "echo old > /setuid; busybox chmod 4750 /setuid");
+            files.upload(small, "/setuid", _ -> {});
+            assertThat(shell(cluster, "busybox stat -c %a /setuid; cat /setuid"))
+                    .isEqualTo("4750\nnew");
+
+            shell(cluster, "busybox mkfifo /pipe");
+            assertThatThrownBy(() -> files.upload(small, "/pipe", _ -> {}))
+                    .hasMessageMatching(".*(not a regular file|Bad file type).*");
+            assertThat(shell(cluster, "busybox stat -c %F /pipe")).isEqualTo("fifo");
+
             overwritesAMountPoint(cluster, files, small);
-            survivesTheLossOfTheMember(cluster, files, home);
+            if (canLoseOne) {
+                survivesTheLossOfTheMember(cluster, files, home);
+            }
         }
     }
 

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignD;
@@ -64,14 +65,22 @@ public final class DefinitionActions {
                         MaterialDesignP.PLAY,
                         this::isUnfinished,
                         this::finish));
+        // beside a list of volumes, "Delete" alone would mean those
+        offerDeletion(
+                "pool.delete", "definitions.do.deletePool", Entity.StoragePool.class::isInstance);
+        offerDeletion(
+                "definition.delete", "definitions.do.delete", DefinitionActions::isOtherDefinition);
+        offerAlias(false);
+        offerAlias(true);
+    }
+
+    private void offerDeletion(String id, String title, Predicate<Entity> kind) {
         context.offer(
                 Action.of(
-                                "definition.delete",
-                                Phrase.of("definitions.do.delete"),
+                                id,
+                                Phrase.of(title),
                                 MaterialDesignD.DELETE,
-                                entity ->
-                                        entity.all().stream()
-                                                .allMatch(DefinitionDeletion::isDeletable),
+                                entity -> entity.all().stream().allMatch(kind),
                                 this::delete)
                         .on("Delete")
                         .unless(entity ->
@@ -79,8 +88,6 @@ public final class DefinitionActions {
                                         ? Optional.of(Phrase.of("definitions.delete.kept"))
                                         : Optional.empty())
                         .dangerous());
-        offerAlias(false);
-        offerAlias(true);
     }
 
     private void offerAlias(boolean removes) {
@@ -136,6 +143,13 @@ public final class DefinitionActions {
 
     private ClusterDefinitions definitions() {
         return context.image().definitions();
+    }
+
+    private static boolean isOtherDefinition(Entity entity) {
+        return entity instanceof Entity.Network
+                || entity instanceof Entity.Image
+                || entity instanceof Entity.Profile
+                || entity instanceof Entity.Project;
     }
 
     private boolean isUnfinished(Entity entity) {

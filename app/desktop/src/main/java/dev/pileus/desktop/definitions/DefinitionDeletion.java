@@ -7,6 +7,8 @@ import dev.pileus.desktop.i18n.Messages;
 import dev.pileus.desktop.i18n.Phrase;
 import dev.pileus.desktop.plan.Remark;
 import dev.pileus.desktop.plan.StepPlan;
+import dev.pileus.desktop.plan.StepPlan.Step;
+import dev.pileus.desktop.plan.StepPlan.Task;
 import dev.pileus.desktop.theme.Tone;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterDefinitions;
@@ -69,14 +71,6 @@ record DefinitionDeletion(Map<Entity, Integer> users, StockCommands commands) im
                             .orElse(0);
             default -> 0;
         };
-    }
-
-    static boolean isDeletable(Entity entity) {
-        return entity instanceof Entity.StoragePool
-                || entity instanceof Entity.Network
-                || entity instanceof Entity.Image
-                || entity instanceof Entity.Profile
-                || entity instanceof Entity.Project;
     }
 
     /// Whether it is there as long as the server, or its project, is.

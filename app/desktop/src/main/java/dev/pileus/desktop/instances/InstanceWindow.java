@@ -211,19 +211,21 @@ public final class InstanceWindow {
         var content = new StackPane(tabs, moreTerminals());
         VBox.setVgrow(content, Priority.ALWAYS);
         var messages = context.shell().messages().get();
-        var root = new StackPane(new VBox(bar(), content));
+        var open = context.lifetime().child();
+        var root = new StackPane(new VBox(bar(open), content));
         var scene = new Scene(root, 900, 600);
-        root.getChildren().add(terminals.layer(messages, context.lifetime(), scene));
+        var question = terminals.layer(messages, open, scene);
+        root.getChildren().add(question);
         // a filter, since a terminal takes every key
         scene.addEventFilter(
                 KeyEvent.KEY_PRESSED,
                 key -> {
-                    if (MORE_TERMINALS.match(key)) {
+                    if (MORE_TERMINALS.match(key) && !question.isVisible()) {
                         key.consume();
                         addTerminal();
                     }
                 });
-        context.shell().look().dress(scene, context.lifetime());
+        context.shell().look().dress(scene, open);
         window.setScene(scene);
         window.getIcons().setAll(WindowIcons.all());
         window.setTitle(messages.text("instances.window", clusterName()));
@@ -233,7 +235,11 @@ public final class InstanceWindow {
                 terminals.beforeClosing(window::close);
             }
         });
-        window.setOnHidden(_ -> List.copyOf(tabs.getTabs()).forEach(this::close));
+        window.setOnHidden(_ -> {
+            stage = Optional.empty();
+            List.copyOf(tabs.getTabs()).forEach(this::close);
+            open.close();
+        });
         return window;
     }
 
@@ -262,7 +268,7 @@ public final class InstanceWindow {
     }
 
     /// Says what the cluster is for, as in the main window: what is typed here is not asked about.
-    private Node bar() {
+    private Node bar(Lifetime open) {
         var name = new Label(clusterName());
         var mark = new Label();
         mark.getStyleClass().add("pill");
@@ -271,22 +277,24 @@ public final class InstanceWindow {
         bar.setAlignment(Pos.CENTER_LEFT);
         bar.setMinHeight(34);
         bar.getStyleClass().addAll("top-bar", "marked");
-        context.lifetime()
-                .follow(
-                        context.shell().mark(),
-                        pill -> {
-                            Form.show(pill.isPresent(), bar);
-                            pill.ifPresent(one -> {
-                                one.tone().paint(bar);
-                                one.tone().paint(mark);
-                                mark.setText(context.shell().messages().get().text(one.text()));
-                            });
-                        });
+        open.follow(
+                context.shell().mark(),
+                pill -> {
+                    Form.show(pill.isPresent(), bar);
+                    pill.ifPresent(one -> {
+                        one.tone().paint(bar);
+                        one.tone().paint(mark);
+                        mark.setText(context.shell().messages().get().text(one.text()));
+                    });
+                });
         return bar;
     }
 
     /// Shows the tab that would lose something.
     private boolean canClose(Tab tab) {
+        if (((Place) tab.getUserData()).page() == Page.TERMINAL) {
+            return true; // one question covers them all
+        }
         var request = new Event(Tab.TAB_CLOSE_REQUEST_EVENT);
         Optional.ofNullable(tab.getOnCloseRequest()).ifPresent(asked -> asked.handle(request));
         if (request.isConsumed()) {
@@ -311,6 +319,12 @@ public final class InstanceWindow {
         var loss = Phrase.of("instances.terminal.unfinished", place.instance().title());
         context.shell().unfinished().add(loss, terminal::isOpen, shown);
         terminals.add(loss, terminal::isOpen, shown);
+        tab.setOnCloseRequest(request -> {
+            if (terminal.isOpen()) {
+                request.consume();
+                terminals.beforeClosing(loss, () -> close(tab));
+            }
+        });
         terminal.connect();
     }
 }

@@ -73,6 +73,11 @@ public final class UnfinishedWork {
         confirm("shell.unfinished.close", items, close);
     }
 
+    /// Closes one part of a window after asking.
+    public void beforeClosing(Phrase loss, Runnable close) {
+        confirm("shell.unfinished.close", List.of(new Item(loss, false, () -> true)), close);
+    }
+
     void beforeQuitting(Runnable quit) {
         confirm("shell.unfinished.quit", items, quit);
     }

@@ -77,7 +77,8 @@ final class CertificateTable implements TableDefinition<CertificateTable.Row> {
     public List<Column<Row>> columns() {
         return List.of(
                 Column.of("name", row -> row.certificate().name()),
-                Column.of("type", row -> row.certificate().type()),
+                Column.word(
+                        "type", row -> type(row.certificate()), row -> row.certificate().type()),
                 Column.<Row>of("fingerprint", row -> fingerprint(row.certificate())).code(),
                 Column.moment("expiry", Row::expiry),
                 Column.word(
@@ -147,6 +148,14 @@ final class CertificateTable implements TableDefinition<CertificateTable.Row> {
     private static String fingerprint(Certificate certificate) {
         var whole = certificate.fingerprint();
         return whole.substring(0, Math.min(SHORT, whole.length()));
+    }
+
+    private static Phrase type(Certificate certificate) {
+        return switch (certificate.type()) {
+            case "client", "server", "cluster", "metrics", "token" ->
+                    Phrase.of("views.certificates.type." + certificate.type());
+            default -> Phrase.verbatim(certificate.type());
+        };
     }
 
     private static String restricted(Certificate certificate) {

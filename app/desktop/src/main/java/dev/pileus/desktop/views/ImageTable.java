@@ -44,7 +44,7 @@ final class ImageTable implements TableDefinition<ImageTable.Held> {
                 Column.of("name", held -> ImageTexts.name(held.image())),
                 Column.word(
                         "type", held -> ImageTexts.type(held.image()), held -> held.image().type()),
-                Column.of("architecture", held -> held.image().architecture()),
+                Column.<Held>of("architecture", held -> held.image().architecture()).spare(),
                 Column.bytes("size", held -> held.image().size()),
                 Column.word("copies", Held::copies, held -> held.isOnlyCopy() ? "only" : "")
                         .dotted(Held::tone),

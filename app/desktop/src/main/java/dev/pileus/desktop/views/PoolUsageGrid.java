@@ -106,7 +106,11 @@ final class PoolUsageGrid {
         }
         var wanted = image.members().stream().map(Row::of).toList();
         if (!wanted.equals(rows)) {
+            var selected = table.getSelectionModel().getSelectedItem();
             rows.setAll(wanted);
+            wanted.stream()
+                    .filter(row -> selected != null && row.member().equals(selected.member()))
+                    .forEach(table.getSelectionModel()::select);
         }
         Form.show(!wanted.isEmpty() && !names.isEmpty(), node);
     }

@@ -1,0 +1,128 @@
+package dev.pileus.client;
+
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+
+/// Puts one file of an instance in the place of another. Only the SFTP endpoint can rename, and
+/// only it reports all bits of a mode. SFTP libraries need an SSH transport, so the few packets are
+/// written here: see draft-ietf-secsh-filexfer-02, and `posix-rename@openssh.com` in OpenSSH's
+/// `PROTOCOL`.
+final class SftpReplacement {
+    private static final int VERSION = 3;
+    private static final int FXP_INIT = 1;
+    private static final int FXP_LSTAT = 7;
+    private static final int FXP_STATUS = 101;
+    private static final int FXP_EXTENDED = 200;
+    private static final int FX_OK = 0;
+    private static final int ATTR_SIZE = 1;
+    private static final int ATTR_UIDGID = 2;
+    private static final int ATTR_PERMISSIONS = 4;
+    private static final int S_IFMT = 0170000;
+    private static final int S_IFREG = 0100000;
+    private static final int SETUID_SETGID_STICKY = 07000;
+    private static final int LONGEST_PACKET = 1 << 16;
+
+    private final Socket socket;
+
+    /// @param socket a connection on which nothing has been sent yet
+    SftpReplacement(Socket socket) {
+        this.socket = socket;
+    }
+
+    /// The server has refused a step; the message has its words.
+    static final class RefusedException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        RefusedException(String words) {
+            super(words);
+        }
+    }
+
+    /// Renames a file atomically over a regular file.
+    ///
+    /// @return false, with nothing changed, if the target is a mount point, or has mode bits that
+    ///   Incus and LXD cannot set
+    boolean replace(String target, String replacement) throws IOException {
+        try {
+            exchange(FXP_INIT, VERSION);
+            int mode = mode(target);
+            if ((mode & S_IFMT) != S_IFREG) {
+                throw new RefusedException(target + " is not a regular file");
+            }
+            return (mode & SETUID_SETGID_STICKY) == 0 && rename(replacement, target);
+        } catch (BufferUnderflowException truncated) {
+            throw new IOException("Truncated SFTP packet", truncated);
+        }
+    }
+
+    private boolean rename(String from, String to) throws IOException {
+        try {
+            request(FXP_EXTENDED, "posix-rename@openssh.com", from, to);
+            return true;
+        } catch (RefusedException refusal) {
+            if (String.valueOf(refusal.getMessage()).contains("resource busy")) {
+                return false;
+            }
+            throw refusal;
+        }
+    }
+
+    private int mode(String path) throws IOException {
+        var attributes = request(FXP_LSTAT, path);
+        int present = attributes.getInt();
+        for (int earlier : new int[] {ATTR_SIZE, ATTR_UIDGID}) {
+            if ((present & earlier) != 0) {
+                attributes.getLong();
+            }
+        }
+        return (present & ATTR_PERMISSIONS) == 0 ? 0 : attributes.getInt();
+    }
+
+    /// Returns the reply from behind its request id.
+    private ByteBuffer request(int type, String... fields) throws IOException {
+        var reply = exchange(type, 0, fields);
+        boolean isStatus = reply.get() == FXP_STATUS;
+        reply.getInt();
+        if (isStatus && reply.getInt() != FX_OK) {
+            var words = new byte[Math.clamp(reply.getInt(), 0, reply.remaining())];
+            reply.get(words);
+            throw new RefusedException(new String(words, StandardCharsets.UTF_8));
+        }
+        return reply;
+    }
+
+    /// @param id of the request; the version in the first one
+    private ByteBuffer exchange(int type, int id, String... fields) throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        var out = new DataOutputStream(bytes);
+        out.writeInt(0); // for the length: a second write would wait for the ACK of the first
+        out.writeByte(type);
+        out.writeInt(id);
+        for (var field : fields) {
+            var text = field.getBytes(StandardCharsets.UTF_8);
+            out.writeInt(text.length);
+            out.write(text);
+        }
+        var packet = bytes.toByteArray();
+        ByteBuffer.wrap(packet).putInt(packet.length - Integer.BYTES);
+        socket.getOutputStream().write(packet);
+        return receive();
+    }
+
+    private ByteBuffer receive() throws IOException {
+        var in = new DataInputStream(socket.getInputStream());
+        int length = in.readInt();
+        if (length < 0 || length > LONGEST_PACKET) {
+            throw new IOException("SFTP packet of " + Integer.toUnsignedString(length) + " bytes");
+        }
+        var reply = new byte[length];
+        in.readFully(reply);
+        return ByteBuffer.wrap(reply);
+    }
+}
