@@ -42,9 +42,10 @@ final class VolumeSelection {
         actions = Stream.of(Kind.SNAPSHOT, Kind.MOVE, Kind.DELETE).map(this::action).toList();
     }
 
-    /// Offers the actions in the palette.
+    /// Offers the actions in the palette, while the pool stays selected.
     void offer() {
         actions.forEach(context::offer);
+        context.lifetime().follow(context.shell().selection().entity(), _ -> ticked.clear());
     }
 
     /// @param shown until the page is closed

@@ -134,7 +134,6 @@ final class VolumeTab {
                         selection.selectAll(messages, shown), selection.menu(messages, shown));
         var page = DetailPage.of(bar, list);
         page.addEventHandler(KeyEvent.KEY_PRESSED, selection::handleKey);
-        shown.atEnd(() -> selection.list(List.of()));
         return page;
     }
 
