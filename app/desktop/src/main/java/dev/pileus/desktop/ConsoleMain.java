@@ -8,9 +8,11 @@ import dev.pileus.desktop.settings.Settings.ConfigDirectory;
 import dev.pileus.desktop.shell.Notice;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.ShellWindow;
+import dev.pileus.desktop.theme.Look;
 import dev.pileus.desktop.theme.Tone;
 import dev.pileus.desktop.wizards.connect.ConnectServices;
 import dev.pileus.model.connections.Target;
+import dev.pileus.model.store.ClusterImage;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.ZoneId;
@@ -29,6 +31,8 @@ public final class ConsoleMain {
     private ConsoleMain() {}
 
     public static void main(String[] arguments) {
+        // initializes Jackson on another processor while the options are parsed
+        Thread.ofPlatform().name("preload").daemon().start(ClusterImage::nothing);
         var options = new CommandLineOptions();
         var commandLine = new CommandLine(options);
         try {
@@ -52,6 +56,7 @@ public final class ConsoleMain {
     private static void start(CommandLineOptions options) throws StartException {
         var directory = ConfigDirectory.ofThisUser();
         var clock = Clock.system(ZoneId.systemDefault());
+        startScreen(options, clock, Look::loadFonts);
         ConnectServices services;
         try {
             services = ConnectServices.in(directory, clock);
@@ -62,7 +67,7 @@ public final class ConsoleMain {
         var settings = Settings.in(directory);
         // JavaFX takes about as long to start as a cluster to answer
         var console = new FutureTask<>(() -> new Console(options, settings, services, clock));
-        startScreen(options, clock, console);
+        FxThread.run(console);
         var window = new FutureTask<>(() -> result(console).createWindow(new Stage()));
         FxThread.run(window);
         if (options.socketFromStdin()) {

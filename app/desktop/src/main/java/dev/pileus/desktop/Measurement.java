@@ -39,11 +39,11 @@ final class Measurement {
     private static final int WARM_UP = 60;
 
     private static final double MILLION = 1e6;
-    private static final double MEBIBYTE = 1 << 20;
 
     private static final int GOAL_OF_A_FRAME = 16;
     private static final int GOAL_OF_THE_FIRST_MAP = 2_000;
     private static final int GOAL_OF_MEMORY = 350;
+    private static final String INSTANCES = "#table-instances";
 
     private final Shell shell;
     private final Scene scene;
@@ -74,18 +74,14 @@ final class Measurement {
                         () -> show(View.Place.MAP),
                         this::zoom,
                         () -> ((Labeled) node("#zoom")).getText()));
-        phases.add(
-                new Phase(
-                        "instances, scrolling",
-                        () -> show(View.Place.INSTANCES),
-                        this::scroll,
-                        () -> ((VirtualFlow<?>) table().lookup(".virtual-flow")).getPosition()));
+        phases.add(scrolling("storage", View.Place.STORAGE, "#pool-usage"));
+        phases.add(scrolling("instances", View.Place.INSTANCES, INSTANCES));
         phases.add(
                 new Phase(
                         "instances, filtering",
                         () -> {},
                         frame -> type("#filter", "web-12345", frame),
-                        () -> table().getItems().size()));
+                        () -> table(INSTANCES).getItems().size()));
         phases.add(
                 new Phase(
                         "search",
@@ -134,8 +130,8 @@ final class Measurement {
         return Objects.requireNonNull(scene.lookup(selector), selector);
     }
 
-    private TableView<?> table() {
-        return (TableView<?>) node("#table-instances");
+    private TableView<?> table(String selector) {
+        return (TableView<?>) node(selector);
     }
 
     /// From the whole cluster to full cards and back, one notch of the wheel in each frame.
@@ -170,8 +166,16 @@ final class Measurement {
                         null));
     }
 
-    private void scroll(int frame) {
-        table().scrollTo(frame * table().getItems().size() / (WARM_UP + FRAMES));
+    /// From the first row of a table to its last.
+    private Phase scrolling(String name, View.Place place, String selector) {
+        return new Phase(
+                name + ", scrolling",
+                () -> show(place),
+                frame -> {
+                    var table = table(selector);
+                    table.scrollTo(frame * table.getItems().size() / (WARM_UP + FRAMES));
+                },
+                () -> ((VirtualFlow<?>) node(selector).lookup(".virtual-flow")).getPosition());
     }
 
     /// One letter in each frame: frames in which nothing happens would flatter the median.
@@ -192,18 +196,19 @@ final class Measurement {
 
     /// The process is measured as it is: nobody collects garbage for a user.
     private static void memory() {
-        status("VmRSS:").ifPresent(now -> say("memory of the process", now, "MiB", GOAL_OF_MEMORY));
-        status("VmHWM:").ifPresent(peak -> say("  at its peak", peak, "MiB"));
+        status("VmRSS:").ifPresent(now -> say("memory of the process", now, "MB", GOAL_OF_MEMORY));
+        status("VmHWM:").ifPresent(peak -> say("  at its peak", peak, "MB"));
         System.gc();
         var used = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
-        say("  live objects", used / MEBIBYTE, "MiB");
+        say("  live objects", used / MILLION, "MB");
     }
 
-    /// An amount of memory of this process in MiB, where Linux tells.
+    /// An amount of memory of this process in MB, where Linux tells.
     private static OptionalDouble status(String field) {
         try (var lines = Files.lines(Path.of("/proc/self/status"))) {
             return lines.filter(line -> line.startsWith(field))
-                    .mapToDouble(line -> Long.parseLong(line.replaceAll("\\D", "")) / 1024.0)
+                    .mapToDouble(
+                            line -> Long.parseLong(line.replaceAll("\\D", "")) * 1024 / MILLION)
                     .findFirst();
         } catch (IOException elsewhere) {
             return OptionalDouble.empty();

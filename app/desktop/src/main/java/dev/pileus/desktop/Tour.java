@@ -21,6 +21,7 @@ import javafx.scene.canvas.Canvas;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Label;
 import javafx.scene.control.TabPane;
+import javafx.scene.control.TableView;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.input.InputMethodEvent;
 import javafx.stage.Stage;
@@ -64,7 +65,8 @@ final class Tour {
     /// @param tab of the inspector; empty: the first
     /// @param action opened over the view or in a window of its own; empty: none
     /// @param typed by the ids of fields
-    /// @param presses ids of buttons, or of fields in which Enter is pressed, one after the other
+    /// @param presses ids of buttons, of fields in which Enter is pressed, or of tables whose first
+    ///   row is selected, one after the other
     private record Shot(
             String name,
             View.Place view,
@@ -171,7 +173,7 @@ final class Tour {
                             .doing("instance.files")
                             .typing(Map.of("#files-path", "/etc"))
                             .pressing("#files-path"),
-                    new Shot("images", View.Place.IMAGES),
+                    new Shot("images", View.Place.IMAGES).pressing("#table-images"),
                     new Shot("image-import", View.Place.IMAGES)
                             .doing("image.import")
                             .typing(Map.of("#image-name", "debian/12", "#image-alias", "debian")),
@@ -272,10 +274,10 @@ final class Tour {
 
     private void press(String id) {
         var control = Objects.requireNonNull(front().lookup(id), id);
-        if (control instanceof ButtonBase button) {
-            button.fire();
-        } else {
-            control.fireEvent(new ActionEvent());
+        switch (control) {
+            case ButtonBase button -> button.fire();
+            case TableView<?> table -> table.getSelectionModel().selectFirst();
+            default -> control.fireEvent(new ActionEvent());
         }
     }
 

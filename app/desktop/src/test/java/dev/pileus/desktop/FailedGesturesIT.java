@@ -308,6 +308,7 @@ class FailedGesturesIT {
         window.click("#select-volume-logs");
         window.robot().push(KeyCode.DELETE);
         window.awaitSaid("Delete 2 volumes");
+        window.awaitSaid("old is in use");
         window.photograph("volumes-delete");
         var failure = user.confirm(Tone.DANGER);
         assertThat(volumes(user)).containsExactly("backup,m1", "cache,m1", "old," + home);

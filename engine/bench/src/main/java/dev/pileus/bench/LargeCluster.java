@@ -21,6 +21,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.KeyManagerFactory;
@@ -33,6 +34,7 @@ public final class LargeCluster {
     private static final char[] NO_PASSWORD = {};
     private static final int DOMAINS = 20;
     private static final int WARM_UP = 300;
+    private static final List<String> POOLS = List.of("default", "fast", "archive");
 
     private final Map<String, byte[]> answers;
 
@@ -55,6 +57,10 @@ public final class LargeCluster {
                                         .mapToObj(number -> instance(number, members))
                                         .toList()),
                         answer("/1.0/instances/NAME/state", state()),
+                        answer("/1.0/cluster/members/NAME/state", load()),
+                        answer(
+                                "/1.0/storage-pools",
+                                POOLS.stream().map(LargeCluster::pool).toList()),
                         answer("/1.0/resources", Map.of("cpu", Map.of("total", 32))));
     }
 
@@ -202,8 +208,21 @@ public final class LargeCluster {
         return Map.of("network", Map.of("eth0", Map.of("addresses", List.of(address))));
     }
 
+    private static Map<String, Object> pool(String name) {
+        return Map.of("name", name, "driver", "zfs", "status", "Created");
+    }
+
+    private static Map<String, Object> load() {
+        var usage = Map.of("space", Map.of("used", 300L << 30, "total", 1L << 40));
+        return Map.of(
+                "sysinfo",
+                Map.of("load_averages", List.of(4), "total_ram", 1L << 37, "free_ram", 1L << 36),
+                "storage_pools",
+                POOLS.stream().collect(Collectors.toMap(name -> name, _ -> usage)));
+    }
+
     private void answer(HttpExchange exchange) throws IOException {
-        var path = exchange.getRequestURI().getPath().replaceFirst("/web-\\d+/", "/NAME/");
+        var path = exchange.getRequestURI().getPath().replaceFirst("/(web-|m)\\d+/", "/NAME/");
         var body = answers.getOrDefault(path, envelope(List.of()));
         exchange.getRequestBody().readAllBytes();
         exchange.sendResponseHeaders(200, body.length);

@@ -143,9 +143,14 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
         return Phrase.of("definitions." + kind.word + (begun.isPresent() ? ".finish" : ".new"));
     }
 
+    /// The plan's dialog shows the last two.
     @Override
     protected List<Phrase> steps() {
-        return List.of(step(Page.COMMON), step(Page.MEMBERS));
+        return List.of(
+                step(Page.COMMON),
+                step(Page.MEMBERS),
+                Phrase.of("definitions.review"),
+                Phrase.of("definitions.create"));
     }
 
     @Override

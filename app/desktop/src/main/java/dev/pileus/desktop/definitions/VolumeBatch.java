@@ -1,6 +1,8 @@
 package dev.pileus.desktop.definitions;
 
+import dev.pileus.desktop.i18n.Messages;
 import dev.pileus.desktop.i18n.Phrase;
+import dev.pileus.desktop.plan.Remark;
 import dev.pileus.desktop.plan.StepPlan;
 import java.util.List;
 
@@ -40,6 +42,11 @@ record VolumeBatch(VolumeChange.Kind kind, List<VolumeChange> changes) implement
     @Override
     public Phrase failure(Step step) {
         return Phrase.of("definitions.volume." + kind.word() + ".failed", step.subject());
+    }
+
+    @Override
+    public List<Remark> cautions(Messages messages) {
+        return changes.stream().flatMap(change -> change.cautions(messages).stream()).toList();
     }
 
     @Override

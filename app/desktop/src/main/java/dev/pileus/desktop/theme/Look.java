@@ -20,6 +20,7 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.scene.Scene;
 import javafx.scene.paint.Color;
 import javafx.scene.text.Font;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
 /// How all windows look: theme and fonts, changeable while they are open. For the screen's thread.
 public final class Look {
@@ -35,6 +36,12 @@ public final class Look {
         this.language = new ReadOnlyObjectWrapper<>(language);
         this.palette = new ReadOnlyObjectWrapper<>(palette(theme));
         Application.setUserAgentStylesheet(theme.base());
+    }
+
+    /// Loads the list of installed fonts and the icon font, which the first window would wait for.
+    public static void loadFonts() {
+        Font.getFamilies();
+        Icons.of(MaterialDesignC.CHECK);
     }
 
     public ReadOnlyObjectProperty<Theme> theme() {

@@ -65,6 +65,9 @@ public record LeftoverInstances(
     }
 
     private static List<InstanceKey> keys(List<Instance> instances) {
+        if (instances.isEmpty()) {
+            return List.of(); // as on nearly every member of a large cluster
+        }
         return ProjectOrders.of(instances).getFirst().stream().map(InstanceKey::of).toList();
     }
 
