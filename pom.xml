@@ -30,7 +30,7 @@
     <skip.integration>${skipTests}</skip.integration>
     <java.release>25</java.release>
     <!-- JVMs of tests live for a minute: the quick compiler does -->
-    <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
+    <test.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.compiler>
     <!-- side by side: most of their time goes into waiting for elections and time limits; each JVM has clusters of its own -->
     <test.forks>2</test.forks>
     <!-- programs set it to target/app and name the dependency plugin: one folder for the class path -->

@@ -122,7 +122,9 @@ final class Tour {
                     new Shot("add-member", View.Place.MAP)
                             .doing("member.add")
                             .typing(Map.of("#join-name", "m4")),
-                    new Shot("remove-member", View.Place.MAP).of(MEMBER).doing("member.remove"),
+                    new Shot("remove-member", View.Place.MAP)
+                            .of(new Entity.Member("m3"))
+                            .doing("member.remove"),
                     new Shot("storage", View.Place.STORAGE).of(POOL).on("usage"),
                     new Shot("storage-new", View.Place.STORAGE)
                             .doing("pool.create")

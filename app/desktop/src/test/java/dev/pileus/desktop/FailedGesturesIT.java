@@ -6,10 +6,12 @@ import static org.awaitility.Awaitility.await;
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.desktop.actions.Entity;
+import dev.pileus.desktop.shell.Notice;
 import dev.pileus.desktop.theme.Tone;
+import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.GuestImage;
+import dev.pileus.testkit.ImageServer;
 import dev.pileus.testkit.IncusCluster;
-import dev.pileus.testkit.OwnCluster;
 import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealContainers;
@@ -20,15 +22,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Gestures on instances, volumes and images of a project other than the default one are cancelled,
-/// refused, sent to a dead member, and tried again.
+/// Gestures on instances, volumes, images and other definitions, mostly of projects other than the
+/// default one, are cancelled, refused, sent to a dead member, and tried again.
 @RealIncus
 @RealPileus
 @RealContainers
@@ -41,38 +46,50 @@ class FailedGesturesIT {
 
     @TempDir private Path settings;
 
+    @TempDir private Path published;
+
     @Test
-    void recoverOnIncus(@OwnCluster IncusCluster incus) throws Exception {
-        recover(incus);
+    void recoverOnIncus(PileusCluster other) throws Exception {
+        recover(IncusCluster::start, other);
     }
 
     @Test
-    void recoverOnPileus(@OwnCluster PileusCluster pileus) throws Exception {
-        recover(pileus);
+    void recoverOnPileus(IncusCluster other) throws Exception {
+        recover(PileusCluster::start, other);
     }
 
-    private void recover(RealCluster cluster) throws Exception {
-        cluster.client("project", "create", PROJECT, "-c", "features.images=false");
-
-        try (var window =
-                LiveConsole.on(
-                        cluster,
-                        settings,
-                        image -> image.definitions().project(PROJECT).isPresent())) {
-            window.pick("#project", "project-" + PROJECT);
-            Desktop.act(() ->
-                    window.console().shell().selection().select(new Entity.StoragePool("default")));
-            window.openTab("volumes");
-            var user =
-                    new ProjectUser(
-                            cluster, window, cluster.clusterMember("m2").isLeader() ? "m3" : "m2");
-            changesAnInstance(user);
-            changesAVolume(user);
+    private void recover(Function<ClusterOptions, RealCluster> start, RealCluster other)
+            throws Exception {
+        try (var images = new ImageServer(published);
+                var cluster =
+                        start.apply(
+                                ClusterOptions.size(3).environment(images.trustingEnvironment()));
+                var window = new LiveConsole(Desktop.fresh(settings))) {
+            cluster.client("project", "create", PROJECT, "-c", "features.images=false");
+            window.connect(other.issueTrustToken("gestures"), "far");
+            window.connect(
+                    cluster.socket("m1"),
+                    image -> image.definitions().project(PROJECT).isPresent());
+            var home = cluster.clusterMember("m2").isLeader() ? "m3" : "m2";
+            var user = new ProjectUser(cluster, window, home, PROJECT);
+            var definitions = new DefinitionGestures(user, images, other, published);
             namesAnImage(user, settings);
             createsAProject(user);
-            worksOnADeadMember(user, settings);
+            definitions.recover();
+
+            window.pick("#project", "project-" + PROJECT);
+            showVolumes(window);
+            changesAnInstance(user);
+            changesAVolume(user);
+            worksOnADeadMember(user, definitions, settings);
             changesSeveralVolumes(user);
         }
+    }
+
+    private static void showVolumes(LiveConsole window) {
+        Desktop.act(() ->
+                window.console().shell().selection().select(new Entity.StoragePool("default")));
+        window.openTab("volumes");
     }
 
     private static void changesAnInstance(ProjectUser user) {
@@ -193,11 +210,14 @@ class FailedGesturesIT {
                 "project delete blue");
     }
 
-    private static void worksOnADeadMember(ProjectUser user, Path folder) throws IOException {
+    private static void worksOnADeadMember(
+            ProjectUser user, DefinitionGestures definitions, Path folder) throws IOException {
         var cluster = user.cluster();
         var window = user.window();
         var home = user.home();
         furnish(user);
+        definitions.furnish();
+        var others = definitions.whileAMemberIsDown();
         cluster.killDaemon(home);
         window.awaitCondition(home, MemberStatus.OFFLINE);
 
@@ -212,7 +232,8 @@ class FailedGesturesIT {
                                 () -> user.volume("snapshot", "logs", "friday"),
                                 () -> user.volume("delete", "doomed"),
                                 () -> user.volume("detach", "lent"),
-                                () -> user.attach("old"))
+                                () -> user.attach("old"),
+                                () -> create(user, "late"))
                         .map(gesture -> {
                             gesture.run();
                             return user.confirm(Tone.DANGER);
@@ -222,6 +243,16 @@ class FailedGesturesIT {
         window.awaitNotice("GET /1.0/instances/web/snapshots");
         importsAnImage(user, folder);
         assertThat(user.offeredFor("runner")).doesNotContain("instance.stop", "instance.freeze");
+        assertThat(user.offeredFor("web")).doesNotContain("instance.start");
+        var refused = new ArrayList<Notice>();
+        for (var gesture : others) {
+            gesture.run();
+            Optional.of(user.confirm())
+                    .filter(one -> one.tone() != Tone.OK)
+                    .ifPresent(refused::add);
+        }
+        definitions.editsWhileAMemberIsDown();
+        showVolumes(window);
 
         cluster.startDaemon(home);
         cluster.awaitOnline();
@@ -231,17 +262,33 @@ class FailedGesturesIT {
                 .ignoreExceptions()
                 .untilAsserted(() -> user.client("config set web user.back=yes"));
         failures.forEach(user::retry);
+        refused.forEach(user::retry);
+        definitions.verify();
         user.act("freeze", "runner");
         user.confirm(Tone.OK);
         assertThat(user.client(INSTANCES).lines())
                 .containsExactly(
-                        "new,STOPPED,0", "runner,FROZEN,0", "spare,STOPPED,0", "web,STOPPED,1");
+                        "late,RUNNING,0",
+                        "new,STOPPED,0",
+                        "runner,FROZEN,0",
+                        "spare,STOPPED,0",
+                        "web,STOPPED,1");
         assertThat(user.client("storage list -f csv")).doesNotContain("unused");
         user.client("resume runner");
         user.client("storage volume delete default lent");
         assertThat(volumes(user))
                 .map(line -> line.replace("," + home, ""))
                 .containsExactly("backup", "cache", "logs", "old");
+    }
+
+    private static void create(ProjectUser user, String name) {
+        var window = user.window();
+        window.run("instance.create");
+        window.type("#instance-name", name);
+        window.type("#instance-image", RealCluster.IMAGE);
+        window.type("#instance-settings", "security.privileged=true");
+        window.choose("#instance-target", user.home());
+        window.choose("#instance-pool", "default");
     }
 
     /// The other members take it.
@@ -308,7 +355,7 @@ class FailedGesturesIT {
         window.click("#select-volume-logs");
         window.robot().push(KeyCode.DELETE);
         window.awaitSaid("Delete 2 volumes");
-        window.awaitSaid("old is in use");
+        window.awaitSaid("old (shop) is in use");
         window.photograph("volumes-delete");
         var failure = user.confirm(Tone.DANGER);
         assertThat(volumes(user)).containsExactly("backup,m1", "cache,m1", "old," + home);

@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 /// Makes gestures on the instances and volumes of one project, which has an instance `web`.
 ///
 /// @param home the member that has the instances and volumes; not the leader
-record ProjectUser(RealCluster cluster, LiveConsole window, String home) {
+/// @param project in which commands of the stock client run
+record ProjectUser(RealCluster cluster, LiveConsole window, String home, String project) {
     static final String PROJECT = "shop";
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
@@ -30,6 +31,11 @@ record ProjectUser(RealCluster cluster, LiveConsole window, String home) {
     /// @param obstacle command after which the server refuses
     /// @param remedy command that removes the obstacle
     void refused(Runnable gesture, String state, String obstacle, String remedy) {
+        refused(gesture, state, () -> client(obstacle), () -> client(remedy));
+    }
+
+    /// The same where more than a command is needed.
+    void refused(Runnable gesture, String state, Runnable obstacle, Runnable remedy) {
         var before = client(state);
         gesture.run();
         await("a dialog").atMost(TIMEOUT).until(() -> window.shows(".dialog-card"));
@@ -37,9 +43,9 @@ record ProjectUser(RealCluster cluster, LiveConsole window, String home) {
 
         gesture.run();
         await("a dialog").atMost(TIMEOUT).until(() -> window.shows(".dialog-card"));
-        client(obstacle);
+        obstacle.run();
         var failure = confirm(Tone.DANGER);
-        client(remedy);
+        remedy.run();
         assertThat(client(state)).isEqualTo(before);
 
         retry(failure);
@@ -53,13 +59,18 @@ record ProjectUser(RealCluster cluster, LiveConsole window, String home) {
 
     /// Confirms the open dialog, and returns the notice of the outcome.
     Notice confirm(Tone expected) {
+        var outcome = confirm();
+        assertThat(outcome.tone()).as("%s", window.notices()).isEqualTo(expected);
+        return outcome;
+    }
+
+    /// The same with any outcome.
+    Notice confirm() {
         await("a dialog").atMost(TIMEOUT).until(() -> window.shows(".dialog-card"));
         window.dismissNotices();
         window.click(window.shows("#plan-run") ? "#plan-run" : "#wizard-next");
         window.awaitShown("an outcome", () -> outcome().isPresent());
-        var outcome = outcome().orElseThrow();
-        assertThat(outcome.tone()).as("%s", window.notices()).isEqualTo(expected);
-        return outcome;
+        return outcome().orElseThrow();
     }
 
     private Optional<Notice> outcome() {
@@ -130,6 +141,6 @@ record ProjectUser(RealCluster cluster, LiveConsole window, String home) {
     }
 
     String client(String command) {
-        return cluster.client((command + " --project " + PROJECT).split(" ", -1));
+        return cluster.client((command + " --project " + project).split(" ", -1));
     }
 }

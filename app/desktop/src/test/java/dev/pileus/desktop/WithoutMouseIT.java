@@ -1,11 +1,15 @@
 package dev.pileus.desktop;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import dev.pileus.testkit.GuestImage;
 import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealContainers;
 import dev.pileus.testkit.RealPileus;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import javafx.event.Event;
 import javafx.scene.input.KeyCode;
@@ -173,6 +177,66 @@ class WithoutMouseIT {
             assertThat(cluster.client("list", "-c", "L", "-f", "csv")).doesNotContain("m1");
         }
         cluster.tidy();
+    }
+
+    @Test
+    @RealContainers
+    void poolsVolumesNetworksAndImagesAreMadeByKeys(PileusCluster cluster) throws Exception {
+        var bridge = "keys" + ProcessHandle.current().pid();
+        var file = GuestImage.write(Desktop.fresh(settings));
+        Files.write(file, new byte[512], StandardOpenOption.APPEND); // another fingerprint
+        try (var window =
+                LiveConsole.on(
+                        cluster, settings, image -> !image.definitions().pools().isEmpty())) {
+            define(window, "new storage pool", "keys");
+            window.awaitNotice("There is a storage pool “keys” now.");
+            window.awaitImage(
+                    "the pool",
+                    TIMEOUT,
+                    image ->
+                            image.definitions()
+                                    .pool("keys")
+                                    .filter(pool -> pool.status().equals("Created"))
+                                    .isPresent());
+            find("keys");
+            find("new volume");
+            window.awaitClickable("#volume-name");
+            write(window, "#volume-name", "typed");
+            press(KeyCode.ENTER);
+            await("the volume")
+                    .atMost(TIMEOUT)
+                    .until(() ->
+                            cluster.client("storage", "volume", "list", "keys").contains("typed"));
+
+            define(window, "new network", bridge);
+            window.awaitNotice(bridge);
+
+            find("import an image");
+            window.awaitClickable("#image-published");
+            reach(window, "#image-from-file");
+            press(KeyCode.SPACE);
+            write(window, "#image-file", file.toString());
+            write(window, "#image-alias", "typed");
+            press(KeyCode.ENTER);
+            window.awaitNotice("is there.");
+        }
+        cluster.client("image", "delete", "typed");
+        cluster.client("network", "delete", bridge);
+        cluster.client("storage", "volume", "delete", "keys", "typed");
+        cluster.client("storage", "delete", "keys");
+    }
+
+    /// Goes through the wizard of a pool or a network, and its plan.
+    private void define(LiveConsole window, String command, String name) {
+        find(command);
+        window.awaitClickable("#definition-name");
+        write(window, "#definition-name", name);
+        press(KeyCode.ENTER);
+        window.awaitClickable("#grid-fill-down");
+        press(KeyCode.ENTER);
+        window.awaitClickable("#plan-run");
+        reach(window, "#plan-run");
+        press(KeyCode.SPACE);
     }
 
     private static void awaitDomain(LiveConsole window, String domain) {

@@ -24,6 +24,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import okhttp3.RequestBody;
 import okhttp3.Response;
 
@@ -37,6 +38,8 @@ public final class FileCalls {
 
     /// Lookups at the same time.
     private static final int AT_ONCE = 16;
+
+    private static final int PROBE_SIZE = 1 << 16;
 
     private static final List<String> PRODUCTS = List.of("X-Incus-", "X-LXD-");
     private static final Entry UNKNOWN =
@@ -163,30 +166,50 @@ public final class FileCalls {
     ///
     /// @return the path itself unless it is a symbolic link
     public String follow(String path) {
-        var place = path;
-        for (int links = 0; links < MOST_LINKS; links++) {
-            if (stat(place).filter(entry -> entry.type().equals("symlink")).isEmpty()) {
-                return place;
-            }
-            var target = new ByteArrayOutputStream();
-            new Transfer(calls, file("GET", place)).fetch(target, _ -> {});
-            place = resolved(place, target.toString(StandardCharsets.UTF_8));
-        }
-        return place;
+        return isLink(path) ? realPath(path) : path;
     }
 
-    /// Where a link leads that stands at `place`.
-    private static String resolved(String place, String target) {
-        var parts = new ArrayDeque<String>();
-        var whole = target.startsWith("/") ? target : place + "/../" + target;
-        for (var part : whole.split("/", -1)) {
-            if (part.equals("..")) {
-                parts.pollLast();
-            } else if (!part.isEmpty() && !part.equals(".")) {
-                parts.addLast(part);
+    /// Returns a path without symbolic links, `.` and `..`. It need not exist. Takes a request for
+    /// each of its names.
+    public String realPath(String path) {
+        var real = new ArrayDeque<String>();
+        var rest = new ArrayDeque<>(names(path));
+        int links = 0;
+        while (!rest.isEmpty()) {
+            var name = rest.removeFirst();
+            if (name.equals("..")) {
+                real.pollLast();
+                continue;
+            }
+            real.addLast(name);
+            var place = "/" + String.join("/", real);
+            if (links < MOST_LINKS && isLink(place)) {
+                links++;
+                var target = readLink(place);
+                real.removeLast();
+                if (target.startsWith("/")) {
+                    real.clear();
+                }
+                names(target).reversed().forEach(rest::addFirst);
             }
         }
-        return "/" + String.join("/", parts);
+        return "/" + String.join("/", real);
+    }
+
+    private static List<String> names(String path) {
+        return Stream.of(path.split("/", -1))
+                .filter(name -> !name.isEmpty() && !name.equals("."))
+                .toList();
+    }
+
+    private boolean isLink(String path) {
+        return stat(path).filter(entry -> entry.type().equals("symlink")).isPresent();
+    }
+
+    private String readLink(String path) {
+        var target = new ByteArrayOutputStream();
+        new Transfer(calls, file("GET", path)).fetch(target, _ -> {});
+        return target.toString(StandardCharsets.UTF_8);
     }
 
     /// Fetches a file.
@@ -209,8 +232,8 @@ public final class FileCalls {
     /// The content goes to a temporary file, which is renamed when it is complete: an upload that
     /// breaks off leaves the old file as it was. As with `sed -i`, hard links and extended
     /// attributes stay with the old file. What cannot be replaced by renaming, such as a mount
-    /// point, a setuid program or a file in `/proc`, is overwritten in place. Devices and pipes are
-    /// refused.
+    /// point or a file in `/proc`, is overwritten in place. Devices, pipes, and programs with the
+    /// setuid or setgid bit are refused.
     ///
     /// @param progress hears how many bytes have left
     /// @throws UncheckedIOException when it cannot be read
@@ -218,7 +241,9 @@ public final class FileCalls {
         var content = Transfer.file(source, progress);
         var present = stat(path);
         if (present.isEmpty()) {
-            create(path, content, ownedByRoot("file", mode(source)));
+            var entry = ownedByRoot("file", mode(source));
+            create(path, entry);
+            fill(path, content, entry);
         } else if (!replace(path, content, present.get())) {
             write(path, Transfer.file(source, progress), present.get());
         }
@@ -228,9 +253,10 @@ public final class FileCalls {
     private boolean replace(String path, RequestBody content, Entry present) {
         var temporary =
                 path.substring(0, path.lastIndexOf('/') + 1) + ".pileus-" + UUID.randomUUID();
-        if (!present.type().equals("file") || !createIfAllowed(temporary, content, present)) {
+        if (!present.type().equals("file") || !createIfAllowed(temporary, present)) {
             return false;
         }
+        fill(temporary, content, present);
         boolean renamed = false;
         try {
             var sftp =
@@ -249,27 +275,53 @@ public final class FileCalls {
     }
 
     /// Returns false if the folder takes no new files.
-    private boolean createIfAllowed(String path, RequestBody content, Entry entry) {
+    private boolean createIfAllowed(String path, Entry entry) {
         try {
-            create(path, content, entry);
+            create(path, entry);
             return true;
         } catch (ClientException failure) {
-            if (failure.failure() instanceof Failure.Refused refused
-                    && CLOSED_FOLDER.matcher(refused.text()).find()) {
+            // only the end: Incus quotes the path before it, which may contain any of the words
+            if (failure.failure() instanceof Failure.Refused(var _, var text)
+                    && CLOSED_FOLDER.matcher(text.substring(text.lastIndexOf(':') + 1)).find()) {
                 return false;
             }
             throw failure;
         }
     }
 
-    /// Deletes the file again unless all of it arrives.
-    private void create(String path, RequestBody content, Entry entry) {
+    /// Creates an empty file. Servers set a mode only after the content, which everybody could read
+    /// until then.
+    private void create(String path, Entry entry) {
+        fill(path, EMPTY, entry);
+    }
+
+    /// Writes a new file, and deletes it unless all of it arrives.
+    private void fill(String path, RequestBody content, Entry entry) {
         try {
             write(path, content, entry);
         } catch (RuntimeException incomplete) {
+            var failure = explain(incomplete, path, entry);
             discard(path);
-            throw incomplete;
+            throw failure;
         }
+    }
+
+    /// Incus and LXD hang up when the disk fills, and their answer is lost with the connection.
+    /// They repeat it for a piece that is small enough to be sent at once.
+    private RuntimeException explain(RuntimeException failure, String path, Entry entry) {
+        if (failure instanceof ClientException lost
+                && lost.failure() instanceof Failure.ConnectionLost
+                && !Thread.currentThread().isInterrupted()) {
+            var headers = new HashMap<>(headers(entry));
+            PRODUCTS.forEach(product -> headers.put(product + "write", "append"));
+            try {
+                var piece = RequestBody.create(new byte[PROBE_SIZE], Transfer.OCTETS);
+                new Transfer(calls, file("POST", path)).put(piece, headers);
+            } catch (ClientException again) {
+                return again.failure() instanceof Failure.Refused ? again : failure;
+            }
+        }
+        return failure;
     }
 
     private void write(String path, RequestBody content, Entry entry) {

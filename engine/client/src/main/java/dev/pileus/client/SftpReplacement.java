@@ -25,7 +25,7 @@ final class SftpReplacement {
     private static final int ATTR_PERMISSIONS = 4;
     private static final int S_IFMT = 0170000;
     private static final int S_IFREG = 0100000;
-    private static final int SETUID_SETGID_STICKY = 07000;
+    private static final int SETUID_SETGID = 06000;
     private static final int LONGEST_PACKET = 1 << 16;
 
     private final Socket socket;
@@ -46,8 +46,8 @@ final class SftpReplacement {
 
     /// Renames a file atomically over a regular file.
     ///
-    /// @return false, with nothing changed, if the target is a mount point, or has mode bits that
-    ///   Incus and LXD cannot set
+    /// @return false, with nothing changed, if the target is a mount point
+    /// @throws RefusedException also if it has mode bits that Incus and LXD cannot set
     boolean replace(String target, String replacement) throws IOException {
         try {
             exchange(FXP_INIT, VERSION);
@@ -55,7 +55,10 @@ final class SftpReplacement {
             if ((mode & S_IFMT) != S_IFREG) {
                 throw new RefusedException(target + " is not a regular file");
             }
-            return (mode & SETUID_SETGID_STICKY) == 0 && rename(replacement, target);
+            if ((mode & SETUID_SETGID) != 0) {
+                throw new RefusedException(target + " would lose its setuid or setgid bit");
+            }
+            return rename(replacement, target);
         } catch (BufferUnderflowException truncated) {
             throw new IOException("Truncated SFTP packet", truncated);
         }

@@ -16,7 +16,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,9 +76,10 @@ class FileCallsIT {
             assertThat(shell(cluster, "busybox stat -c %i /small/note")).isNotEqualTo(inode);
 
             shell(cluster, "echo old > /setuid; busybox chmod 4750 /setuid");
-            files.upload(small, "/setuid", _ -> {});
+            assertThatThrownBy(() -> files.upload(small, "/setuid", _ -> {}))
+                    .hasMessageContaining("would lose its setuid");
             assertThat(shell(cluster, "busybox stat -c %a /setuid; cat /setuid"))
-                    .isEqualTo("4750\nnew");
+                    .isEqualTo("4750\nold");
 
             shell(cluster, "busybox mkfifo /pipe");
             assertThatThrownBy(() -> files.upload(small, "/pipe", _ -> {}))
@@ -84,6 +87,9 @@ class FileCallsIT {
             assertThat(shell(cluster, "busybox stat -c %F /pipe")).isEqualTo("fifo");
 
             overwritesAMountPoint(cluster, files, small);
+            tellsOfAFullDisk(cluster, files);
+            followsLinksInLinkedFolders(cluster, files);
+            hidesWhatIsBeingWritten(cluster, files);
             if (canLoseOne) {
                 survivesTheLossOfTheMember(cluster, files, home);
             }
@@ -100,6 +106,42 @@ class FileCallsIT {
         assertThatThrownBy(() -> files.delete("/small/bound")).isInstanceOf(ClientException.class);
         assertThat(shell(cluster, "cat /small/real")).isEqualTo("new");
         assertThat(files.list("/small")).containsOnlyKeys("bound", "note", "real");
+    }
+
+    /// The folder's name is a word of another refusal.
+    private void tellsOfAFullDisk(RealCluster cluster, FileCalls files) throws IOException {
+        var note = "/small/permissions/note";
+        shell(cluster, "mkdir /small/permissions; echo old > " + note);
+        for (int size : List.of(100_000, 8 << 20)) {
+            var content = Files.write(here.resolve("content"), new byte[size]);
+            assertThatThrownBy(() -> files.upload(content, note, _ -> {}))
+                    .hasMessageMatching("(?i).*no space left.*");
+            assertThat(shell(cluster, "cat " + note)).isEqualTo("old");
+        }
+    }
+
+    private static void followsLinksInLinkedFolders(RealCluster cluster, FileCalls files) {
+        shell(
+                cluster,
+                "mkdir -p /usr/code/app /usr/share; : > /usr/share/c; busybox ln -s usr/code /code;"
+                        + " busybox ln -s ../../share/c /usr/code/app/c");
+        assertThat(files.follow("/code/app/c")).isEqualTo("/usr/share/c");
+        assertThat(files.realPath("/code/../none")).isEqualTo("/usr/none");
+    }
+
+    private void hidesWhatIsBeingWritten(RealCluster cluster, FileCalls files) throws IOException {
+        shell(cluster, "mkdir /keys; : > /keys/key; busybox chmod 600 /keys/key");
+        var content = Files.write(here.resolve("content"), new byte[16 << 20]);
+        var modes = new AtomicReference<>("");
+        files.upload(
+                content,
+                "/keys/key",
+                sent -> {
+                    if (sent == 15 << 20) {
+                        modes.set(shell(cluster, "busybox stat -c %a /keys/.pileus-*"));
+                    }
+                });
+        assertThat(modes).hasValue("600");
     }
 
     private void survivesTheLossOfTheMember(RealCluster cluster, FileCalls files, String home)

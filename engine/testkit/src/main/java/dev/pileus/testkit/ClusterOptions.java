@@ -15,12 +15,14 @@ import java.util.Map;
 /// @param offlineThreshold without a heartbeat for so long a member counts as offline; the peers
 ///   take 11 s and more
 /// @param config server configuration, set before the others join
+/// @param environment further variables of the daemons
 public record ClusterOptions(
         List<String> members,
         Map<String, String> failureDomains,
         Map<String, List<String>> groups,
         Duration offlineThreshold,
-        Map<String, String> config) {
+        Map<String, String> config,
+        Map<String, String> environment) {
     /// The least that the peers accept.
     public static final Duration SHORTEST_OFFLINE_THRESHOLD = Duration.ofSeconds(11);
 
@@ -29,6 +31,7 @@ public record ClusterOptions(
         failureDomains = Map.copyOf(failureDomains);
         groups = Map.copyOf(groups);
         config = Map.copyOf(config);
+        environment = Map.copyOf(environment);
         if (members.isEmpty()) {
             throw new IllegalArgumentException("A cluster needs a member");
         }
@@ -39,7 +42,12 @@ public record ClusterOptions(
 
     public static ClusterOptions of(String... members) {
         return new ClusterOptions(
-                List.of(members), Map.of(), Map.of(), SHORTEST_OFFLINE_THRESHOLD, Map.of());
+                List.of(members),
+                Map.of(),
+                Map.of(),
+                SHORTEST_OFFLINE_THRESHOLD,
+                Map.of(),
+                Map.of());
     }
 
     /// Members `m1` to `mN`.
@@ -53,21 +61,37 @@ public record ClusterOptions(
 
     public ClusterOptions failureDomain(String member, String domain) {
         return new ClusterOptions(
-                members, with(failureDomains, member, domain), groups, offlineThreshold, config);
+                members,
+                with(failureDomains, member, domain),
+                groups,
+                offlineThreshold,
+                config,
+                environment);
     }
 
     public ClusterOptions group(String group, String... members) {
         var changed = with(groups, group, List.of(members));
-        return new ClusterOptions(this.members, failureDomains, changed, offlineThreshold, config);
+        return new ClusterOptions(
+                this.members, failureDomains, changed, offlineThreshold, config, environment);
     }
 
     public ClusterOptions offlineThreshold(Duration threshold) {
-        return new ClusterOptions(members, failureDomains, groups, threshold, config);
+        return new ClusterOptions(members, failureDomains, groups, threshold, config, environment);
     }
 
     public ClusterOptions config(String key, String value) {
         return new ClusterOptions(
-                members, failureDomains, groups, offlineThreshold, with(config, key, value));
+                members,
+                failureDomains,
+                groups,
+                offlineThreshold,
+                with(config, key, value),
+                environment);
+    }
+
+    public ClusterOptions environment(Map<String, String> variables) {
+        return new ClusterOptions(
+                members, failureDomains, groups, offlineThreshold, config, variables);
     }
 
     /// The groups of a member, `default` first.

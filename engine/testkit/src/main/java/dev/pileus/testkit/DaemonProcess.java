@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,13 +42,14 @@ final class DaemonProcess {
     private @Nullable Process process;
     private @Nullable Instant restartedAt;
 
-    DaemonProcess(Peer peer, Path root, String name) {
+    DaemonProcess(Peer peer, Path root, String name, Map<String, String> variables) {
         this.name = name;
         this.port = FreePorts.free();
         this.stateDir = root.resolve(name);
         this.logFile = root.resolve(name + ".log");
         this.command = peer.daemonCommand(stateDir, logFile);
-        this.environment = peer.daemonEnvironment(root, stateDir);
+        this.environment = new HashMap<>(peer.daemonEnvironment(root, stateDir));
+        environment.putAll(variables);
     }
 
     synchronized PeerMember member() {

@@ -49,7 +49,11 @@ public abstract sealed class RealCluster implements AutoCloseable
         this.options = options;
         HostTraces.eraseAbandoned();
         this.traces = HostTraces.inNewDirectory();
-        options.members().forEach(name -> daemons.put(name, new DaemonProcess(peer, root(), name)));
+        options.members()
+                .forEach(name ->
+                        daemons.put(
+                                name,
+                                new DaemonProcess(peer, root(), name, options.environment())));
     }
 
     /// Forms a cluster of a peer. In rare cases one of their daemons ends while it joins. That says
@@ -226,7 +230,8 @@ public abstract sealed class RealCluster implements AutoCloseable
     /// Starts a daemon that belongs to no cluster yet, for tests of joining. From then on it is one
     /// of [#members()], and it ends with the cluster.
     public PeerMember startNewcomer(String name) {
-        if (daemons.putIfAbsent(name, new DaemonProcess(peer, root(), name)) != null) {
+        if (daemons.putIfAbsent(name, new DaemonProcess(peer, root(), name, options.environment()))
+                != null) {
             throw new IllegalArgumentException("There is a member " + name + " already");
         }
         startDaemon(name);

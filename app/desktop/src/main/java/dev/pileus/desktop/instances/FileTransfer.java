@@ -97,6 +97,14 @@ final class FileTransfer {
         return String.valueOf(path.getFileName());
     }
 
+    /// Makes a folder. Incus would report success for a name that is taken.
+    void makeFolder(String path) throws FileAlreadyExistsException {
+        if (files.stat(path).isPresent()) {
+            throw new FileAlreadyExistsException(path);
+        }
+        files.makeFolder(path);
+    }
+
     /// What has arrived.
     ///
     /// @param missing links, and what the instance did not give, such as sockets
@@ -117,7 +125,8 @@ final class FileTransfer {
     /// @throws FileAlreadyExistsException where a folder would be replaced
     Downloaded download(String wanted, Path target) throws IOException {
         var source = files.follow(wanted);
-        boolean isFolder = files.stat(source).filter(Entry::isFolder).isPresent();
+        var entry = files.stat(source);
+        boolean isFolder = entry.filter(Entry::isFolder).isPresent();
         if (Files.isDirectory(target) || (isFolder && Files.exists(target))) {
             throw new FileAlreadyExistsException(target.toString());
         }
@@ -129,6 +138,9 @@ final class FileTransfer {
                 downloadFolder(source, part, missing);
             } else {
                 files.download(source, part, progress.apply(name(target)));
+                if (entry.isPresent()) {
+                    keepMode(entry.get(), part);
+                }
             }
             return new Downloaded(
                     Files.move(part, target, StandardCopyOption.REPLACE_EXISTING), missing);
@@ -158,21 +170,31 @@ final class FileTransfer {
 
     /// Deletes files, and folders with all that is in them. Links go, what they lead to stays.
     ///
-    /// @return how many there were
-    int delete(List<String> wanted) {
-        int deleted = 0;
+    /// @param disks where volumes and folders of the host are mounted
+    /// @return why nothing was deleted; empty when all was
+    Optional<Phrase> delete(List<String> wanted, List<String> disks) {
+        var mounts = disks.stream().map(files::realPath).toList();
+        for (var path : mounts.isEmpty() ? List.<String>of() : wanted) {
+            if (files.stat(path).filter(Entry::isFolder).isPresent()) {
+                var prefix = within(files.realPath(path), "");
+                var mount = mounts.stream().filter(one -> (one + "/").startsWith(prefix)).findAny();
+                if (mount.isPresent()) {
+                    return Optional.of(Phrase.of("instances.files.mounted", mount.get()));
+                }
+            }
+        }
+        delete(wanted);
+        return Optional.empty();
+    }
+
+    private void delete(List<String> wanted) {
+
         for (var path : wanted) {
             if (files.stat(path).filter(Entry::isFolder).isPresent()) {
-                deleted +=
-                        delete(
-                                files.list(path).keySet().stream()
-                                        .map(name -> within(path, name))
-                                        .toList());
+                delete(files.list(path).keySet().stream().map(name -> within(path, name)).toList());
             }
             files.delete(path);
-            deleted++;
         }
-        return deleted;
     }
 
     private void downloadFolder(String source, Path target, List<String> missing)
@@ -186,7 +208,19 @@ final class FileTransfer {
             } else if (entry.getValue().type().equals("symlink")
                     || !isDownloaded(within(source, name), place)) {
                 missing.add(within(source, name));
+            } else {
+                keepMode(entry.getValue(), place);
             }
+        }
+    }
+
+    /// A key stays private, and a script executable. The user can always read and write the copy,
+    /// and nobody else can write it.
+    private static void keepMode(Entry entry, Path copy) throws IOException {
+        if (entry.mode().matches("[0-7]{1,4}")
+                && copy.getFileSystem().supportedFileAttributeViews().contains("unix")) {
+            int mode = Integer.parseInt(entry.mode(), 8);
+            Files.setAttribute(copy, "unix:mode", (mode & 0755) | 0600);
         }
     }
 

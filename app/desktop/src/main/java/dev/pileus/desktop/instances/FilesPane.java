@@ -37,6 +37,7 @@ import javafx.stage.FileChooser;
 final class FilesPane {
     private final FileCalls files;
     private final FileTransfer transfer;
+    private final Supplier<List<String>> disks;
     private final Tasks tasks;
     private final Messages messages;
     private final Lifetime shown;
@@ -55,11 +56,13 @@ final class FilesPane {
     /// What the file that is edited holds, as far as the user has been told.
     private String known = "";
 
+    /// @param disks returns where the instance has volumes and folders of its host
     /// @param connection transfers go on as long as it lasts, also when the page is closed
     /// @param report gets their failures then
     /// @param production returns what has to be confirmed before each change, if anything
     FilesPane(
             FileCalls files,
+            Supplier<List<String>> disks,
             Tasks tasks,
             Messages messages,
             Lifetime shown,
@@ -67,6 +70,7 @@ final class FilesPane {
             Consumer<Throwable> report,
             Supplier<Optional<Phrase>> production) {
         this.files = files;
+        this.disks = disks;
         this.line = new TransferLine(tasks, messages, shown, connection, report);
         this.question = new FileQuestion(messages, production);
         this.transfer = new FileTransfer(files, line::progress);
@@ -168,7 +172,7 @@ final class FilesPane {
                 "make a folder",
                 shown,
                 () -> {
-                    files.makeFolder(within(folder, name));
+                    transfer.makeFolder(within(folder, name));
                     return folder;
                 },
                 this::open,
@@ -230,7 +234,7 @@ final class FilesPane {
     }
 
     /// What is there already is replaced only when it is brought twice.
-    void bring(List<File> brought) {
+    private void bring(List<File> brought) {
         question.beforeChange(() -> upload(brought));
     }
 
@@ -238,13 +242,14 @@ final class FilesPane {
         boolean sure = replacing.equals(brought);
         replacing = List.of();
         var sources = brought.stream().map(File::toPath).toList();
+        var target = folder;
         line.transfer(
                 "upload files",
-                () -> transfer.upload(sources, folder, sure),
+                () -> transfer.upload(sources, target, sure),
                 refusal -> {
                     open(folder);
                     refusal.ifPresent(why -> {
-                        replacing = List.copyOf(brought);
+                        replacing = target.equals(folder) ? List.copyOf(brought) : List.of();
                         line.say(why);
                     });
                 },
@@ -303,19 +308,25 @@ final class FilesPane {
         boolean isFolder = selected().filter(file -> file.getValue().isFolder()).isPresent();
         question.askToDelete(
                 wanted.size() > 1
-                        ? Phrase.of("instances.files.sureOfAll", wanted.size())
+                        ? Phrase.of("instances.files.sureOfAll", Phrase.firstOf(wanted, 3, ", "))
                         : Phrase.of(
                                 isFolder ? "instances.files.sureOfFolder" : "instances.files.sure",
                                 wanted.getFirst()),
-                () ->
-                        line.transfer(
-                                "delete files",
-                                () -> transfer.delete(wanted),
-                                _ -> open(folder),
-                                failure -> {
-                                    open(folder);
-                                    failed(failure);
-                                }));
+                () -> delete(wanted, disks.get()));
+    }
+
+    private void delete(List<String> wanted, List<String> mounted) {
+        line.transfer(
+                "delete files",
+                () -> transfer.delete(wanted, mounted),
+                refusal -> {
+                    open(folder);
+                    refusal.ifPresent(line::say);
+                },
+                failure -> {
+                    open(folder);
+                    failed(failure);
+                });
     }
 
     /// In the place of the table, until it is saved or left.
@@ -389,7 +400,15 @@ final class FilesPane {
                                     known = theirs;
                                     line.say(Phrase.of("instances.files.changed"));
                                 },
-                                this::leaveEditor),
+                                () -> saved(text)),
                 this::failed);
+    }
+
+    /// What was typed while the text was on its way stays in the editor.
+    private void saved(String text) {
+        known = text;
+        if (editor.filter(open -> !open.text().equals(text)).isEmpty()) {
+            leaveEditor();
+        }
     }
 }

@@ -173,6 +173,7 @@ public final class InstanceWindow {
                 var files =
                         new FilesPane(
                                 instances.files(instance.project(), instance.name()),
+                                () -> disks(instance),
                                 context.tasks(),
                                 messages,
                                 shown,
@@ -197,6 +198,16 @@ public final class InstanceWindow {
                             new LogPane(instances, instance, context.tasks(), messages, shown)
                                     .node());
         }
+    }
+
+    /// Returns where disks other than the root disk are mounted.
+    private List<String> disks(InstanceKey instance) {
+        return context.image().instance(instance).stream()
+                .flatMap(found -> found.expandedDevices().values().stream())
+                .filter(device -> "disk".equals(device.get("type")))
+                .map(device -> device.getOrDefault("path", "/"))
+                .filter(path -> !path.equals("/"))
+                .toList();
     }
 
     private void show() {

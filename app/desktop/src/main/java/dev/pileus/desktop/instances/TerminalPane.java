@@ -126,12 +126,13 @@ final class TerminalPane {
         var panel = widget.getTerminalPanel();
         var size = widget.getTerminal().getSize();
         return new Point2D(
-                (double) panel.getPixelWidth()
-                        / size.getColumns()
-                        * (widget.getTerminal().getCursorX() - 1),
-                (double) panel.getPixelHeight()
-                        / size.getRows()
-                        * (widget.getTerminal().getCursorY() - 1));
+                        (double) panel.getPixelWidth()
+                                / size.getColumns()
+                                * (widget.getTerminal().getCursorX() - 1),
+                        (double) panel.getPixelHeight()
+                                / size.getRows()
+                                * (widget.getTerminal().getCursorY() - 1))
+                .add(node.getInsets().getLeft(), node.getInsets().getTop());
     }
 
     private final class Composing implements InputMethodRequests {

@@ -48,6 +48,11 @@ final class TopBarController {
 
     private static final double BRAND_WIDTH = 132;
 
+    /// Enough for "All projects" in Japanese.
+    private static final double PROJECT_WIDTH = 140;
+
+    private static final double NARROW_PROJECT_WIDTH = 90;
+
     /// What the project picker takes, and the mark of a connection.
     private static final double EXTRA_WIDTH = 120;
 
@@ -152,6 +157,7 @@ final class TopBarController {
             part.setManaged(detailed);
         }
         brand.setMinWidth(detailed ? BRAND_WIDTH : Region.USE_COMPUTED_SIZE);
+        project.setMinWidth(detailed ? PROJECT_WIDTH : NARROW_PROJECT_WIDTH);
         show(shell.mark().get(), mark);
         show(shell.quorum().get(), quorum);
         show(shell.certificate().get(), certificate);

@@ -3,6 +3,8 @@ package dev.pileus.desktop.instances;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.javafx.scene.input.DragboardHelper;
+import com.sun.javafx.tk.Toolkit;
 import dev.pileus.client.ClientSettings;
 import dev.pileus.client.FileCalls;
 import dev.pileus.client.ServerClient;
@@ -24,7 +26,6 @@ import dev.pileus.testkit.RealContainers;
 import dev.pileus.testkit.RealIncus;
 import dev.pileus.testkit.RealLxd;
 import dev.pileus.testkit.RealPileus;
-import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -42,6 +43,9 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextInputControl;
+import javafx.scene.input.DataFormat;
+import javafx.scene.input.DragEvent;
+import javafx.scene.input.TransferMode;
 import javafx.scene.layout.StackPane;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.Test;
@@ -63,6 +67,7 @@ class FilesIT {
     private final Lifetime lifetime = new Lifetime();
     private final Stage stage = FxThread.ask(Stage::new);
     private final SceneRobot robot = new SceneRobot();
+    private volatile List<String> disks = List.of();
     private volatile Optional<Phrase> production = Optional.empty();
 
     @Test
@@ -119,7 +124,7 @@ class FilesIT {
             pane.fetch("/site", back);
             awaitSaid("Saved as " + back + ".");
             assertThat(back.resolve("index.html")).hasContent("second");
-            assertThat(back.resolve("bin/run")).hasContent("#!/bin/sh");
+            assertThat(back.resolve("bin/run")).hasContent("#!/bin/sh").isExecutable();
             pane.fetch("/site", back);
             awaitSaid(back + " is there already.");
 
@@ -142,6 +147,9 @@ class FilesIT {
             click("#files-newFolder");
             robot.write("a new one\n");
             awaitNames("a new one", "site");
+            click("#files-newFolder");
+            robot.write("site\n");
+            awaitSaid("/site is there already.");
             Desktop.photograph(stage.getScene(), "files-" + cluster.getClass().getSimpleName());
 
             var copies = Files.createDirectory(here.resolve("copies"));
@@ -152,7 +160,10 @@ class FilesIT {
 
             keepsLocalFiles(pane, copies);
             stopsAnUpload(pane, files);
+            stopsADownload(pane, cluster);
             asksInProduction(pane, files);
+            keepsAMountedDisk(files);
+            triesAgain(pane, files, cluster);
 
             press("site", "#files-delete");
             assertThat(find("#files-question").isVisible()).isTrue();
@@ -206,6 +217,77 @@ class FilesIT {
         awaitNames("site");
     }
 
+    /// The file that it was to replace stays here, too.
+    private void stopsADownload(FilesPane pane, RealCluster cluster) throws IOException {
+        var endless = rootfs(cluster).resolve("endless");
+        try (var content = new RandomAccessFile(endless.toFile(), "rw")) {
+            content.setLength(1L << 34);
+        }
+        var folder = Files.createDirectory(here.resolve("downloads"));
+        var mine = Files.writeString(folder.resolve("endless"), "mine");
+        Desktop.act(() -> pane.fetch("/endless", mine));
+        awaitSaid("MiB");
+        Desktop.act(() -> ((Button) find("#files-stop")).fire());
+        awaitSaid("Stopped.");
+        await("no temporary file")
+                .atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(folder.toFile().list()).containsOnly("endless"));
+        assertThat(mine).hasContent("mine");
+        Files.delete(endless);
+    }
+
+    private void keepsAMountedDisk(FileCalls files) {
+        disks = List.of("/site/bin/");
+        press("site", "#files-delete");
+        click("#files-confirm");
+        awaitSaid("Nothing was deleted: a disk is mounted at /site/bin.");
+        assertThat(files.stat("/site/bin/run")).isPresent();
+        disks = List.of("/site-2");
+        Desktop.settle();
+    }
+
+    /// An upload, a download and a deletion are refused, and succeed when the cause is gone.
+    private void triesAgain(FilesPane pane, FileCalls files, RealCluster cluster)
+            throws IOException {
+        var upload = Files.writeString(here.resolve("again"), "again");
+        var download = here.resolve("fetched");
+        Runnable delete =
+                () -> {
+                    press("index.html", "#files-delete");
+                    click("#files-confirm");
+                };
+        var gestures =
+                List.<Runnable>of(
+                        () -> bring(pane, upload),
+                        () -> Desktop.act(() -> pane.fetch("/site/index.html", download)),
+                        delete);
+        look("/site");
+        awaitNames("index.html");
+        Files.move(rootfs(cluster).resolve("site"), rootfs(cluster).resolve("hidden"));
+        for (var gesture : gestures) {
+            Desktop.act(() -> ((Labeled) find("#files-said")).setText(""));
+            gesture.run();
+            awaitSaid("/1.0/instances/" + INSTANCE + "/files");
+        }
+        Files.move(rootfs(cluster).resolve("hidden"), rootfs(cluster).resolve("site"));
+        assertThat(download).doesNotExist();
+        gestures.get(0).run();
+        awaitNames("again");
+        gestures.get(1).run();
+        awaitSaid("Saved as " + download);
+        delete.run();
+        await("the deletion").atMost(TIMEOUT).until(() -> !names().contains("index.html"));
+        assertThat(fetched(files, "/site/again")).isEqualTo("again");
+        look("/");
+        awaitNames("site");
+    }
+
+    private static Path rootfs(RealCluster cluster) {
+        var containers =
+                cluster.member("m1").stateDir().resolve("storage-pools/default/containers");
+        return containers.resolve(INSTANCE).resolve("rootfs");
+    }
+
     private void asksInProduction(FilesPane pane, FileCalls files) throws IOException {
         production = Optional.of(Phrase.of("plan.production", "main"));
         bring(pane, Files.writeString(here.resolve("asked"), "twice"));
@@ -240,6 +322,7 @@ class FilesIT {
                     var made =
                             new FilesPane(
                                     files,
+                                    () -> disks,
                                     new Tasks(),
                                     messages,
                                     lifetime,
@@ -257,8 +340,26 @@ class FilesIT {
     }
 
     private static void bring(FilesPane pane, Path path) {
-        List<File> dropped = List.of(path.toFile());
-        Desktop.act(() -> pane.bring(dropped));
+        Desktop.act(() -> {
+            // the headless platform has no drag and drop of its own
+            var board =
+                    DragboardHelper.createDragboard(Toolkit.getToolkit().createLocalClipboard());
+            board.setContent(Map.of(DataFormat.FILES, List.of(path.toFile())));
+            var copy = TransferMode.COPY;
+            pane.node()
+                    .fireEvent(
+                            new DragEvent(
+                                    DragEvent.DRAG_DROPPED,
+                                    board,
+                                    0,
+                                    0,
+                                    0,
+                                    0,
+                                    copy,
+                                    null,
+                                    null,
+                                    null));
+        });
     }
 
     private void look(String folder) {
@@ -305,7 +406,7 @@ class FilesIT {
     private void awaitNames(String... wanted) {
         await(List.of(wanted).toString())
                 .atMost(TIMEOUT)
-                .until(() -> names().containsAll(List.of(wanted)));
+                .untilAsserted(() -> assertThat(names()).as(this::said).contains(wanted));
     }
 
     private void awaitSaid(String words) {

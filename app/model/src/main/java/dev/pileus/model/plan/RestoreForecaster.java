@@ -43,7 +43,8 @@ record RestoreForecaster(
     /// The mode of the evacuation is forgotten by now: only the instance's own action counts.
     private ReturnForecast returning(Instance instance) {
         boolean up = instance.isRunning();
-        var action = new ActionRule(rules).decide(instance, EvacuationMode.AUTOMATIC).action();
+        var rule = new ActionRule(rules, image.definitions().pools());
+        var action = rule.decide(instance, EvacuationMode.AUTOMATIC).action();
         var running =
                 action == EvacuationAction.LIVE_MIGRATE ? UserImpact.STAYS_UP : UserImpact.RESTARTS;
         return new ReturnForecast(

@@ -190,6 +190,19 @@ class EvacuationPlanTest {
     }
 
     @Test
+    void diskOfALocalPoolStopsItsInstanceAndOfASharedOneMoves() {
+        var scene =
+                Scene.of(Software.INCUS_6_0_4, "m1", "m2")
+                        .pool("local", "dir")
+                        .pool("shared", "ceph")
+                        .add(running("a").device("d", "type=disk", "pool=local", "path=/d"))
+                        .add(running("b").device("d", "type=disk", "pool=shared", "path=/d"));
+
+        assertThat(meanwhile(plan(scene)))
+                .isEqualTo(Map.of("a", UserImpact.STOPPED_UNTIL_RESTORE, "b", UserImpact.RESTARTS));
+    }
+
+    @Test
     void warnsOfSurroundings() {
         var scene =
                 Scene.of(Software.INCUS_6_0_4, "m1", "m2", "m3")

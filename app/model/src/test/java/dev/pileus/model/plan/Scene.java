@@ -9,6 +9,7 @@ import dev.pileus.api.Json;
 import dev.pileus.api.Operation;
 import dev.pileus.api.Server;
 import dev.pileus.api.StatusCode;
+import dev.pileus.api.StoragePool;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Link;
@@ -30,6 +31,7 @@ public final class Scene {
     private final Map<String, Map<String, Object>> members = new LinkedHashMap<>();
     private final List<Instance> instances = new ArrayList<>();
     private final List<Image> images = new ArrayList<>();
+    private final List<StoragePool> pools = new ArrayList<>();
     private final Map<String, List<String>> holders = new HashMap<>();
     private final List<Operation> operations = new ArrayList<>();
     private final List<Certificate> certificates = new ArrayList<>();
@@ -179,6 +181,11 @@ public final class Scene {
         return this;
     }
 
+    public Scene pool(String name, String driver) {
+        pools.add(new StoragePool(Map.of(), "", name, driver, List.of(), "Created", List.of()));
+        return this;
+    }
+
     public ClusterImage image() {
         return new ClusterImage(
                 Instant.EPOCH,
@@ -192,8 +199,7 @@ public final class Scene {
                 List.of(),
                 certificates,
                 unread,
-                new ClusterDefinitions(
-                        List.of(), List.of(), images, holders, List.of(), List.of()));
+                new ClusterDefinitions(pools, List.of(), images, holders, List.of(), List.of()));
     }
 
     private static MemberImage image(Map<String, Object> member) {

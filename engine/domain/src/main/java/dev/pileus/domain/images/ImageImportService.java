@@ -108,11 +108,30 @@ public final class ImageImportService {
         return begin(project, files.expect(), description, source);
     }
 
-    private Operation begin(String project, ImageUpload upload, String description, Source source) {
-        var owner = database.read(reader -> ImageSelection.owner(reader, project));
+    /// Fetches an image from another server. That can be cancelled until all of it has arrived.
+    Operation beginDownload(String project, Source source) {
+        Source cancellable =
+                (upload, progress) -> {
+                    try {
+                        return source.fetch(upload, progress);
+                    } finally {
+                        // also replaces the error of a connection that the interrupt has closed
+                        progress.refuseCancellation();
+                    }
+                };
         return operations.start(
-                BackgroundTask.of(description, progress -> bring(project, upload, source, progress))
-                        .in(owner));
+                task(project, files.expect(), "Downloading image", cancellable).canBeCancelled());
+    }
+
+    private Operation begin(String project, ImageUpload upload, String description, Source source) {
+        return operations.start(task(project, upload, description, source));
+    }
+
+    private BackgroundTask task(
+            String project, ImageUpload upload, String description, Source source) {
+        var owner = database.read(reader -> ImageSelection.owner(reader, project));
+        return BackgroundTask.of(description, progress -> bring(project, upload, source, progress))
+                .in(owner);
     }
 
     /// Fetches an image, as part of other work.

@@ -78,9 +78,8 @@ public final class RemoteImages {
     /// Copies an image into a project, in the background.
     public Operation copy(String project, NewImage wanted) {
         var plain = ImageRequest.of(wanted);
-        return imports.begin(
+        return imports.beginDownload(
                 project,
-                "Downloading image",
                 (upload, progress) ->
                         inTurn(project, () -> fetch(project, wanted, plain, upload, progress)));
     }

@@ -299,7 +299,7 @@ public final class OperationsService implements AutoCloseable {
     @Override
     public void close() {
         clock.shutdownNow();
-        runs.all().forEach(RunningTask::cancel);
+        runs.all().forEach(RunningTask::abort);
     }
 
     /// The tasks of this member: those that run, and those that have just ended.

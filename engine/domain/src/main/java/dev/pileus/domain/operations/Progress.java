@@ -21,4 +21,9 @@ public interface Progress {
 
     /// The same for several keys at once.
     void putAll(Map<String, ?> values);
+
+    /// Refuses cancellation from now on: the rest of the work must not be interrupted.
+    ///
+    /// @throws InterruptedException if it has been cancelled already
+    default void refuseCancellation() throws InterruptedException {}
 }

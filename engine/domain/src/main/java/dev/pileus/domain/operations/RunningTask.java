@@ -33,6 +33,7 @@ final class RunningTask implements Progress {
     private Instant updatedAt;
     private String fault = "";
     private @Nullable Thread thread;
+    private boolean cancellable;
 
     /// @param starter who asked for it; absent when the server acts by itself
     /// @param changed is told after each change, outside of any lock
@@ -51,6 +52,7 @@ final class RunningTask implements Progress {
         this.changed = changed;
         this.createdAt = time.instant();
         this.updatedAt = createdAt;
+        this.cancellable = task.cancellable();
         store(task.metadata());
     }
 
@@ -102,7 +104,7 @@ final class RunningTask implements Progress {
                 phase.code(),
                 task.resources(),
                 told,
-                task.cancellable() && !phase.isFinal(),
+                cancellable && !phase.isFinal(),
                 fault,
                 location);
     }
@@ -131,8 +133,17 @@ final class RunningTask implements Progress {
 
     /// Asks the work to stop; its thread decides when it has.
     void cancel() {
+        interrupt(false);
+    }
+
+    /// Interrupts also work that cannot be cancelled: the daemon is ending.
+    void abort() {
+        interrupt(true);
+    }
+
+    private void interrupt(boolean always) {
         synchronized (this) {
-            if (phase != OperationPhase.RUNNING) {
+            if (phase != OperationPhase.RUNNING || !(always || cancellable)) {
                 return;
             }
             phase = OperationPhase.CANCELLING;
@@ -142,6 +153,15 @@ final class RunningTask implements Progress {
             }
         }
         changed.accept(this);
+    }
+
+    @Override
+    public synchronized void refuseCancellation() throws InterruptedException {
+        if (phase == OperationPhase.CANCELLING) {
+            Thread.interrupted(); // the exception takes the place of the flag
+            throw new InterruptedException();
+        }
+        cancellable = false;
     }
 
     void succeed() {
