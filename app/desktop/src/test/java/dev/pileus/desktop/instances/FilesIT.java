@@ -246,7 +246,8 @@ class FilesIT {
         Desktop.settle();
     }
 
-    /// An upload, a download and a deletion are refused, and succeed when the cause is gone.
+    /// An upload, a download and a deletion are refused, go to a dead member, and succeed when the
+    /// causes are gone.
     private void triesAgain(FilesPane pane, FileCalls files, RealCluster cluster)
             throws IOException {
         var upload = Files.writeString(here.resolve("again"), "again");
@@ -264,12 +265,19 @@ class FilesIT {
         look("/site");
         awaitNames("index.html");
         Files.move(rootfs(cluster).resolve("site"), rootfs(cluster).resolve("hidden"));
-        for (var gesture : gestures) {
-            Desktop.act(() -> ((Labeled) find("#files-said")).setText(""));
-            gesture.run();
-            awaitSaid("/1.0/instances/" + INSTANCE + "/files");
-        }
+        gestures.forEach(this::expectFailure);
         Files.move(rootfs(cluster).resolve("hidden"), rootfs(cluster).resolve("site"));
+        // two members have no majority without one of them
+        if (cluster.members().size() > 2) {
+            cluster.killDaemon("m1");
+            gestures.forEach(this::expectFailure);
+            cluster.startDaemon("m1");
+            cluster.awaitOnline();
+            await("m1")
+                    .atMost(TIMEOUT)
+                    .ignoreExceptions()
+                    .until(() -> files.stat("/site").isPresent());
+        }
         assertThat(download).doesNotExist();
         gestures.get(0).run();
         awaitNames("again");
@@ -280,6 +288,15 @@ class FilesIT {
         assertThat(fetched(files, "/site/again")).isEqualTo("again");
         look("/");
         awaitNames("site");
+    }
+
+    private void expectFailure(Runnable gesture) {
+        Desktop.act(() -> ((Labeled) find("#files-said")).setText(""));
+        gesture.run();
+        await("its end")
+                .atMost(TIMEOUT)
+                .until(() -> !FxThread.ask(() -> find("#files-stop").isVisible()));
+        awaitSaid("/1.0/instances/" + INSTANCE + "/files");
     }
 
     private static Path rootfs(RealCluster cluster) {
