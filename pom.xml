@@ -42,6 +42,7 @@
     <awaitility.version>4.3.0</awaitility.version>
     <bouncycastle.version>1.86</bouncycastle.version>
     <commons-compress.version>1.28.0</commons-compress.version>
+    <commons-cli.version>1.11.0</commons-cli.version>
     <controlsfx.version>11.2.4</controlsfx.version>
     <errorprone.version>2.50.0</errorprone.version>
     <ikonli.version>12.4.0</ikonli.version>
@@ -148,6 +149,11 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-cli</groupId>
+        <artifactId>commons-cli</artifactId>
+        <version>${commons-cli.version}</version>
       </dependency>
 
       <!-- the wire -->

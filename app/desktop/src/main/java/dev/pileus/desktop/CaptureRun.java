@@ -17,7 +17,6 @@ import javafx.scene.Scene;
 import javafx.stage.Stage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import picocli.CommandLine.ExitCode;
 
 /// Waits for the live cluster on the map, writes what was asked for and ends the console.
 final class CaptureRun {
@@ -96,7 +95,12 @@ final class CaptureRun {
 
     private void capture() {
         if (options.measures()) {
-            new Measurement(console.shell(), stage.getScene(), () -> end(ExitCode.OK), this::fail)
+            new Measurement(
+                            console,
+                            cluster,
+                            stage.getScene(),
+                            () -> end(ConsoleMain.EXIT_OK),
+                            this::fail)
                     .start();
             return;
         }
@@ -105,7 +109,7 @@ final class CaptureRun {
                             console.shell(),
                             stage.getScene(),
                             options.tour().get(),
-                            () -> end(ExitCode.OK))
+                            () -> end(ConsoleMain.EXIT_OK))
                     .start();
             return;
         }
@@ -122,7 +126,7 @@ final class CaptureRun {
                     if (dump.isPresent()) {
                         Capture.write(options.dump().orElseThrow(), dump.get());
                     }
-                    return ExitCode.OK;
+                    return ConsoleMain.EXIT_OK;
                 },
                 this::end,
                 unwritable ->
@@ -135,7 +139,7 @@ final class CaptureRun {
 
     private void fail(String reason) {
         System.err.println("pileus: " + reason);
-        end(ExitCode.SOFTWARE);
+        end(ConsoleMain.EXIT_FAILURE);
     }
 
     private void end(int status) {

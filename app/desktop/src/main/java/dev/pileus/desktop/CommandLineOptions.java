@@ -4,123 +4,128 @@ import dev.pileus.desktop.i18n.Language;
 import dev.pileus.desktop.theme.Theme;
 import dev.pileus.model.connections.Target;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import javafx.geometry.Dimension2D;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.ITypeConverter;
-import picocli.CommandLine.IVersionProvider;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
-import picocli.CommandLine.TypeConversionException;
+import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.DefaultParser;
+import org.apache.commons.cli.Option;
+import org.apache.commons.cli.Options;
+import org.apache.commons.cli.ParseException;
 
-/// What the console can be told when it is started.
-@Command(
-        name = "pileus",
-        mixinStandardHelpOptions = true,
-        versionProvider = CommandLineOptions.ConsoleVersion.class,
-        sortOptions = false,
-        description = "A desktop console for LXD and Incus clusters.")
-public final class CommandLineOptions {
-    @Spec private @Nullable CommandSpec spec;
+/// The options of the console. They are parsed by Commons CLI: picocli, which the other programs
+/// use, would delay the window by 0.1 s.
+final class CommandLineOptions {
+    private static final String HELP =
+            """
+            Usage: pileus [console] [OPTION...]
+            A desktop console for LXD and Incus clusters.
 
-    @Parameters(arity = "0..1", paramLabel = "console", description = "May be left out.")
-    private @Nullable String command;
+              --connect TARGET    Open a saved connection, a remote, https://HOST:PORT or unix:PATH.
+              --token TOKEN       Become trusted with this token first, and save the connection.
+              --lang en|ja        Use this language.
+              --theme light|dark  Use this theme.
+              --size WxH          Open the window in this size.
+              --shot FILE.png     Write a picture of the window, and exit.
+              --dump FILE.json    Write what the window shows as JSON, and exit.
+              --tour DIR          Write the pictures of the guide, and exit.
+              -h, --help          Print this text, and exit.
+              -V, --version       Print the version, and exit.\
+            """;
 
-    @Option(
-            names = "--connect",
-            paramLabel = "TARGET",
-            converter = TargetText.class,
-            description =
-                    "A saved connection or remote, https://HOST:PORT or unix:PATH to open at once.")
-    private @Nullable Target target;
+    private static final List<String> WITH_VALUE =
+            List.of("connect", "token", "lang", "theme", "size", "shot", "dump", "tour");
+    private static final Pattern SIZE = Pattern.compile("([1-9]\\d{2,4})x([1-9]\\d{2,4})");
 
-    @Option(
-            names = "--token",
-            paramLabel = "TOKEN",
-            description =
-                    "Become trusted by this token of the server first; then it is remembered.")
-    private @Nullable String token;
+    private final CommandLine line;
 
-    @Option(names = "--lang", paramLabel = "en|ja", converter = LanguageCode.class)
-    private @Nullable Language language;
+    private CommandLineOptions(CommandLine line) {
+        this.line = line;
+    }
 
-    @Option(names = "--theme", paramLabel = "light|dark", converter = ThemeCode.class)
-    private @Nullable Theme theme;
-
-    @Option(names = "--size", paramLabel = "WxH", converter = Size.class)
-    private @Nullable Dimension2D size;
-
-    @Option(
-            names = "--shot",
-            paramLabel = "FILE.png",
-            description = "Write a picture of the window when it has settled, and end.")
-    private @Nullable Path shot;
-
-    @Option(
-            names = "--dump",
-            paramLabel = "FILE.json",
-            description = "Write what the window shows as JSON when it has settled, and end.")
-    private @Nullable Path dump;
-
-    @Option(
-            names = "--tour",
-            paramLabel = "DIR",
-            description = "Write the pictures of the guide, and end.")
-    private @Nullable Path tour;
-
-    @Option(
-            names = "--measure",
-            hidden = true,
-            description = "Print what the window costs with the cluster that it shows, and end.")
-    private boolean measures;
-
-    @Option(
-            names = "--socket-from-stdin",
-            hidden = true,
-            description = "Open the unix socket that standard input names, once it does.")
-    private boolean socketFromStdin;
-
-    /// Nothing but `console` may stand without a dash, and a capture needs something to show.
-    void check() {
-        if (captures() && target == null && !socketFromStdin && spec != null) {
-            throw new ParameterException(
-                    spec.commandLine(), "--shot, --dump and --tour need --connect TARGET");
-        }
-        if (socketFromStdin && target != null && spec != null) {
-            throw new ParameterException(
-                    spec.commandLine(), "--sandbox and --connect exclude each other");
-        }
-        if (token != null && target == null && spec != null) {
-            throw new ParameterException(spec.commandLine(), "--token needs --connect TARGET");
-        }
-        if (command != null && !command.equals("console") && spec != null) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "Unknown command '" + command + "'; did you mean 'console'?");
+    /// Parses and checks all arguments.
+    ///
+    /// @throws IllegalArgumentException with one line that says what is wrong
+    static CommandLineOptions parse(String... arguments) {
+        var known =
+                new Options()
+                        .addOption("h", "help", false, "")
+                        .addOption("V", "version", false, "")
+                        .addOption(Option.builder().longOpt("measure").get())
+                        .addOption(Option.builder().longOpt("socket-from-stdin").get());
+        WITH_VALUE.forEach(name -> known.addOption(Option.builder().longOpt(name).hasArg().get()));
+        try {
+            var parser = DefaultParser.builder().setAllowPartialMatching(false).get();
+            var options = new CommandLineOptions(parser.parse(known, arguments));
+            options.checkValues();
+            options.checkCombination();
+            return options;
+        } catch (ParseException wrong) {
+            throw new IllegalArgumentException(wrong.getMessage(), wrong);
         }
     }
 
-    public Optional<Target> target() {
-        return Optional.ofNullable(target);
+    private void checkValues() {
+        var words = line.getArgList();
+        require(
+                words.isEmpty() || words.equals(List.of("console")),
+                "Unknown command '" + String.join(" ", words) + "'; did you mean 'console'?");
+        for (var name : WITH_VALUE) {
+            require(
+                    !line.hasOption(name) || line.getOptionValues(name).length == 1,
+                    "--" + name + " is given twice");
+        }
+        // each of them throws if its value is invalid
+        List.<Runnable>of(this::target, this::language, this::theme, this::size)
+                .forEach(Runnable::run);
     }
 
+    private void checkCombination() {
+        boolean connects = line.hasOption("connect");
+        require(
+                !captures() || connects || socketFromStdin(),
+                "--shot, --dump and --tour need --connect TARGET");
+        require(!(socketFromStdin() && connects), "--sandbox and --connect exclude each other");
+        require(token().isEmpty() || connects, "--token needs --connect TARGET");
+    }
+
+    private static void require(boolean condition, String complaint) {
+        if (!condition) {
+            throw new IllegalArgumentException(complaint);
+        }
+    }
+
+    /// Returns the text that `--help` or `--version` asks for.
+    Optional<String> information() {
+        if (line.hasOption("help")) {
+            return Optional.of(HELP);
+        }
+        var version =
+                Optional.ofNullable(getClass().getPackage().getImplementationVersion())
+                        .orElse("development build");
+        return line.hasOption("version") ? Optional.of("Pileus " + version) : Optional.empty();
+    }
+
+    Optional<Target> target() {
+        return value("connect").map(Target::parse);
+    }
+
+    /// Whether standard input will name the unix socket to open.
     boolean socketFromStdin() {
-        return socketFromStdin;
+        return line.hasOption("socket-from-stdin");
     }
 
     /// Secret.
     Optional<String> token() {
-        return Optional.ofNullable(token);
+        return value("token");
     }
 
+    /// Whether the console writes files or figures and then exits.
     boolean captures() {
-        return shot != null || dump != null || tour != null || measures;
+        return shot().isPresent() || dump().isPresent() || tour().isPresent() || measures();
     }
 
     /// The language of what is said before there is a window.
@@ -128,87 +133,56 @@ public final class CommandLineOptions {
         return language().orElse(Language.closestTo(Locale.getDefault()));
     }
 
-    public Optional<Language> language() {
-        return Optional.ofNullable(language);
+    Optional<Language> language() {
+        return value("lang", Language::of, "en or ja");
     }
 
-    public Optional<Theme> theme() {
-        return Optional.ofNullable(theme);
+    Optional<Theme> theme() {
+        return value("theme", Theme::of, "light or dark");
     }
 
-    public Optional<Dimension2D> size() {
-        return Optional.ofNullable(size);
+    Optional<Dimension2D> size() {
+        return value("size", CommandLineOptions::parseSize, "a size such as 1440x900");
     }
 
-    public Optional<Path> shot() {
-        return Optional.ofNullable(shot);
+    Optional<Path> shot() {
+        return value("shot").map(Path::of);
     }
 
-    public Optional<Path> dump() {
-        return Optional.ofNullable(dump);
+    Optional<Path> dump() {
+        return value("dump").map(Path::of);
     }
 
-    public Optional<Path> tour() {
-        return Optional.ofNullable(tour);
+    Optional<Path> tour() {
+        return value("tour").map(Path::of);
     }
 
+    /// Whether the console prints what its window costs, for `./pileus bench console`.
     boolean measures() {
-        return measures;
+        return line.hasOption("measure");
     }
 
-    static final class TargetText implements ITypeConverter<Target> {
-        @Override
-        public Target convert(String value) {
-            try {
-                return Target.parse(value);
-            } catch (IllegalArgumentException wrong) {
-                throw new TypeConversionException(String.valueOf(wrong.getMessage()));
-            }
-        }
+    private Optional<String> value(String name) {
+        return Optional.ofNullable(line.getOptionValue(name));
     }
 
-    static final class LanguageCode implements ITypeConverter<Language> {
-        @Override
-        public Language convert(String value) {
-            return Language.of(value)
-                    .orElseThrow(
-                            () -> new TypeConversionException("'" + value + "' is not en or ja"));
-        }
+    private <T> Optional<T> value(
+            String name, Function<String, Optional<T>> parser, String expected) {
+        return value(name)
+                .map(text ->
+                        parser.apply(text)
+                                .orElseThrow(() ->
+                                        new IllegalArgumentException(
+                                                "--%s: '%s' is not %s"
+                                                        .formatted(name, text, expected))));
     }
 
-    static final class ThemeCode implements ITypeConverter<Theme> {
-        @Override
-        public Theme convert(String value) {
-            return Theme.of(value)
-                    .orElseThrow(() ->
-                            new TypeConversionException("'" + value + "' is not light or dark"));
-        }
-    }
-
-    static final class Size implements ITypeConverter<Dimension2D> {
-        private static final Pattern SHAPE = Pattern.compile("([1-9]\\d{2,4})x([1-9]\\d{2,4})");
-
-        @Override
-        public Dimension2D convert(String value) {
-            var parts = SHAPE.matcher(value);
-            if (!parts.matches()) {
-                throw new TypeConversionException("'" + value + "' is not a size such as 1440x900");
-            }
-            return new Dimension2D(
-                    Double.parseDouble(parts.group(1)), Double.parseDouble(parts.group(2)));
-        }
-    }
-
-    /// The version that the build wrote into the jar.
-    static final class ConsoleVersion implements IVersionProvider {
-        @Override
-        public String[] getVersion() {
-            return new String[] {"Pileus " + text()};
-        }
-
-        static String text() {
-            return Optional.ofNullable(ConsoleVersion.class.getPackage().getImplementationVersion())
-                    .orElse("development build");
-        }
+    private static Optional<Dimension2D> parseSize(String text) {
+        return Optional.of(SIZE.matcher(text))
+                .filter(parts -> parts.matches())
+                .map(parts ->
+                        new Dimension2D(
+                                Integer.parseInt(parts.group(1)),
+                                Integer.parseInt(parts.group(2))));
     }
 }

@@ -22,35 +22,39 @@ import java.util.concurrent.FutureTask;
 import javafx.stage.Stage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import picocli.CommandLine;
-import picocli.CommandLine.ExitCode;
-import picocli.CommandLine.ParameterException;
 
 /// Starts the console. Not a JavaFX application class: those cannot be started from the class path.
 public final class ConsoleMain {
+    static final int EXIT_OK = 0;
+    static final int EXIT_FAILURE = 1;
+    private static final int EXIT_USAGE = 2;
+
     private ConsoleMain() {}
 
     public static void main(String[] arguments) {
-        // initializes Jackson on another processor while the options are parsed
+        // initializes Jackson on another processor while JavaFX starts
         Thread.ofPlatform().name("preload").daemon().start(ClusterImage::nothing);
-        var options = new CommandLineOptions();
-        var commandLine = new CommandLine(options);
+        CommandLineOptions options;
         try {
-            commandLine.parseArgs(arguments);
-            options.check();
-        } catch (ParameterException wrong) {
-            commandLine.getErr().println("pileus: " + wrong.getMessage());
-            System.exit(ExitCode.USAGE);
+            options = CommandLineOptions.parse(arguments);
+        } catch (IllegalArgumentException wrong) {
+            exit(EXIT_USAGE, String.valueOf(wrong.getMessage()));
+            return;
         }
-        if (CommandLine.printHelpIfRequested(commandLine.getParseResult())) {
+        if (options.information().isPresent()) {
+            System.out.println(options.information().get());
             return;
         }
         try {
             start(options);
         } catch (StartException refused) {
-            commandLine.getErr().println("pileus: " + refused.getMessage());
-            System.exit(ExitCode.SOFTWARE);
+            exit(EXIT_FAILURE, String.valueOf(refused.getMessage()));
         }
+    }
+
+    private static void exit(int status, String reason) {
+        System.err.println("pileus: " + reason);
+        System.exit(status);
     }
 
     private static void start(CommandLineOptions options) throws StartException {

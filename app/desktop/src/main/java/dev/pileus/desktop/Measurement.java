@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
@@ -46,6 +47,8 @@ final class Measurement {
     private static final String INSTANCES = "#table-instances";
 
     private final Shell shell;
+    private final ObservableValue<ClusterImage> image;
+    private final OpenCluster cluster;
     private final Scene scene;
     private final Runnable finished;
     private final Consumer<String> failed;
@@ -53,9 +56,16 @@ final class Measurement {
 
     /// @param finished is run when all is printed
     /// @param failed gets the reason when a figure would be meaningless
-    Measurement(Shell shell, Scene scene, Runnable finished, Consumer<String> failed) {
+    Measurement(
+            Console console,
+            OpenCluster cluster,
+            Scene scene,
+            Runnable finished,
+            Consumer<String> failed) {
         this.failed = failed;
-        this.shell = shell;
+        this.shell = console.shell();
+        this.image = console.cluster().image();
+        this.cluster = cluster;
         this.scene = scene;
         this.finished = finished;
     }
@@ -91,16 +101,32 @@ final class Measurement {
         next();
     }
 
-    /// Prints how long after the start of the JVM the first frame with all members was laid out.
+    /// Prints how long after the start of the JVM the first frames with all members, and with all
+    /// instances, were laid out.
     static void ofFirstMap(ObservableValue<ClusterImage> cluster, Scene scene) {
+        afterLayout(
+                scene,
+                () -> !cluster.getValue().members().isEmpty(),
+                () -> say("time to the first map", uptime(), "ms", GOAL_OF_THE_FIRST_MAP));
+        afterLayout(
+                scene,
+                () -> !cluster.getValue().instances().isEmpty(),
+                () -> say("  with all instances", uptime(), "ms"));
+    }
+
+    private static double uptime() {
+        return (double) ManagementFactory.getRuntimeMXBean().getUptime();
+    }
+
+    /// Runs a task once, after the layout of the first frame in which a condition holds.
+    private static void afterLayout(Scene scene, BooleanSupplier condition, Runnable task) {
         scene.addPostLayoutPulseListener(
                 new Runnable() {
                     @Override
                     public void run() {
-                        if (!cluster.getValue().members().isEmpty()) {
+                        if (condition.getAsBoolean()) {
                             scene.removePostLayoutPulseListener(this);
-                            double uptime = ManagementFactory.getRuntimeMXBean().getUptime();
-                            say("time to the first map", uptime, "ms", GOAL_OF_THE_FIRST_MAP);
+                            task.run();
                         }
                     }
                 });
@@ -185,8 +211,7 @@ final class Measurement {
 
     private void next() {
         if (phases.isEmpty()) {
-            memory();
-            finished.run();
+            poll();
             return;
         }
         var phase = phases.remove();
@@ -194,10 +219,25 @@ final class Measurement {
         new Frames(phase).start();
     }
 
+    /// A console reads all instances again once a minute; its memory has to suffice for that.
+    private void poll() {
+        int before = image.getValue().instances().size();
+        double began = uptime();
+        afterLayout(
+                scene,
+                () -> image.getValue().instances().size() != before,
+                () -> {
+                    say("reading all again", uptime() - began, "ms");
+                    memory();
+                    finished.run();
+                });
+        cluster.refresh();
+    }
+
     /// The process is measured as it is: nobody collects garbage for a user.
     private static void memory() {
         status("VmRSS:").ifPresent(now -> say("memory of the process", now, "MB", GOAL_OF_MEMORY));
-        status("VmHWM:").ifPresent(peak -> say("  at its peak", peak, "MB"));
+        status("VmHWM:").ifPresent(peak -> say("  at its peak", peak, "MB", GOAL_OF_MEMORY));
         System.gc();
         var used = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
         say("  live objects", used / MILLION, "MB");

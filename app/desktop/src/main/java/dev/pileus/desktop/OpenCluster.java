@@ -138,6 +138,11 @@ final class OpenCluster implements AutoCloseable {
         return map;
     }
 
+    /// Reads everything again soon.
+    void refresh() {
+        live.refresh();
+    }
+
     /// What the connection is called.
     String name() {
         return connection.connection().name();

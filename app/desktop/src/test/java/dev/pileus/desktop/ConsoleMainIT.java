@@ -22,6 +22,9 @@ class ConsoleMainIT {
         "--size big, big",
         "--bogus, --bogus",
         "consol, consol",
+        "--lang en --lang ja, --lang",
+        "--connect, connect",
+        "--conn a, --conn",
         "console twice, twice"
     })
     void refusesWrongOptionsInOneLine(String arguments, String named) throws Exception {

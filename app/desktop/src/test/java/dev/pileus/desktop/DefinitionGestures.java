@@ -50,6 +50,7 @@ record DefinitionGestures(ProjectUser user, ImageServer images, RealCluster othe
         window().dismissNotices();
         try (var _ = images.stall()) {
             window().click("#wizard-next");
+            window().awaitShown("the share of the download", this::showsProgress);
             window().click("#cancel-work");
             window().awaitNotice("You have stopped it.");
         }
@@ -73,6 +74,11 @@ record DefinitionGestures(ProjectUser user, ImageServer images, RealCluster othe
                 IMAGES,
                 "image delete " + fingerprint,
                 "image import " + file);
+    }
+
+    private boolean showsProgress() {
+        var work = FxThread.ask(() -> List.copyOf(window().console().activity().plans()));
+        return !work.isEmpty() && work.stream().allMatch(one -> one.share().orElse(0) > 0);
     }
 
     private void stopsAnUpload(ProjectUser blue) throws IOException {

@@ -218,8 +218,11 @@ class FailedGesturesIT {
         furnish(user);
         definitions.furnish();
         var others = definitions.whileAMemberIsDown();
+        var snapshots = new SnapshotGestures(user);
+        snapshots.beforeTheFailure();
         cluster.killDaemon(home);
         window.awaitCondition(home, MemberStatus.OFFLINE);
+        snapshots.whileTheMemberIsDown();
 
         var failures =
                 Stream.<Runnable>of(
@@ -239,8 +242,6 @@ class FailedGesturesIT {
                             return user.confirm(Tone.DANGER);
                         })
                         .toList();
-        user.act("revert", "web");
-        window.awaitNotice("GET /1.0/instances/web/snapshots");
         importsAnImage(user, folder);
         assertThat(user.offeredFor("runner")).doesNotContain("instance.stop", "instance.freeze");
         assertThat(user.offeredFor("web")).doesNotContain("instance.start");
@@ -261,6 +262,7 @@ class FailedGesturesIT {
                 .atMost(TIMEOUT)
                 .ignoreExceptions()
                 .untilAsserted(() -> user.client("config set web user.back=yes"));
+        snapshots.afterItsReturn();
         failures.forEach(user::retry);
         refused.forEach(user::retry);
         definitions.verify();

@@ -38,7 +38,6 @@ import javafx.scene.control.Labeled;
 import javafx.scene.control.TabPane;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 
 /// A console with its window on a real cluster, and hands to use it.
 final class LiveConsole extends TestWindow {
@@ -63,8 +62,7 @@ final class LiveConsole extends TestWindow {
     /// @param remotes of the stock clients on this computer
     LiveConsole(Path settings, Supplier<FoundRemotes> remotes) throws IOException {
         services = ConnectServices.in(settings, Clock.systemUTC(), remotes);
-        var options = new CommandLineOptions();
-        new CommandLine(options).parseArgs("--lang=en", "--theme=light", "--size=1440x900");
+        var options = CommandLineOptions.parse("--lang=en", "--theme=light", "--size=1440x900");
         console =
                 FxThread.ask(() ->
                         new Console(options, Settings.in(settings), services, Clock.systemUTC()));

@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.util.Optional;
 import javafx.scene.Node;
 import org.testfx.util.WaitForAsyncUtils;
-import picocli.CommandLine;
 
 /// A console with its window on the sample cluster, without any server.
 public final class SampleConsole extends TestWindow {
@@ -47,8 +46,7 @@ public final class SampleConsole extends TestWindow {
     }
 
     private SampleConsole(Path settings, String... arguments) {
-        var options = new CommandLineOptions();
-        new CommandLine(options).parseArgs(arguments);
+        var options = CommandLineOptions.parse(arguments);
         var services = services(settings);
         console =
                 FxThread.ask(

@@ -7,6 +7,7 @@ import java.util.Iterator;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /// An immutable map in a given order, in a quarter of the memory of a `LinkedHashMap`: a console
@@ -15,36 +16,54 @@ final class CompactMap<V> extends AbstractMap<String, V> {
     /// With more keys than this, lookups would take longer than they should.
     static final int MAX_SIZE = 50;
 
-    /// A key, its value, the next key.
-    private final Object[] content;
+    /// Recent arrays of keys by their hash. Most instances have the same keys, and share one array.
+    private static final AtomicReferenceArray<String[]> RECENT_KEYS =
+            new AtomicReferenceArray<>(256);
 
-    private CompactMap(Object[] content) {
-        this.content = content;
+    private final String[] keys;
+    private final Object[] values;
+
+    private CompactMap(String[] keys, Object[] values) {
+        this.keys = keys;
+        this.values = values;
     }
 
     /// A copy without the keys that have no value.
-    static <V> Map<String, V> of(Map<String, ? extends @Nullable V> values) {
-        var content = new Object[2 * values.size()];
-        int end = 0;
-        for (var entry : values.entrySet()) {
+    static <V> Map<String, V> of(Map<String, ? extends @Nullable V> source) {
+        var keys = new String[source.size()];
+        var values = new Object[source.size()];
+        int size = 0;
+        for (var entry : source.entrySet()) {
             var value = entry.getValue();
             if (value != null) {
-                content[end++] = entry.getKey();
-                content[end++] = value;
+                keys[size] = entry.getKey();
+                values[size++] = value;
             }
         }
-        return new CompactMap<>(end == content.length ? content : Arrays.copyOf(content, end));
+        return size == keys.length
+                ? new CompactMap<>(shared(keys), values)
+                : new CompactMap<>(Arrays.copyOf(keys, size), Arrays.copyOf(values, size));
+    }
+
+    private static String[] shared(String[] keys) {
+        int slot = Math.floorMod(Arrays.hashCode(keys), RECENT_KEYS.length());
+        var recent = RECENT_KEYS.get(slot);
+        if (Arrays.equals(recent, keys)) {
+            return recent;
+        }
+        RECENT_KEYS.set(slot, keys);
+        return keys;
     }
 
     @Override
     public int size() {
-        return content.length / 2;
+        return keys.length;
     }
 
     @Override
     public @Nullable V get(@Nullable Object key) {
-        for (int at = 0; at < content.length; at += 2) {
-            if (content[at].equals(key)) {
+        for (int at = 0; at < keys.length; at++) {
+            if (keys[at].equals(key)) {
                 return value(at);
             }
         }
@@ -52,8 +71,8 @@ final class CompactMap<V> extends AbstractMap<String, V> {
     }
 
     @SuppressWarnings("unchecked")
-    private V value(int key) {
-        return (V) content[key + 1];
+    private V value(int at) {
+        return (V) values[at];
     }
 
     @Override
@@ -69,7 +88,9 @@ final class CompactMap<V> extends AbstractMap<String, V> {
     /// Servers send the same keys in the same order.
     @Override
     public boolean equals(@Nullable Object other) {
-        return (other instanceof CompactMap<?> map && Arrays.equals(content, map.content))
+        return (other instanceof CompactMap<?> map
+                        && Arrays.equals(keys, map.keys)
+                        && Arrays.equals(values, map.values))
                 || super.equals(other);
     }
 
@@ -91,7 +112,7 @@ final class CompactMap<V> extends AbstractMap<String, V> {
 
                 @Override
                 public boolean hasNext() {
-                    return at < content.length;
+                    return at < keys.length;
                 }
 
                 @Override
@@ -99,8 +120,8 @@ final class CompactMap<V> extends AbstractMap<String, V> {
                     if (!hasNext()) {
                         throw new NoSuchElementException();
                     }
-                    var entry = Map.entry((String) content[at], value(at));
-                    at += 2;
+                    var entry = Map.entry(keys[at], value(at));
+                    at++;
                     return entry;
                 }
             };

@@ -4,6 +4,9 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
+import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
 /// Background work of a server (contract 5).
@@ -28,6 +31,8 @@ public record Operation(
         String err,
         String location) {
     public static final String CLASS_TOKEN = "token";
+
+    private static final Pattern PERCENT = Pattern.compile("(\\d{1,3})%");
 
     public Operation {
         id = Absent.text(id);
@@ -65,5 +70,30 @@ public record Operation(
                 .map(entry -> entry.getValue().stringValue())
                 .findFirst()
                 .orElse("");
+    }
+
+    /// Returns how much is done, from 0 to 1. Servers tell it under the key `progress`, with
+    /// numbers as text (`{"percent":"42","speed":"34655812"}`), or in texts such as `rootfs: 42%
+    /// (34.66MB/s)`.
+    public OptionalDouble share() {
+        var text = PERCENT.matcher(progress());
+        var percent = progressNumber("percent");
+        if (percent.isEmpty() && text.find()) {
+            percent = OptionalLong.of(Long.parseLong(text.group(1)));
+        }
+        return percent.stream().mapToDouble(done -> Math.clamp(done / 100.0, 0, 1)).findFirst();
+    }
+
+    /// Returns the speed of a transfer, where the server tells it.
+    public OptionalLong bytesPerSecond() {
+        return progressNumber("speed");
+    }
+
+    private OptionalLong progressNumber(String key) {
+        var progress = metadata.get("progress");
+        var text = progress == null ? "" : progress.path(key).asString("");
+        return text.matches("\\d{1,18}")
+                ? OptionalLong.of(Long.parseLong(text))
+                : OptionalLong.empty();
     }
 }

@@ -3,7 +3,9 @@ package dev.pileus.bench;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import dev.pileus.api.Instance;
 import dev.pileus.api.Json;
+import dev.pileus.api.StatusCode;
 import dev.pileus.trust.ClientCertificates;
 import dev.pileus.trust.ClientIdentity;
 import dev.pileus.trust.IdentityFiles;
@@ -17,10 +19,15 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.net.ssl.HttpsURLConnection;
@@ -34,11 +41,29 @@ public final class LargeCluster {
     private static final char[] NO_PASSWORD = {};
     private static final int DOMAINS = 20;
     private static final int WARM_UP = 300;
+    private static final int PIECE = 16_384;
     private static final List<String> POOLS = List.of("default", "fast", "archive");
+
+    private static final String ID_MAP =
+            """
+            [{"Isuid":true,"Isgid":false,"Hostid":1000000,"Nsid":0,"Maprange":1000000000},\
+            {"Isuid":false,"Isgid":true,"Hostid":1000000,"Nsid":0,"Maprange":1000000000}]\
+            """;
 
     private final Map<String, byte[]> answers;
 
+    /// Answered in turn. The second one lacks an instance, by which a console's measurement knows
+    /// that it has arrived.
+    private final List<byte[]> instanceLists;
+
+    private final AtomicInteger listed = new AtomicInteger();
+
     private LargeCluster(int members, int instances) {
+        var all =
+                IntStream.rangeClosed(1, instances)
+                        .mapToObj(number -> instance(number, members))
+                        .toList();
+        instanceLists = List.of(envelope(all), envelope(all.subList(1, instances)));
         answers =
                 Map.ofEntries(
                         answer("/1.0", server()),
@@ -51,11 +76,6 @@ public final class LargeCluster {
                         answer(
                                 "/1.0/cluster/groups",
                                 List.of(Map.of("name", "default", "members", List.of()))),
-                        answer(
-                                "/1.0/instances",
-                                IntStream.rangeClosed(1, instances)
-                                        .mapToObj(number -> instance(number, members))
-                                        .toList()),
                         answer("/1.0/instances/NAME/state", state()),
                         answer("/1.0/cluster/members/NAME/state", load()),
                         answer(
@@ -68,7 +88,8 @@ public final class LargeCluster {
     ///
     /// @param arguments the console's configuration directory, where a connection `large` is saved;
     ///   members; instances
-    public static void main(String[] arguments) throws IOException, GeneralSecurityException {
+    public static void main(String[] arguments)
+            throws IOException, GeneralSecurityException, InterruptedException {
         var cluster =
                 new LargeCluster(Integer.parseInt(arguments[1]), Integer.parseInt(arguments[2]));
         var identity =
@@ -81,6 +102,7 @@ public final class LargeCluster {
         server.createContext("/", cluster::answer);
         server.start();
         warmUp(server.getAddress().getPort(), tls);
+        awaitIdle();
         save(Path.of(arguments[0]), server.getAddress().getPort(), identity);
     }
 
@@ -95,6 +117,19 @@ public final class LargeCluster {
                 answer.readAllBytes();
             }
         }
+    }
+
+    /// Waits until the compilers have finished: they would take a processor from the console.
+    private static void awaitIdle() throws InterruptedException {
+        Duration before;
+        do {
+            before = processorTime();
+            Thread.sleep(Duration.ofMillis(300));
+        } while (processorTime().minus(before).toMillis() > 10);
+    }
+
+    private static Duration processorTime() {
+        return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
     }
 
     /// The connections are there when the server answers. A console that has saved one has a key.
@@ -179,28 +214,61 @@ public final class LargeCluster {
                 Map.of());
     }
 
-    private static Map<String, Object> instance(int number, int members) {
-        return Map.of(
-                "name",
+    /// A container as Incus 6.0 describes one that was launched from a public image.
+    private static Instance instance(int number, int members) {
+        boolean running = number % 10 != 0;
+        var config = config(number, running);
+        var root = Map.of("type", "disk", "path", "/", "pool", "default");
+        var nic = Map.of("type", "nic", "name", "eth0", "network", "incusbr0");
+        var created = Instant.ofEpochSecond(1_790_000_000L + number, number);
+        return new Instance(
                 "web-" + number,
-                "project",
                 "default",
-                "type",
-                "container",
-                "status",
-                number % 10 == 0 ? "Stopped" : "Running",
-                "status_code",
-                number % 10 == 0 ? 102 : 103,
-                "location",
+                Instance.CONTAINER,
+                running ? "Running" : "Stopped",
+                running ? StatusCode.RUNNING : StatusCode.STOPPED,
                 "m" + (number % members + 1),
-                "architecture",
                 "x86_64",
-                "profiles",
+                "",
+                false,
+                false,
                 List.of("default"),
-                "config",
-                Map.of("image.os", "Debian", "volatile.uuid", "00000000-" + number),
-                "expanded_devices",
-                Map.of("root", Map.of("type", "disk", "path", "/", "pool", "default")));
+                config,
+                Map.of(),
+                config,
+                new TreeMap<>(Map.of("eth0", nic, "root", root)),
+                created,
+                created.plusSeconds(5),
+                null,
+                null);
+    }
+
+    private static Map<String, String> config(int number, boolean running) {
+        var uuid = new UUID(1, number).toString();
+        var config = new TreeMap<String, String>();
+        config.put("image.architecture", "amd64");
+        config.put("image.description", "Debian bookworm amd64 (20261201_05:24)");
+        config.put("image.os", "Debian");
+        config.put("image.release", "bookworm");
+        config.put("image.serial", "20261201_05:24");
+        config.put("image.type", "squashfs");
+        config.put("image.variant", "default");
+        config.put("limits.cpu", String.valueOf(1 + number % 4));
+        config.put("limits.memory", (1 + number % 8) + "GiB");
+        config.put("volatile.base_image", "5b3f8c1d".repeat(8));
+        config.put("volatile.cloud-init.instance-id", new UUID(2, number).toString());
+        config.put("volatile.eth0.host_name", "veth%08x".formatted(number));
+        config.put(
+                "volatile.eth0.hwaddr",
+                "10:66:6a:00:%02x:%02x".formatted(number / 256, number % 256));
+        config.put("volatile.idmap.base", "0");
+        config.put("volatile.idmap.current", ID_MAP);
+        config.put("volatile.idmap.next", ID_MAP);
+        config.put("volatile.last_state.idmap", "[]");
+        config.put(Instance.LAST_POWER, running ? "RUNNING" : "STOPPED");
+        config.put("volatile.uuid", uuid);
+        config.put("volatile.uuid.generation", uuid);
+        return config;
     }
 
     private static Map<String, Object> state() {
@@ -223,11 +291,17 @@ public final class LargeCluster {
 
     private void answer(HttpExchange exchange) throws IOException {
         var path = exchange.getRequestURI().getPath().replaceFirst("/(web-|m)\\d+/", "/NAME/");
-        var body = answers.getOrDefault(path, envelope(List.of()));
+        var body =
+                path.equals("/1.0/instances")
+                        ? instanceLists.get(listed.getAndIncrement() % 2)
+                        : answers.getOrDefault(path, envelope(List.of()));
         exchange.getRequestBody().readAllBytes();
         exchange.sendResponseHeaders(200, body.length);
         try (var output = exchange.getResponseBody()) {
-            output.write(body);
+            // in pieces: the server would copy all of it first
+            for (int from = 0; from < body.length; from += PIECE) {
+                output.write(body, from, Math.min(PIECE, body.length - from));
+            }
         }
     }
 }

@@ -4,14 +4,12 @@ import dev.pileus.api.Json;
 import dev.pileus.api.Operation;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import okio.Buffer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
-import tools.jackson.core.util.JsonParserDelegate;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.ObjectReader;
 
@@ -37,7 +35,7 @@ record Answer(Endpoint endpoint, ApiRequest request, boolean isAsync, Buffer jso
     }
 
     <T> List<T> listOf(Class<T> shape) {
-        return metadata(parser -> elements(new StringSharingParser(parser), shape));
+        return metadata(parser -> ListReader.of(shape).read(parser));
     }
 
     /// The elements of an array, or those of all arrays in an object: operations come as a map of
@@ -45,12 +43,12 @@ record Answer(Endpoint endpoint, ApiRequest request, boolean isAsync, Buffer jso
     <T> List<T> flattened(Class<T> shape) {
         return metadata(parser -> {
             if (!parser.hasToken(JsonToken.START_OBJECT)) {
-                return elements(parser, shape);
+                return ListReader.of(shape).read(parser);
             }
             var all = new ArrayList<T>();
             while (parser.nextName() != null) {
                 if (parser.nextToken() == JsonToken.START_ARRAY) {
-                    all.addAll(elements(parser, shape));
+                    all.addAll(ListReader.of(shape).read(parser));
                 } else {
                     parser.skipChildren();
                 }
@@ -67,24 +65,6 @@ record Answer(Endpoint endpoint, ApiRequest request, boolean isAsync, Buffer jso
     /// For work that was accepted and failed later.
     ClientException failed(Failure failure) {
         return new ClientException(failure, endpoint, request.toString(), null);
-    }
-
-    /// Servers send `null`, or no metadata, for some empty lists.
-    private <T> List<T> elements(JsonParser parser, Class<T> shape) {
-        if (parser.hasToken(JsonToken.VALUE_NULL) || parser.hasToken(JsonToken.END_OBJECT)) {
-            return List.of();
-        }
-        if (!parser.hasToken(JsonToken.START_ARRAY)) {
-            throw unreadable("a list was expected", null);
-        }
-        var reader = READER.forType(shape);
-        var elements = new ArrayList<T>();
-        while (parser.nextToken() != JsonToken.END_ARRAY) {
-            if (!parser.hasToken(JsonToken.VALUE_NULL)) {
-                Optional.<T>ofNullable(reader.readValue(parser)).ifPresent(elements::add);
-            }
-        }
-        return List.copyOf(elements);
     }
 
     /// Binds from the bytes: a tree of 20,000 instances would be many times their size.
@@ -109,30 +89,5 @@ record Answer(Endpoint endpoint, ApiRequest request, boolean isAsync, Buffer jso
     private ClientException unreadable(String detail, @Nullable Throwable cause) {
         return new ClientException(
                 new Failure.Unreadable(detail), endpoint, request.toString(), cause);
-    }
-
-    /// Returns the same object for a string that it has met recently. Most values in a long list
-    /// repeat: projects, states, descriptions of images, and whatever comes from profiles.
-    private static final class StringSharingParser extends JsonParserDelegate {
-        private static final int SLOTS = 2048;
-
-        private final @Nullable String[] recent = new String[SLOTS];
-
-        StringSharingParser(JsonParser parser) {
-            super(parser);
-        }
-
-        @Override
-        public @Nullable String getString() {
-            var text = super.getString();
-            if (text == null) {
-                return null;
-            }
-            int slot = Math.floorMod(text.hashCode(), SLOTS);
-            if (!text.equals(recent[slot])) {
-                recent[slot] = text;
-            }
-            return recent[slot];
-        }
     }
 }

@@ -5,6 +5,8 @@ import dev.pileus.api.Json;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import okhttp3.Response;
 import okio.Buffer;
@@ -14,12 +16,15 @@ import okio.Source;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.exc.StreamReadException;
 
-/// Turns an HTTP response into an [Answer], or says why it is none. Reads as a stream and never
-/// more than [#LIMIT].
+/// Turns an HTTP response into an [Answer] or a list, or says why it is neither.
 final class AnswerReader {
-    /// Bytes; a list of 20,000 instances with their states fits.
-    static final long LIMIT = 64L << 20;
+    /// Bytes of an answer that is kept in memory.
+    private static final long LIMIT = 64L << 20;
+
+    /// Bytes of a list that is bound while it arrives. An instance of Incus takes 3 to 4 kB.
+    private static final long LIST_LIMIT = 256L << 20;
 
     private static final int HTTP_FORBIDDEN = 403;
 
@@ -34,6 +39,42 @@ final class AnswerReader {
     Answer read(Response response) throws IOException {
         var json = new Buffer();
         var envelope = envelope(response, json);
+        check(response, envelope);
+        var etag = response.header("ETag");
+        return new Answer(endpoint, request, envelope.isAsync(), json, etag == null ? "" : etag);
+    }
+
+    /// Binds a list while it arrives, without keeping its bytes.
+    <T> List<T> read(Response response, ListReader<T> list) throws IOException {
+        if (!response.isSuccessful()) {
+            return read(response).listOf(list.shape());
+        }
+        var body = new LimitedInput(response.body().byteStream(), LIST_LIMIT);
+        try (var parser = Json.mapper().createParser(body)) {
+            var head = new HashMap<String, String>();
+            List<T> elements = List.of();
+            parser.nextToken();
+            for (var name = parser.nextName(); name != null; name = parser.nextName()) {
+                parser.nextToken();
+                switch (name) {
+                    case "metadata" -> elements = list.read(parser);
+                    case "type", "error", "error_code" -> head.put(name, parser.getValueAsString());
+                    default -> {}
+                }
+                parser.skipChildren();
+            }
+            check(response, Json.mapper().convertValue(head, Head.class).envelope());
+            return elements;
+        } catch (JacksonIOException e) {
+            throw broken(e);
+        } catch (StreamReadException e) {
+            throw failed(notAServer(response, "no JSON envelope"), e);
+        } catch (JacksonException e) {
+            throw failed(new Failure.Unreadable(e.getOriginalMessage()), e);
+        }
+    }
+
+    private void check(Response response, Envelope envelope) {
         if (envelope.isError()) {
             var status = envelope.errorCode() == 0 ? response.code() : envelope.errorCode();
             throw failed(refusal(status, envelope.error()), null);
@@ -41,12 +82,14 @@ final class AnswerReader {
         if (!envelope.isSync() && !envelope.isAsync()) {
             throw failed(notAServer(response, "JSON of another kind"), null);
         }
-        var etag = response.header("ETag");
-        return new Answer(endpoint, request, envelope.isAsync(), json, etag == null ? "" : etag);
     }
 
     /// What says whether there is an answer; the metadata is skipped.
-    private record Head(String type, int errorCode, String error) {}
+    private record Head(String type, int errorCode, String error) {
+        Envelope envelope() {
+            return new Envelope(type, "", 0, "", errorCode, error, null);
+        }
+    }
 
     /// Returns the envelope without its metadata, and leaves all of its bytes in `json`.
     private Envelope envelope(Response response, Buffer json) throws IOException {
@@ -55,7 +98,7 @@ final class AnswerReader {
             if (head == null) {
                 throw failed(notAServer(response, "an empty answer"), null);
             }
-            return new Envelope(head.type(), "", 0, "", head.errorCode(), head.error(), null);
+            return head.envelope();
         } catch (JacksonIOException e) {
             throw broken(e);
         } catch (JacksonException e) {

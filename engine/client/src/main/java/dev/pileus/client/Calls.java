@@ -26,7 +26,12 @@ final class Calls {
     }
 
     Answer send(ApiRequest request) {
-        return transport.send(request, timeouts);
+        return transport.send(request, timeouts, AnswerReader::read);
+    }
+
+    /// For lists that may be too long to be kept as bytes.
+    <T> List<T> stream(ApiRequest request, ListReader<T> list) {
+        return transport.send(request, timeouts, (reader, response) -> reader.read(response, list));
     }
 
     /// The same at one endpoint.

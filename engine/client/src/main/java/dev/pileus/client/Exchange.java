@@ -13,13 +13,22 @@ import okhttp3.Response;
 
 /// One request at one endpoint. The calling thread only waits, so that an interrupt ends it at once
 /// whatever the socket does.
-final class Exchange {
+///
+/// @param <T> what the response is read into
+final class Exchange<T> {
+    /// How a response is read.
+    interface Decoder<T> {
+        T decode(AnswerReader reader, Response response) throws IOException;
+    }
+
     private final Endpoint endpoint;
     private final ApiRequest request;
     private final Timeouts timeouts;
+    private final Decoder<T> decoder;
     private CallProgress progress = new CallProgress();
 
-    Exchange(Endpoint endpoint, ApiRequest request, Timeouts timeouts) {
+    Exchange(Endpoint endpoint, ApiRequest request, Timeouts timeouts, Decoder<T> decoder) {
+        this.decoder = decoder;
         this.endpoint = endpoint;
         this.request = request;
         this.timeouts = timeouts;
@@ -31,7 +40,7 @@ final class Exchange {
     }
 
     /// Throws [ClientException] for everything but a `sync` or `async` answer.
-    Answer run(HttpClients wire, Duration limit) {
+    T run(HttpClients wire, Duration limit) {
         try {
             return once(wire, limit);
         } catch (ClientException e) {
@@ -48,7 +57,7 @@ final class Exchange {
         }
     }
 
-    private Answer once(HttpClients wire, Duration limit) {
+    private T once(HttpClients wire, Duration limit) {
         if (Thread.currentThread().isInterrupted()) {
             throw failed(new Failure.Interrupted(), new InterruptedException("before sending"));
         }
@@ -60,7 +69,7 @@ final class Exchange {
                                 .tag(Timeouts.class, timeouts)
                                 .build());
         call.timeout().timeout(HttpClients.milliseconds(limit), TimeUnit.MILLISECONDS);
-        var answer = new CompletableFuture<Answer>();
+        var answer = new CompletableFuture<T>();
         call.enqueue(new Reader(answer));
         try {
             return answer.get();
@@ -92,9 +101,9 @@ final class Exchange {
 
     /// Reads the whole answer on the thread of the call, where the time limits apply.
     private final class Reader implements Callback {
-        private final CompletableFuture<Answer> answer;
+        private final CompletableFuture<T> answer;
 
-        Reader(CompletableFuture<Answer> answer) {
+        Reader(CompletableFuture<T> answer) {
             this.answer = answer;
         }
 
@@ -106,7 +115,7 @@ final class Exchange {
         @Override
         public void onResponse(Call call, Response response) {
             try (response) {
-                answer.complete(new AnswerReader(endpoint, request).read(response));
+                answer.complete(decoder.decode(new AnswerReader(endpoint, request), response));
             } catch (IOException | RuntimeException | OutOfMemoryError e) {
                 answer.completeExceptionally(e);
             }

@@ -13,6 +13,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /// `/1.0/instances`: containers and virtual machines. The lists cover all projects and all members;
 /// those of an offline member are in them with status `Error`.
@@ -25,17 +26,25 @@ public final class InstanceCalls {
 
     /// `/1.0/instances/NAME`, with `?project=` unless that is `default`.
     public List<String> urls() {
-        return list("0", String.class);
+        return list("0", ListReader.of(String.class));
     }
 
     /// Without states.
     public List<Instance> list() {
-        return list("1", Instance.class);
+        return list(UnaryOperator.identity());
+    }
+
+    /// The same for a caller that holds an earlier list, and has no room for two.
+    ///
+    /// @param canonical gets each instance as it arrives, on another thread; returns it or an equal
+    ///   one
+    public List<Instance> list(UnaryOperator<Instance> canonical) {
+        return list("1", new ListReader<>(Instance.class, canonical));
     }
 
     /// With states, which members have to ask their instances for: slow where there are many.
     public List<Instance> listWithStates() {
-        return list("2", Instance.class);
+        return list("2", ListReader.of(Instance.class));
     }
 
     public Versioned<Instance> get(String project, String name) {
@@ -152,12 +161,12 @@ public final class InstanceCalls {
         return calls.send(request).accepted();
     }
 
-    private <T> List<T> list(String recursion, Class<T> shape) {
+    private <T> List<T> list(String recursion, ListReader<T> elements) {
         var request =
                 ApiRequest.of("GET", "instances")
                         .query("recursion", recursion)
                         .query("all-projects", "true");
-        return calls.send(request).listOf(shape);
+        return calls.stream(request, elements);
     }
 
     private static ApiRequest instance(String method, String project, String name) {

@@ -29,7 +29,7 @@ final class Transport {
         return addresses;
     }
 
-    Answer send(ApiRequest request, Timeouts timeouts) {
+    <T> T send(ApiRequest request, Timeouts timeouts, Exchange.Decoder<T> decoder) {
         var deadline = System.nanoTime() + timeouts.total().toNanos();
         var failures = new ArrayList<ClientException>();
         for (var endpoint : addresses.inOrder()) {
@@ -38,7 +38,7 @@ final class Transport {
                 break;
             }
             wire.check(endpoint, request);
-            var exchange = new Exchange(endpoint, request, timeouts);
+            var exchange = new Exchange<>(endpoint, request, timeouts, decoder);
             try {
                 var answer = exchange.run(wire, left);
                 addresses.worked(endpoint);

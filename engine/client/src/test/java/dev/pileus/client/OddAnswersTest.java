@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.MemberStatus;
 import java.io.IOException;
+import java.util.Collections;
 import mockwebserver3.MockResponse;
 import mockwebserver3.MockResponseBody;
 import mockwebserver3.SocketEffect;
@@ -49,6 +50,8 @@ class OddAnswersTest {
     void recognisesWhatIsNoServer(String body) {
         server.answers(200, body);
         Failures.of(Failure.NotAServer.class, () -> client.cluster().get());
+        server.answers(200, body);
+        Failures.of(Failure.NotAServer.class, () -> client.instances().list());
     }
 
     @Test
@@ -80,6 +83,38 @@ class OddAnswersTest {
         server.answers(new MockResponse.Builder().body(new EndlessList()).build());
         var failure = Failures.of(Failure.Unreadable.class, () -> client.members().list());
         assertThat(failure.detail()).contains("64 MiB");
+    }
+
+    @Test
+    void readsListsOfInstancesThatAreLargerThanOtherAnswersMayBe() {
+        var instance = "{\"name\":\"i\",\"description\":\"%s\"}".formatted("x".repeat(3_500));
+        server.answersSync("[" + String.join(",", Collections.nCopies(20_000, instance)) + "]");
+        assertThat(client.instances().list()).hasSize(20_000);
+    }
+
+    @Test
+    void refusesAnEndlessListOfInstances() {
+        server.answers(new MockResponse.Builder().body(new EndlessList()).build());
+        var failure = Failures.of(Failure.Unreadable.class, () -> client.instances().urls());
+        assertThat(failure.detail()).contains("256 MiB");
+    }
+
+    @Test
+    void saysWhyAListOfInstancesIsMissing() {
+        server.answersError(200, 404, "Project not found")
+                .answersError(403, 403, "not authorized")
+                .answersSync("[{\"name\":{}}]")
+                .answersSync("{}")
+                .answers(
+                        new MockResponse.Builder()
+                                .body("{\"type\":\"sync\",\"metadata\":[{}," + " ".repeat(100_000))
+                                .onResponseBody(new SocketEffect.CloseSocket())
+                                .build());
+        assertThat(Failures.of(() -> client.instances().list()).isNotFound()).isTrue();
+        Failures.of(Failure.NotTrusted.class, () -> client.instances().list());
+        Failures.of(Failure.Unreadable.class, () -> client.instances().list());
+        Failures.of(Failure.Unreadable.class, () -> client.instances().list());
+        Failures.of(Failure.ConnectionLost.class, () -> client.instances().list());
     }
 
     @Test

@@ -8,7 +8,9 @@ import dev.pileus.trust.ClientIdentity;
 import dev.pileus.trust.PemCertificates;
 import dev.pileus.trust.ServerCertificates;
 import java.io.Closeable;
+import java.io.FilterOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -27,6 +29,7 @@ import javax.net.ssl.SSLContext;
 
 /// A public server of images on the loopback interface: a simplestreams tree, served over HTTPS.
 public final class ImageServer implements AutoCloseable {
+    private static final long BEFORE_STALL = 200_000;
     private static final String PASSWORD = "changeit";
 
     private final Path tree;
@@ -51,10 +54,27 @@ public final class ImageServer implements AutoCloseable {
                                 "holds images back",
                                 exchange -> {
                                     if (exchange.getRequestURI().getPath().endsWith(".gz")) {
-                                        open.join();
+                                        exchange.setStreams(
+                                                null, stalling(exchange.getResponseBody()));
                                     }
                                 }));
         web.start();
+    }
+
+    private OutputStream stalling(OutputStream body) {
+        return new FilterOutputStream(body) {
+            private long sent;
+
+            @Override
+            public void write(byte[] bytes, int offset, int length) throws IOException {
+                if (sent > BEFORE_STALL) {
+                    body.flush();
+                    open.join();
+                }
+                body.write(bytes, offset, length);
+                sent += length;
+            }
+        };
     }
 
     public String address() {
@@ -115,7 +135,7 @@ public final class ImageServer implements AutoCloseable {
         return fingerprint;
     }
 
-    /// Answers no request for an image until the result is closed.
+    /// Sends only the first 200 kB of an image until the result is closed.
     public Closeable stall() {
         var stalled = new CompletableFuture<Boolean>();
         open = stalled;

@@ -202,7 +202,8 @@ record ImageImport(
                         Task.finish(
                                 server,
                                 server.images().create(project, request(published)),
-                                TIMEOUT);
+                                TIMEOUT,
+                                share);
             }
         }
 

@@ -16,16 +16,18 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.OptionalLong;
+import java.util.function.BiFunction;
 import java.util.function.LongConsumer;
 
 /// Files and whole folders on their way between this computer and an instance. Blocks.
 final class FileTransfer {
     private final FileCalls files;
-    private final Function<String, LongConsumer> progress;
+    private final BiFunction<String, OptionalLong, LongConsumer> progress;
 
-    /// @param progress for the name of a file, who hears how many of its bytes have arrived
-    FileTransfer(FileCalls files, Function<String, LongConsumer> progress) {
+    /// @param progress for the name and size of a file, who hears how many of its bytes have
+    ///   arrived
+    FileTransfer(FileCalls files, BiFunction<String, OptionalLong, LongConsumer> progress) {
         this.files = files;
         this.progress = progress;
     }
@@ -75,7 +77,10 @@ final class FileTransfer {
             throw new FileAlreadyExistsException(target);
         }
         if (!Files.isDirectory(source)) {
-            files.upload(source, target, progress.apply(name(source)));
+            files.upload(
+                    source,
+                    target,
+                    progress.apply(name(source), OptionalLong.of(source.toFile().length())));
             return;
         }
         if (present.isEmpty()) {
@@ -137,7 +142,8 @@ final class FileTransfer {
             if (isFolder) {
                 downloadFolder(source, part, missing);
             } else {
-                files.download(source, part, progress.apply(name(target)));
+                var size = entry.map(Entry::size).orElse(OptionalLong.empty());
+                files.download(source, part, progress.apply(name(target), size));
                 if (entry.isPresent()) {
                     keepMode(entry.get(), part);
                 }
@@ -206,7 +212,7 @@ final class FileTransfer {
             if (entry.getValue().isFolder()) {
                 downloadFolder(within(source, name), place, missing);
             } else if (entry.getValue().type().equals("symlink")
-                    || !isDownloaded(within(source, name), place)) {
+                    || !isDownloaded(within(source, name), entry.getValue(), place)) {
                 missing.add(within(source, name));
             } else {
                 keepMode(entry.getValue(), place);
@@ -224,9 +230,9 @@ final class FileTransfer {
         }
     }
 
-    private boolean isDownloaded(String source, Path target) throws IOException {
+    private boolean isDownloaded(String source, Entry entry, Path target) throws IOException {
         try {
-            files.download(source, target, progress.apply(name(target)));
+            files.download(source, target, progress.apply(name(target), entry.size()));
             return true;
         } catch (ClientException failure) {
             if (failure.failure() instanceof Failure.Refused) {

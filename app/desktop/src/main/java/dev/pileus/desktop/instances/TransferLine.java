@@ -5,6 +5,7 @@ import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.Tasks;
 import dev.pileus.desktop.i18n.Messages;
 import dev.pileus.desktop.i18n.Phrase;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -90,20 +91,29 @@ final class TransferLine {
     }
 
     /// Says how far it is, but not with every piece.
-    LongConsumer progress(String name) {
+    LongConsumer progress(String name, OptionalLong size) {
         var told = new AtomicLong();
-        FxThread.later(() -> sayProgress(name, 0));
+        FxThread.later(() -> sayProgress(name, 0, size));
         return done -> {
             if (done - told.get() >= PER_MESSAGE) {
                 told.set(done);
-                FxThread.later(() -> sayProgress(name, done));
+                FxThread.later(() -> sayProgress(name, done, size));
             }
         };
     }
 
-    private void sayProgress(String name, long done) {
+    private void sayProgress(String name, long done, OptionalLong size) {
         if (moving > 0) {
-            say(Phrase.of("instances.files.moving", name, new Phrase.Bytes(done)));
+            var bytes = new Phrase.Bytes(done);
+            // files in /proc have the size 0
+            say(
+                    size.orElse(0) > 0
+                            ? Phrase.of(
+                                    "instances.files.moving.of",
+                                    name,
+                                    bytes,
+                                    new Phrase.Bytes(size.getAsLong()))
+                            : Phrase.of("instances.files.moving", name, bytes));
         }
     }
 

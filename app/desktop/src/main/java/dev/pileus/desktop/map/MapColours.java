@@ -3,7 +3,7 @@ package dev.pileus.desktop.map;
 import dev.pileus.api.MemberStatus;
 import javafx.scene.paint.Color;
 
-/// The colours that the map paints on canvases with; everything else is styled by CSS.
+/// The colours that the map paints marks and dots with; everything else is styled by CSS.
 interface MapColours {
     Color dot(InstanceDot.Tone tone);
 

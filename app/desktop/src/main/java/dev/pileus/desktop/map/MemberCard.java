@@ -38,7 +38,7 @@ final class MemberCard extends Pane {
     private final Label address = styled("member-address");
     private final HBox badges = row();
     private final HBox groups = row();
-    private final DotsCanvas dots;
+    private final InstanceDots dots;
     private final LoadBar processor;
     private final LoadBar memory;
     private final Label condition = styled("member-condition");
@@ -52,7 +52,7 @@ final class MemberCard extends Pane {
 
     MemberCard(CardTexts texts, MapColours colours) {
         this.texts = texts;
-        dots = new DotsCanvas(INNER, DOTS_HEIGHT, colours);
+        dots = new InstanceDots(INNER, DOTS_HEIGHT, colours);
         processor = new LoadBar(texts.processor());
         memory = new LoadBar(texts.memory());
         getStyleClass().add("member-card");

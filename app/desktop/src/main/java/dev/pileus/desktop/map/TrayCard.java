@@ -27,13 +27,13 @@ final class TrayCard extends VBox {
     private final Label home = new Label();
     private final Label state = new Label();
     private final HBox badges = new HBox(4);
-    private final DotsCanvas dots;
+    private final InstanceDots dots;
     private final ProgressBar progress = new ProgressBar();
     private @Nullable CardContent content;
 
     TrayCard(CardTexts texts, MapColours colours) {
         this.texts = texts;
-        dots = new DotsCanvas(WIDTH - 24, 12, colours);
+        dots = new InstanceDots(WIDTH - 24, 12, colours);
         getStyleClass().add("tray-card");
         setAccessibleRole(AccessibleRole.BUTTON);
         setMinWidth(WIDTH);

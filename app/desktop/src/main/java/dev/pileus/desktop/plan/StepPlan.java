@@ -143,6 +143,12 @@ public interface StepPlan extends PlannedChange {
         /// @return how it ended; empty when it was done at once
         /// @throws FailedException also when the server no longer knows what became of it
         static Optional<Operation> finish(ServerApi server, Accepted accepted, Duration limit) {
+            return finish(server, accepted, limit, _ -> {});
+        }
+
+        /// The same, passing on how much is done where the server tells it.
+        static Optional<Operation> finish(
+                ServerApi server, Accepted accepted, Duration limit, DoubleConsumer share) {
             if (!(accepted instanceof Accepted.Running(var operation))) {
                 return Optional.empty();
             }
@@ -150,7 +156,9 @@ public interface StepPlan extends PlannedChange {
             var tried = false;
             var cancelled = false;
             var outcome = server.operations().await(operation, SLICE);
-            while (outcome instanceof OperationOutcome.StillRunning && System.nanoTime() < end) {
+            while (outcome instanceof OperationOutcome.StillRunning(var now)
+                    && System.nanoTime() < end) {
+                tell(now, share);
                 if (!tried && isStopped()) {
                     tried = true;
                     cancelled = isCancelled(server, operation);
@@ -167,6 +175,14 @@ public interface StepPlan extends PlannedChange {
                 case OperationOutcome.Forgotten _ ->
                         throw new FailedException(Phrase.of("plan.forgotten"));
             };
+        }
+
+        private static void tell(Operation operation, DoubleConsumer share) {
+            try {
+                operation.share().ifPresent(share);
+            } catch (FailedException stopped) {
+                // the caller has to cancel the operation, and to wait for its end
+            }
         }
 
         /// Copies a custom volume. Servers cannot cancel that: if the user has stopped it

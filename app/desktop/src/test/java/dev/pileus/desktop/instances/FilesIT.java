@@ -204,7 +204,7 @@ class FilesIT {
         bring(pane, endless);
         awaitSaid("/site/index.html already exists.");
         bring(pane, endless);
-        awaitSaid("MiB");
+        awaitSaid("MiB of 16 GiB");
         Desktop.act(() -> ((Button) find("#files-stop")).fire());
 
         awaitSaid("Stopped.");

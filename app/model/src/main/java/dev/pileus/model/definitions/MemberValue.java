@@ -87,7 +87,8 @@ public record MemberValue(Verdict verdict, String kind, long about) {
         if (value.isEmpty()) {
             return NEED_PARENT.contains(type)
                     ? Optional.of(new MemberValue(Verdict.REFUSED, "parent", 0))
-                    : Optional.empty();
+                    : Optional.of(new MemberValue(Verdict.FINE, "noInterface", 0))
+                            .filter(_ -> type.equals("bridge"));
         }
         var known = devices.map(HostDevices::interfaces);
         return known.isEmpty()

@@ -12,8 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.OptionalLong;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Makes rows of operations, and remembers of each how things were when it began. For one thread.
@@ -82,7 +80,7 @@ final class OperationTracker {
                     share,
                     count,
                     operation.progress(),
-                    ProgressReader.bytesPerSecond(operation),
+                    operation.bytesPerSecond(),
                     operation.isFinished() ? Optional.empty() : left(share, now));
         }
 
@@ -104,7 +102,7 @@ final class OperationTracker {
             }
             return count.filter(known -> known.all() > 0)
                     .map(known -> OptionalDouble.of((double) known.done() / known.all()))
-                    .orElseGet(() -> ProgressReader.share(operation));
+                    .orElseGet(() -> operation.share());
         }
 
         private Optional<Duration> left(OptionalDouble share, Instant now) {
@@ -135,48 +133,6 @@ final class OperationTracker {
             }
             var seconds = taken.toMillis() / 1000.0 * (1 - shareNow) / done;
             return Optional.of(Duration.ofSeconds(Math.round(seconds)));
-        }
-    }
-
-    /// Reads what servers tell of progress in an operation's metadata: `progress` with numbers as
-    /// text (`{"percent":"42","speed":"34655812"}`), or texts such as `rootfs: 42% (34.66MB/s)`.
-    private static final class ProgressReader {
-        private static final String PROGRESS = "progress";
-        private static final Pattern PERCENT = Pattern.compile("(\\d{1,3})%");
-        private static final double HUNDRED = 100;
-
-        private ProgressReader() {}
-
-        static OptionalDouble share(Operation operation) {
-            var percent = number(operation, "percent");
-            if (percent.isPresent()) {
-                return share(percent.getAsLong());
-            }
-            var text = PERCENT.matcher(operation.progress());
-            return text.find() ? share(Long.parseLong(text.group(1))) : OptionalDouble.empty();
-        }
-
-        static OptionalLong bytesPerSecond(Operation operation) {
-            return number(operation, "speed");
-        }
-
-        private static OptionalDouble share(long percent) {
-            return OptionalDouble.of(Math.clamp(percent / HUNDRED, 0, 1));
-        }
-
-        private static OptionalLong number(Operation operation, String key) {
-            var progress = operation.metadata().get(PROGRESS);
-            if (progress == null) {
-                return OptionalLong.empty();
-            }
-            try {
-                var text = progress.path(key).asString("");
-                return text.isEmpty()
-                        ? OptionalLong.empty()
-                        : OptionalLong.of(Long.parseLong(text));
-            } catch (NumberFormatException notANumber) {
-                return OptionalLong.empty();
-            }
         }
     }
 }

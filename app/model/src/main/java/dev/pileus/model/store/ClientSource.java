@@ -35,6 +35,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /// A real server or cluster. The client finds another member when one fails, and learns where they
 /// are from each list of members.
@@ -79,8 +80,8 @@ public final class ClientSource implements ClusterSource {
     }
 
     @Override
-    public List<Instance> instances() {
-        return explained(() -> api.instances().list());
+    public List<Instance> instances(UnaryOperator<Instance> canonical) {
+        return explained(() -> api.instances().list(canonical));
     }
 
     @Override

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /// What a live image is read from. Every method blocks, may be called from several threads at once,
 /// and throws [TroubleException] when it cannot read.
@@ -38,7 +39,9 @@ public interface ClusterSource {
     List<ClusterGroup> groups();
 
     /// Of all projects, without their state.
-    List<Instance> instances();
+    ///
+    /// @param canonical returns an instance, or an equal one that is already in memory
+    List<Instance> instances(UnaryOperator<Instance> canonical);
 
     /// Empty when there is no such instance.
     Optional<Instance> instance(InstanceKey key);

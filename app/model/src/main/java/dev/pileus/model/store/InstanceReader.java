@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 final class InstanceReader {
     private static final int SINGLY = 8;
 
-    /// A list of 20,000 instances, some 50 MB, is polled once a minute.
+    /// A list of 20,000 instances, some 70 MB, is polled once a minute.
     private static final Duration PER_INSTANCE = Duration.ofMillis(3);
 
     private final ClusterSource source;
@@ -84,7 +84,10 @@ final class InstanceReader {
 
     private Consumer<ClusterImageDraft> list() {
         try {
-            var instances = source.instances();
+            var known = board.image();
+            var instances =
+                    source.instances(read ->
+                            known.instance(InstanceKey.of(read)).filter(read::equals).orElse(read));
             return draft -> draft.instances(instances);
         } catch (TroubleException failed) {
             nameAll();

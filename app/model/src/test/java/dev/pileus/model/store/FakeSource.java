@@ -30,6 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import tools.jackson.databind.JsonNode;
 
 /// A cluster in memory that tests change, break and count the reads of.
@@ -96,9 +97,9 @@ final class FakeSource implements ClusterSource {
     }
 
     @Override
-    public List<Instance> instances() {
+    public List<Instance> instances(UnaryOperator<Instance> canonical) {
         asked("instances");
-        return instances;
+        return instances.stream().map(canonical).toList();
     }
 
     @Override

@@ -60,6 +60,18 @@ class LiveClusterTest {
     }
 
     @Test
+    void keepsUnchangedInstancesOnlyOnce() throws InterruptedException {
+        source.instances = List.of(Images.running("i1", "m2"));
+        var live = read(QUIET);
+        var first = live.image().instances().getFirst();
+        source.instances = List.of(Images.running("i1", "m2"), Images.running("i2", "m2"));
+        live.refresh();
+        assertThat(live.awaitImage(image -> image.instances().size() == 2, Duration.ofSeconds(30)))
+                .isTrue();
+        assertThat(live.image().instances().getFirst()).isSameAs(first);
+    }
+
+    @Test
     void readsTheOtherPartsWhenOneIsRefused() throws InterruptedException {
         source.broken.put("certificates", new Trouble.NotTrusted("Forbidden"));
         var live = read(QUIET);

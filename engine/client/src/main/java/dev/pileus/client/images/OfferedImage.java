@@ -16,6 +16,9 @@ public interface OfferedImage {
     /// In full.
     String fingerprint();
 
+    /// Bytes of all its files; 0 if the server does not tell.
+    long size();
+
     /// Fetches its files.
     ///
     /// @param metadata gets the metadata, or all of it
@@ -53,7 +56,7 @@ public interface OfferedImage {
     ///
     /// @param fingerprint in full
     /// @param export where its files are
-    record ServedImage(ImageDownloads downloads, String fingerprint, HttpUrl export)
+    record ServedImage(ImageDownloads downloads, String fingerprint, long size, HttpUrl export)
             implements OfferedImage {
         private static final String IMAGES = "1.0/images";
 
@@ -64,9 +67,11 @@ public interface OfferedImage {
                 image.addQueryParameter("secret", source.secret());
             }
             var url = image.build();
+            var found = present(downloads.document(url, ImageAnswer.class).metadata());
             return new ServedImage(
                     downloads,
-                    present(downloads.document(url, ImageAnswer.class).metadata()).fingerprint(),
+                    found.fingerprint(),
+                    found.size(),
                     url.newBuilder().addPathSegment("export").build());
         }
 

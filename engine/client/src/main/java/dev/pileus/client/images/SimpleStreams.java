@@ -123,6 +123,7 @@ record SimpleStreams(
             String ftype,
             String path,
             String sha256,
+            long size,
             @Nullable String combinedRootxzSha256,
             @Nullable String combinedSquashfsSha256) {
         File {
@@ -192,6 +193,11 @@ record SimpleStreams(
             case "ppc64le" -> List.of("ppc64el", architecture);
             default -> List.of(architecture);
         };
+    }
+
+    @Override
+    public long size() {
+        return metadata.size() + (rootfs == null ? 0 : rootfs.size());
     }
 
     @Override

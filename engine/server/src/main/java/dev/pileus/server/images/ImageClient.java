@@ -64,13 +64,21 @@ public final class ImageClient implements RemoteImages.Servers {
             }
         }
 
-        /// Whoever waits is told every few megabytes.
-        private static LongConsumer telling(Progress progress) {
+        /// Reports each percent, or every few megabytes if the size is unknown.
+        private LongConsumer telling(Progress progress) {
+            long size = image.size();
+            long step = size > 0 ? size / 100 : STEP;
             var told = new long[1];
             return bytes -> {
-                if (bytes - told[0] >= STEP) {
+                if (bytes - told[0] >= step) {
                     told[0] = bytes;
-                    progress.put("download_progress", "%d MB".formatted(bytes / 1_000_000));
+                    var amount = "%d MB".formatted(bytes / 1_000_000);
+                    progress.put(
+                            "download_progress",
+                            size > 0
+                                    ? "%d%% (%s)"
+                                            .formatted(Math.min(100, 100 * bytes / size), amount)
+                                    : amount);
                 }
             };
         }

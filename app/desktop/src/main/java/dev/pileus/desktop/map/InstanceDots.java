@@ -1,30 +1,30 @@
 package dev.pileus.desktop.map;
 
 import dev.pileus.model.store.InstanceKey;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import javafx.scene.canvas.Canvas;
-import javafx.scene.canvas.GraphicsContext;
-import javafx.scene.transform.Scale;
+import javafx.scene.Group;
+import javafx.scene.paint.Color;
+import javafx.scene.shape.Circle;
+import javafx.scene.shape.Rectangle;
+import javafx.scene.shape.SVGPath;
+import javafx.scene.shape.Shape;
+import javafx.scene.text.Text;
 import org.jspecify.annotations.Nullable;
 
 /// One dot per instance; past [#MOST_DOTS] a bar whose parts are as long as the states are
 /// frequent, with the count behind it.
-final class DotsCanvas extends Canvas {
+///
+/// All dots of one tone are one shape. A canvas would keep 150 kB of pixels for each card.
+final class InstanceDots extends Group {
     static final int MOST_DOTS = 60;
-
-    /// Painted at twice the size, so that it stays sharp when zoomed in.
-    private static final double SHARPNESS = 2;
 
     private static final double LARGE_PITCH = 17.5;
     private static final double SMALL_PITCH = 11;
     private static final double BAR_HEIGHT = 12;
-
-    /// Room round the dots for the ring of the marked one.
-    private static final double RING = 4;
 
     private final double shownWidth;
     private final double shownHeight;
@@ -32,12 +32,10 @@ final class DotsCanvas extends Canvas {
     private List<InstanceDot> dots = List.of();
     private @Nullable InstanceKey marked;
 
-    DotsCanvas(double width, double height, MapColours colours) {
-        super((width + 2 * RING) * SHARPNESS, (height + 2 * RING) * SHARPNESS);
+    InstanceDots(double width, double height, MapColours colours) {
         this.shownWidth = width;
         this.shownHeight = height;
         this.colours = colours;
-        getTransforms().add(new Scale(1 / SHARPNESS, 1 / SHARPNESS));
         setMouseTransparent(true);
     }
 
@@ -65,12 +63,13 @@ final class DotsCanvas extends Canvas {
     }
 
     void repaint() {
-        paint(getGraphicsContext2D());
+        getChildren().setAll(dots.size() > MOST_DOTS ? bar() : circles());
     }
 
     /// Where the dots begin.
     void placeDots(double x, double y) {
-        relocate(x - RING, y - RING);
+        setLayoutX(x);
+        setLayoutY(y);
     }
 
     /// The instance under a point, measured from where the dots begin.
@@ -84,49 +83,56 @@ final class DotsCanvas extends Canvas {
         return inside ? Optional.of(dots.get(index)) : Optional.empty();
     }
 
-    private void paint(GraphicsContext graphics) {
-        graphics.save();
-        graphics.scale(SHARPNESS, SHARPNESS);
-        graphics.clearRect(0, 0, shownWidth + 2 * RING, shownHeight + 2 * RING);
-        graphics.translate(RING, RING);
-        if (dots.size() > MOST_DOTS) {
-            paintBar(graphics);
-        } else {
-            paintDots(graphics);
-        }
-        graphics.restore();
-    }
-
-    private void paintDots(GraphicsContext graphics) {
-        var pitch = pitch();
-        var size = pitch * 0.63;
+    private List<Shape> circles() {
+        double radius = pitch() * 0.315;
+        var outline =
+                "m-R 0aR R 0 1 0 D 0aR R 0 1 0 -D 0z"
+                        .replace("R", String.valueOf(radius))
+                        .replace("D", String.valueOf(2 * radius));
+        var paths = new EnumMap<InstanceDot.Tone, StringBuilder>(InstanceDot.Tone.class);
+        var shapes = new ArrayList<Shape>();
         for (int i = 0; i < dots.size(); i++) {
-            var x = (i % perRow()) * pitch + 0.5;
-            var y = Math.floorDiv(i, perRow()) * pitch + 0.5;
-            graphics.setFill(colours.dot(dots.get(i).tone()));
-            graphics.fillOval(x, y, size, size);
+            double x = (i % perRow()) * pitch() + 0.5 + radius;
+            double y = Math.floorDiv(i, perRow()) * pitch() + 0.5 + radius;
+            paths.computeIfAbsent(dots.get(i).tone(), _ -> new StringBuilder())
+                    .append('M')
+                    .append((float) x)
+                    .append(' ')
+                    .append((float) y)
+                    .append(outline);
             if (dots.get(i).key().equals(marked)) {
-                graphics.setStroke(colours.accent());
-                graphics.setLineWidth(2);
-                graphics.strokeOval(x - 2, y - 2, size + 4, size + 4);
+                var ring = new Circle(x, y, radius + 2, Color.TRANSPARENT);
+                ring.setStroke(colours.accent());
+                ring.setStrokeWidth(2);
+                shapes.add(ring);
             }
         }
+        paths.forEach((tone, path) -> {
+            var shape = new SVGPath();
+            shape.setContent(path.toString());
+            shape.setFill(colours.dot(tone));
+            shapes.add(shape);
+        });
+        return shapes;
     }
 
-    private void paintBar(GraphicsContext graphics) {
-        Map<InstanceDot.Tone, Integer> counts = new EnumMap<>(InstanceDot.Tone.class);
+    private List<Shape> bar() {
+        var counts = new EnumMap<InstanceDot.Tone, Integer>(InstanceDot.Tone.class);
         dots.forEach(dot -> counts.merge(dot.tone(), 1, Integer::sum));
         var count = Integer.toString(dots.size());
         var length = shownWidth - 10 - count.length() * 8;
+        var shapes = new ArrayList<Shape>();
         double x = 0;
         for (var part : counts.entrySet()) {
-            var width = length * part.getValue() / dots.size();
-            graphics.setFill(colours.dot(part.getKey()));
-            graphics.fillRect(x, 2, width, BAR_HEIGHT);
-            x += width;
+            var rectangle = new Rectangle(x, 2, length * part.getValue() / dots.size(), BAR_HEIGHT);
+            rectangle.setFill(colours.dot(part.getKey()));
+            shapes.add(rectangle);
+            x += rectangle.getWidth();
         }
-        graphics.setFill(colours.text());
-        graphics.fillText(count, length + 8, BAR_HEIGHT);
+        var text = new Text(length + 8, BAR_HEIGHT, count);
+        text.setFill(colours.text());
+        shapes.add(text);
+        return shapes;
     }
 
     private double pitch() {
