@@ -34,6 +34,7 @@ import tools.jackson.databind.JsonNode;
 @ExtendWith(Desktop.class)
 class SandboxIT {
     private static final Path DOOR = Path.of("..", "..", "pileus").toAbsolutePath().normalize();
+    private static final String BRIDGE = "pltbox0";
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     @TempDir private Path home;
@@ -124,14 +125,40 @@ class SandboxIT {
         assertThat(shown.output()).contains(home.resolve("map.png").toString());
         assertThat(ImageIO.read(home.resolve("map.png").toFile()).getWidth()).isGreaterThan(1000);
 
+        plugIntoABridge(box.resolve("m1"));
+
         // as a member leaves one that is killed during a snapshot
         Command.of("lxc-freeze", "-P", box.resolve("m1/lxc").toString(), "-n", "web-1").output();
         assertThat(run("sandbox", "down", "--delete", "--dir", box.toString()).exitCode()).isZero();
         assertThat(box).isEmptyDirectory();
+        assertThat(Path.of("/sys/class/net", BRIDGE)).doesNotExist();
         assertThat(ProcessHandle.allProcesses())
                 .as("containers that outlive their files")
                 .noneMatch(process ->
                         process.info().commandLine().orElse("").contains(box.toString()));
+    }
+
+    private static void plugIntoABridge(Path member) {
+        var commands = new ArrayList<String>();
+        Stream.of("m1", "m2", "m3")
+                .forEach(target ->
+                        commands.add("network create %s --target %s".formatted(BRIDGE, target)));
+        commands.add("network create " + BRIDGE + " ipv4.address=10.211.78.1/24 ipv6.address=none");
+        Stream.of("web-1", "db-1", "cache-1")
+                .forEach(instance ->
+                        commands.add("network attach %s %s".formatted(BRIDGE, instance)));
+        var environment =
+                Map.of(
+                        "PATH",
+                        System.getenv("PATH"),
+                        "INCUS_DIR",
+                        member.toString(),
+                        "INCUS_CONF",
+                        member.resolve("client").toString());
+        for (var command : commands) {
+            Command.of(List.of(("incus " + command).split(" ", -1))).in(environment).output();
+        }
+        assertThat(Path.of("/sys/class/net", BRIDGE, "brif")).isNotEmptyDirectory();
     }
 
     private static boolean runsContainers() {

@@ -141,7 +141,7 @@ public final class NetworkHost {
 
     /// Takes down what nothing is plugged into, because the host goes down or the member ends.
     public void release() {
-        bridges.own().stream().filter(name -> !bridges.isUsed(name)).forEach(bridges::lower);
+        bridges.own().stream().filter(bridges::awaitUnused).forEach(bridges::lower);
     }
 
     /// The name that belongs to an interface of an instance.
@@ -173,8 +173,10 @@ public final class NetworkHost {
         /// @param hostName as it names itself; may be empty
         record Lease(String hostName, String hardwareAddress, String address) {}
 
-        /// Whether anything is plugged into it.
-        boolean isUsed(String name);
+        /// Waits a few seconds for instances that are stopping to be unplugged.
+        ///
+        /// @return false if anything stays plugged in
+        boolean awaitUnused(String name);
     }
 
     /// The network interfaces of this member's host.

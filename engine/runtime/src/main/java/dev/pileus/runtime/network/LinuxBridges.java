@@ -11,9 +11,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -21,6 +23,8 @@ import java.util.stream.Collectors;
 /// from lies in the state directory. Safe for use by many threads.
 public final class LinuxBridges implements Bridges {
     private static final String NET = "sys/class/net/";
+    private static final Duration UNPLUGGING = Duration.ofSeconds(10);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
     private static final Set<PosixFilePermission> PASSABLE =
             PosixFilePermissions.fromString("rwx--x--x");
 
@@ -42,9 +46,17 @@ public final class LinuxBridges implements Bridges {
         return files.names(NET).stream().filter(this::isOwn).collect(Collectors.toSet());
     }
 
+    /// The kernel removes the interface of a container some time after the container has ended, and
+    /// other members on this host may be stopping theirs.
     @Override
-    public boolean isUsed(String name) {
-        return !files.names(NET + name + "/brif").isEmpty();
+    public boolean awaitUnused(String name) {
+        var ports = NET + name + "/brif";
+        long deadline = System.nanoTime() + UNPLUGGING.toNanos();
+        while (files.names(ports).stream().anyMatch(port -> port.startsWith("veth"))
+                && System.nanoTime() < deadline) {
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+        }
+        return files.names(ports).isEmpty();
     }
 
     @Override
