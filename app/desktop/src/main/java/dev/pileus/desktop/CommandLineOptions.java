@@ -60,8 +60,10 @@ final class CommandLineOptions {
         try {
             var parser = DefaultParser.builder().setAllowPartialMatching(false).get();
             var options = new CommandLineOptions(parser.parse(known, arguments));
-            options.checkValues();
-            options.checkCombination();
+            if (options.information().isEmpty()) {
+                options.checkValues();
+                options.checkCombination();
+            }
             return options;
         } catch (ParseException wrong) {
             throw new IllegalArgumentException(wrong.getMessage(), wrong);

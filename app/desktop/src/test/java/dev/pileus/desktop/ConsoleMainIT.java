@@ -39,7 +39,8 @@ class ConsoleMainIT {
 
     @Test
     void explainsItself() throws Exception {
-        assertThat(run("--help").said()).contains("--connect", "--lang", "--theme", "--shot");
+        assertThat(run("--shot", "map.png", "--help").said())
+                .contains("--connect", "--lang", "--theme", "--shot");
         assertThat(run("--version").said()).startsWith("Pileus ");
     }
 

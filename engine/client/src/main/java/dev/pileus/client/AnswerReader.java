@@ -57,7 +57,11 @@ final class AnswerReader {
             for (var name = parser.nextName(); name != null; name = parser.nextName()) {
                 parser.nextToken();
                 switch (name) {
-                    case "metadata" -> elements = list.read(parser);
+                    case "metadata" ->
+                            elements =
+                                    "error".equals(head.get("type"))
+                                            ? List.of()
+                                            : list.read(parser);
                     case "type", "error", "error_code" -> head.put(name, parser.getValueAsString());
                     default -> {}
                 }

@@ -44,7 +44,9 @@ public final class FileCalls {
     private static final List<String> PRODUCTS = List.of("X-Incus-", "X-LXD-");
     private static final Entry UNKNOWN =
             new Entry("", "", "", "", Instant.EPOCH, OptionalLong.empty());
-    private static final Entry FOLDER = ownedByRoot("directory", "0755");
+
+    /// Stands in a name for bytes that are not UTF-8. Nothing is found under such a name.
+    private static final String NOT_UTF_8 = "\uFFFD";
 
     private static final RequestBody EMPTY = RequestBody.create(new byte[0], Transfer.OCTETS);
 
@@ -96,6 +98,8 @@ public final class FileCalls {
                     turns.acquireUninterruptibly();
                     try {
                         stat((folder.endsWith("/") ? folder : folder + "/") + name)
+                                .or(() ->
+                                        Optional.of(UNKNOWN).filter(_ -> name.contains(NOT_UTF_8)))
                                 .ifPresent(entry -> entries.put(name, entry));
                     } catch (ClientException hidden) {
                         entries.put(name, UNKNOWN);
@@ -212,6 +216,21 @@ public final class FileCalls {
         return target.toString(StandardCharsets.UTF_8);
     }
 
+    /// Whether something is a pipe, a device or a socket. Reading one may never end.
+    ///
+    /// @param entry what [#stat] has told of the path
+    public boolean isSpecial(String path, Entry entry) {
+        if (!entry.type().equals("file") || entry.size().orElse(0) > 0) {
+            return false;
+        }
+        try {
+            return !sftp(socket -> new SftpClient(socket).isRegularFile(path));
+        } catch (ClientException unknown) {
+            // reading it will tell what is wrong
+            return false;
+        }
+    }
+
     /// Fetches a file.
     ///
     /// @param progress hears how many bytes have arrived
@@ -259,19 +278,18 @@ public final class FileCalls {
         fill(temporary, content, present);
         boolean renamed = false;
         try {
-            var sftp =
-                    ApiRequest.of("GET", "instances", instance, "sftp").query("project", project);
-            renamed =
-                    new Transfer(calls, sftp)
-                            .upgrade(
-                                    "sftp",
-                                    socket -> new SftpReplacement(socket).replace(path, temporary));
+            renamed = sftp(socket -> new SftpClient(socket).replace(path, temporary));
             return renamed;
         } finally {
             if (!renamed) {
                 discard(temporary);
             }
         }
+    }
+
+    private boolean sftp(Transfer.Conversation conversation) {
+        var request = ApiRequest.of("GET", "instances", instance, "sftp").query("project", project);
+        return new Transfer(calls, request).upgrade("sftp", conversation);
     }
 
     /// Returns false if the folder takes no new files.
@@ -345,7 +363,7 @@ public final class FileCalls {
     /// Windows has no such rights.
     private static String mode(Path source) {
         if (!source.getFileSystem().supportedFileAttributeViews().contains("unix")) {
-            return "0644";
+            return Files.isDirectory(source) ? "0755" : "0644";
         }
         try {
             return "%04o".formatted((int) Files.getAttribute(source, "unix:mode") & 0777);
@@ -356,7 +374,12 @@ public final class FileCalls {
 
     /// Makes a folder in one that exists.
     public void makeFolder(String path) {
-        write(path, EMPTY, FOLDER);
+        write(path, EMPTY, ownedByRoot("directory", "0755"));
+    }
+
+    /// The same with the mode of a folder of this computer.
+    public void makeFolder(String path, Path model) {
+        write(path, EMPTY, ownedByRoot("directory", mode(model)));
     }
 
     private static Map<String, String> headers(Entry entry) {

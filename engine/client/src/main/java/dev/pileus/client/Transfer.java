@@ -92,7 +92,7 @@ final class Transfer {
                 throw unexpected(response);
             }
             return succeeded.get();
-        } catch (SftpReplacement.RefusedException refusal) {
+        } catch (SftpClient.RefusedException refusal) {
             var failure =
                     new Failure.Refused(HttpURLConnection.HTTP_BAD_REQUEST, Faults.text(refusal));
             throw new ClientException(failure, endpoint, request.toString(), refusal);

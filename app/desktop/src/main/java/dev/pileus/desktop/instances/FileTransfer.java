@@ -37,18 +37,27 @@ final class FileTransfer {
         return folder.endsWith("/") ? folder + name : folder + "/" + name;
     }
 
-    /// Brings files, and folders with all that is in them. Links within these are left out.
+    /// The result of an upload.
+    ///
+    /// @param refused whether nothing was sent
+    /// @param remark why, or what was left out; empty when all was sent
+    record Uploaded(boolean refused, Optional<Phrase> remark) {
+        static Uploaded refused(Phrase why) {
+            return new Uploaded(true, Optional.of(why));
+        }
+    }
+
+    /// Uploads files, and folders with all that is in them. Links within these are left out.
     ///
     /// @param sure whether what is there already may be replaced
-    /// @return why nothing was brought; empty when all was
-    Optional<Phrase> upload(List<Path> sources, String folder, boolean sure) throws IOException {
+    Uploaded upload(List<Path> sources, String folder, boolean sure) throws IOException {
         var replaced = new ArrayList<String>();
         for (var source : sources) {
             var target = within(folder, name(source));
             var present = files.stat(files.follow(target));
             if (present.filter(there -> there.isFolder() != Files.isDirectory(source))
                     .isPresent()) {
-                return Optional.of(
+                return Uploaded.refused(
                         Phrase.of(
                                 present.get().isFolder()
                                         ? "instances.files.folder"
@@ -58,19 +67,22 @@ final class FileTransfer {
             present.ifPresent(_ -> replaced.add(target));
         }
         if (!replaced.isEmpty() && !sure) {
-            return Optional.of(
+            return Uploaded.refused(
                     Phrase.of(
                             "instances.files.replace",
                             Phrase.firstOf(replaced, 10, ", "),
                             replaced.size()));
         }
+        var omitted = new ArrayList<String>();
         for (var source : sources) {
-            upload(source, within(folder, name(source)));
+            upload(source, within(folder, name(source)), omitted);
         }
-        return Optional.empty();
+        var remark =
+                Phrase.of("instances.files.uploaded.without", Phrase.firstOf(omitted, 5, ", "));
+        return new Uploaded(false, omitted.isEmpty() ? Optional.empty() : Optional.of(remark));
     }
 
-    private void upload(Path source, String wanted) throws IOException {
+    private void upload(Path source, String wanted, List<String> omitted) throws IOException {
         var target = files.follow(wanted);
         var present = files.stat(target);
         if (present.filter(there -> there.isFolder() != Files.isDirectory(source)).isPresent()) {
@@ -84,11 +96,15 @@ final class FileTransfer {
             return;
         }
         if (present.isEmpty()) {
-            files.makeFolder(target);
+            files.makeFolder(target, source);
         }
         try (var inside = Files.list(source)) {
-            for (var each : inside.filter(FileTransfer::isFileOrFolder).sorted().toList()) {
-                upload(each, within(target, name(each)));
+            for (var each : inside.sorted().toList()) {
+                if (isFileOrFolder(each)) {
+                    upload(each, within(target, name(each)), omitted);
+                } else {
+                    omitted.add(within(target, name(each)));
+                }
             }
         }
     }
@@ -112,7 +128,7 @@ final class FileTransfer {
 
     /// What has arrived.
     ///
-    /// @param missing links, and what the instance did not give, such as sockets
+    /// @param missing links, pipes, devices, and what the instance did not give
     record Downloaded(Path target, List<String> missing) {
         Phrase summary() {
             return missing.isEmpty()
@@ -131,6 +147,9 @@ final class FileTransfer {
     Downloaded download(String wanted, Path target) throws IOException {
         var source = files.follow(wanted);
         var entry = files.stat(source);
+        if (entry.filter(found -> files.isSpecial(source, found)).isPresent()) {
+            throw new IOException(source + " is not a regular file");
+        }
         boolean isFolder = entry.filter(Entry::isFolder).isPresent();
         if (Files.isDirectory(target) || (isFolder && Files.exists(target))) {
             throw new FileAlreadyExistsException(target.toString());
@@ -212,6 +231,7 @@ final class FileTransfer {
             if (entry.getValue().isFolder()) {
                 downloadFolder(within(source, name), place, missing);
             } else if (entry.getValue().type().equals("symlink")
+                    || files.isSpecial(within(source, name), entry.getValue())
                     || !isDownloaded(within(source, name), entry.getValue(), place)) {
                 missing.add(within(source, name));
             } else {

@@ -246,12 +246,12 @@ final class FilesPane {
         line.transfer(
                 "upload files",
                 () -> transfer.upload(sources, target, sure),
-                refusal -> {
+                uploaded -> {
                     open(folder);
-                    refusal.ifPresent(why -> {
-                        replacing = target.equals(folder) ? List.copyOf(brought) : List.of();
-                        line.say(why);
-                    });
+                    if (uploaded.refused() && target.equals(folder)) {
+                        replacing = List.copyOf(brought);
+                    }
+                    uploaded.remark().ifPresent(line::say);
                 },
                 failure -> {
                     open(folder);

@@ -15,8 +15,8 @@ import javafx.scene.shape.Shape;
 import javafx.scene.text.Text;
 import org.jspecify.annotations.Nullable;
 
-/// One dot per instance; past [#MOST_DOTS] a bar whose parts are as long as the states are
-/// frequent, with the count behind it.
+/// One dot per instance; where they do not fit, or past [#MOST_DOTS], a bar whose parts are as long
+/// as the states are frequent, with the count behind it.
 ///
 /// All dots of one tone are one shape. A canvas would keep 150 kB of pixels for each card.
 final class InstanceDots extends Group {
@@ -63,7 +63,7 @@ final class InstanceDots extends Group {
     }
 
     void repaint() {
-        getChildren().setAll(dots.size() > MOST_DOTS ? bar() : circles());
+        getChildren().setAll(isBar() ? bar() : circles());
     }
 
     /// Where the dots begin.
@@ -74,7 +74,7 @@ final class InstanceDots extends Group {
 
     /// The instance under a point, measured from where the dots begin.
     Optional<InstanceDot> at(double x, double y) {
-        if (dots.size() > MOST_DOTS) {
+        if (isBar()) {
             return Optional.empty();
         }
         var column = (int) Math.floor(x / pitch());
@@ -133,6 +133,11 @@ final class InstanceDots extends Group {
         text.setFill(colours.text());
         shapes.add(text);
         return shapes;
+    }
+
+    private boolean isBar() {
+        int rows = Math.max(1, (int) Math.round(shownHeight / SMALL_PITCH));
+        return dots.size() > Math.min(MOST_DOTS, rows * (int) (shownWidth / SMALL_PITCH));
     }
 
     private double pitch() {

@@ -54,6 +54,7 @@ final class MaintenanceTray extends HBox {
         words.setAlignment(Pos.CENTER_LEFT);
         words.setMinWidth(0);
         row.setAlignment(Pos.CENTER_LEFT);
+        row.setFillHeight(false);
         scroll = new ScrollPane(row);
         scroll.getStyleClass().add("tray-scroll");
         scroll.setVbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);

@@ -28,6 +28,7 @@ final class TrayCard extends VBox {
     private final Label state = new Label();
     private final HBox badges = new HBox(4);
     private final InstanceDots dots;
+    private final HBox dotsRow = new HBox();
     private final ProgressBar progress = new ProgressBar();
     private @Nullable CardContent content;
 
@@ -46,7 +47,12 @@ final class TrayCard extends VBox {
         HBox.setHgrow(space, Priority.ALWAYS);
         var heading = new HBox(8, dot, name, badges, space, home);
         heading.setAlignment(Pos.CENTER_LEFT);
-        getChildren().addAll(heading, state, dots, progress);
+        // as high for a few dots as for a bar
+        dotsRow.getChildren().add(dots);
+        dotsRow.setAlignment(Pos.CENTER_LEFT);
+        dotsRow.setMinHeight(16);
+        dotsRow.setPrefHeight(16);
+        getChildren().addAll(heading, state, dotsRow, progress);
     }
 
     /// @param busy how far an evacuation or restore is, 0 to 1; negative: not known
@@ -67,8 +73,8 @@ final class TrayCard extends VBox {
         progress.setManaged(busy.isPresent());
         progress.setProgress(busy.map(TrayProgress::share).orElse(0.0));
         var withDots = busy.isEmpty() && !shown.dots().isEmpty();
-        dots.setVisible(withDots);
-        dots.setManaged(withDots);
+        dotsRow.setVisible(withDots);
+        dotsRow.setManaged(withDots);
         dots.show(shown.dots());
         setAccessibleText(texts.accessible(shown));
     }

@@ -19,6 +19,8 @@ final class ColumnFit {
     /// What the last column keeps, however little room there is; more if its head is wider.
     private static final double LEAST = 80;
 
+    private static final double DEFAULT_WIDTH = 80;
+
     /// Of a cell, with a little to spare.
     private static final double PADDING = 22;
 
@@ -98,15 +100,21 @@ final class ColumnFit {
         fitting = true;
         double room = view.getWidth() - SCROLL_BAR;
         for (var column : visible.subList(0, visible.size() - 1)) {
-            column.setPrefWidth(width(column));
-            room -= width(column);
+            room -= resize(column, width(column));
         }
         var last = visible.getLast();
         double least =
                 chosen.getOrDefault(
                         last,
                         Math.max(Math.min(LEAST, width(last)), Math.ceil(measure(last.getText()))));
-        last.setPrefWidth(Math.max(least, Math.floor(room)));
+        resize(last, Math.max(least, Math.floor(room)));
         fitting = false;
+    }
+
+    /// Returns the width that was set. JavaFX fits a column that has its default width to the
+    /// content, which would look like a choice of the user.
+    private static double resize(TableColumn<?, ?> column, double width) {
+        column.setPrefWidth(width == DEFAULT_WIDTH ? width + 1 : width);
+        return column.getPrefWidth();
     }
 }

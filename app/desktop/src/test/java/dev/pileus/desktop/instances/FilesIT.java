@@ -18,6 +18,7 @@ import dev.pileus.desktop.i18n.Messages;
 import dev.pileus.desktop.i18n.Phrase;
 import dev.pileus.desktop.theme.Look;
 import dev.pileus.desktop.theme.Theme;
+import dev.pileus.testkit.Command;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.PileusCluster;
@@ -159,6 +160,7 @@ class FilesIT {
             assertThat(copies.resolve("index.html")).hasContent("edited in the console");
 
             keepsLocalFiles(pane, copies);
+            namesWhatItLeavesOut(pane, files, cluster);
             stopsAnUpload(pane, files);
             stopsADownload(pane, cluster);
             asksInProduction(pane, files);
@@ -183,6 +185,25 @@ class FilesIT {
             });
             cluster.tidy();
         }
+    }
+
+    private void namesWhatItLeavesOut(FilesPane pane, FileCalls files, RealCluster cluster)
+            throws IOException {
+        var odd = Files.createDirectory(here.resolve("odd"));
+        Files.setAttribute(odd, "unix:mode", 0700);
+        Files.createSymbolicLink(odd.resolve("link"), Files.createFile(odd.resolve("empty")));
+        bring(pane, odd);
+        awaitSaid("Uploaded without /odd/link");
+        assertThat(files.stat("/odd").orElseThrow().mode()).isEqualTo("0700");
+
+        var script = "cd $0 && mkfifo pipe && echo > $(printf 'caf\\351')";
+        Command.of("sh", "-c", script, rootfs(cluster).resolve("odd").toString()).output();
+        var copy = here.resolve("odd-copy");
+        pane.fetch("/odd", copy);
+        awaitSaid("without /odd/caf\uFFFD, /odd/pipe.");
+        assertThat(copy.resolve("empty")).isEmptyFile();
+        pane.fetch("/odd/pipe", here.resolve("pipe"));
+        awaitSaid("is not a regular file");
     }
 
     private void keepsLocalFiles(FilesPane pane, Path copies) throws IOException {

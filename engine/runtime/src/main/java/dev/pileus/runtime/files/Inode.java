@@ -56,7 +56,7 @@ record Inode(Descriptor found, FileOwners owners) implements AutoCloseable {
         if (kind != FileKind.FILE) {
             throw new FileProblem(
                     FileProblem.Kind.IMPOSSIBLE,
-                    kind == FileKind.DIRECTORY ? "is a directory" : "is no regular file");
+                    kind == FileKind.DIRECTORY ? "is a directory" : "is not a regular file");
         }
         KernelFiles.refuse(found);
         var wanted = Set.of(options);

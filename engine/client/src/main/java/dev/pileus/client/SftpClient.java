@@ -9,11 +9,10 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/// Puts one file of an instance in the place of another. Only the SFTP endpoint can rename, and
-/// only it reports all bits of a mode. SFTP libraries need an SSH transport, so the few packets are
-/// written here: see draft-ietf-secsh-filexfer-02, and `posix-rename@openssh.com` in OpenSSH's
-/// `PROTOCOL`.
-final class SftpReplacement {
+/// One use of the SFTP endpoint of an instance. Only that can rename, and only it reports all bits
+/// of a mode. SFTP libraries need an SSH transport, so the few packets are written here: see
+/// draft-ietf-secsh-filexfer-02, and `posix-rename@openssh.com` in OpenSSH's `PROTOCOL`.
+final class SftpClient {
     private static final int VERSION = 3;
     private static final int FXP_INIT = 1;
     private static final int FXP_LSTAT = 7;
@@ -31,7 +30,7 @@ final class SftpReplacement {
     private final Socket socket;
 
     /// @param socket a connection on which nothing has been sent yet
-    SftpReplacement(Socket socket) {
+    SftpClient(Socket socket) {
         this.socket = socket;
     }
 
@@ -59,6 +58,16 @@ final class SftpReplacement {
                 throw new RefusedException(target + " would lose its setuid or setgid bit");
             }
             return rename(replacement, target);
+        } catch (BufferUnderflowException truncated) {
+            throw new IOException("Truncated SFTP packet", truncated);
+        }
+    }
+
+    /// Returns false for a pipe, a device or a socket, which the REST API calls files as well.
+    boolean isRegularFile(String path) throws IOException {
+        try {
+            exchange(FXP_INIT, VERSION);
+            return (mode(path) & S_IFMT) == S_IFREG;
         } catch (BufferUnderflowException truncated) {
             throw new IOException("Truncated SFTP packet", truncated);
         }
