@@ -1,7 +1,6 @@
 package dev.pileus.runtime.images;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.api.Json;
 import dev.pileus.runtime.HostPipe;
 import dev.pileus.runtime.SeparateJvm;
 import java.io.BufferedInputStream;
@@ -15,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -70,7 +70,35 @@ final class TarCheck {
     ///
     /// @param top the names in its root
     /// @param manifest `metadata.yaml`, if there is one in the root
-    record Content(Set<String> top, Optional<byte[]> manifest) {}
+    record Content(Set<String> top, Optional<byte[]> manifest) {
+        /// Writes each name with a NUL behind it, another NUL, and the manifest. To initialize a
+        /// JSON library would take longer than checking a small image.
+        private void write(OutputStream out) throws IOException {
+            for (var name : top) {
+                out.write((name + '\0').getBytes(StandardCharsets.UTF_8));
+            }
+            out.write(0);
+            out.write(manifest.orElse(new byte[0]));
+            out.flush();
+        }
+
+        private static Content read(byte[] bytes) throws IOException {
+            var top = new HashSet<String>();
+            int start = 0;
+            for (int end = 0; end < bytes.length; end++) {
+                if (bytes[end] == 0 && end == start) {
+                    var manifest = Arrays.copyOfRange(bytes, end + 1, bytes.length);
+                    return new Content(
+                            Set.copyOf(top), Optional.of(manifest).filter(text -> text.length > 0));
+                }
+                if (bytes[end] == 0) {
+                    top.add(new String(bytes, start, end - start, StandardCharsets.UTF_8));
+                    start = end + 1;
+                }
+            }
+            throw new IOException("The image has too many files in its root");
+        }
+    }
 
     /// The same in a JVM of its own: names and links can take any memory.
     ///
@@ -85,7 +113,7 @@ final class TarCheck {
                             TIMEOUT,
                             file.toString(),
                             compression.name());
-            return Json.mapper().readValue(told, Content.class);
+            return Content.read(told);
         } catch (IOException e) {
             throw new ApiException(400, String.valueOf(e.getMessage()));
         }
@@ -96,9 +124,7 @@ final class TarCheck {
     /// @param arguments the file, and how it is compressed
     static void main(String... arguments) throws IOException {
         try {
-            var content = here(Path.of(arguments[0]), Compression.valueOf(arguments[1]));
-            System.out.write(Json.mapper().writeValueAsBytes(content));
-            System.out.flush();
+            here(Path.of(arguments[0]), Compression.valueOf(arguments[1])).write(System.out);
         } catch (ApiException refused) {
             System.err.println(refused.text());
             System.exit(1);
