@@ -33,6 +33,7 @@ import java.util.stream.IntStream;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSession;
 import javax.net.ssl.TrustManagerFactory;
 
 /// Stands in for a cluster that is larger than this computer could run: it answers the reads of a
@@ -113,7 +114,10 @@ public final class LargeCluster {
             var connection = (HttpsURLConnection) members.openConnection();
             connection.setSSLSocketFactory(tls.getSocketFactory());
             connection.setHostnameVerifier((_, _) -> true);
+            connection.setRequestProperty("Connection", "close");
             try (var answer = connection.getInputStream()) {
+                // a console begins with a full handshake
+                connection.getSSLSession().ifPresent(SSLSession::invalidate);
                 answer.readAllBytes();
             }
         }
