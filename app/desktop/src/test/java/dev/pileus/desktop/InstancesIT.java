@@ -140,6 +140,11 @@ class InstancesIT {
 
     /// One stops, and does not start again.
     private static void restartsTheRest(LiveConsole window, Path folder) throws Exception {
+        // a plan restarts only what the console knows to be running
+        window.awaitImage(
+                "two running instances",
+                TIMEOUT,
+                image -> image.instances().stream().filter(Instance::isRunning).count() == 2);
         Files.delete(folder);
         window.dismissNotices();
         window.act("instance.restart", BOTH);
