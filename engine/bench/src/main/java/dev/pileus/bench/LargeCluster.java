@@ -128,6 +128,7 @@ public final class LargeCluster {
         Duration before;
         do {
             before = processorTime();
+            // the JVM has no event for that: processor time is sampled over an interval
             Thread.sleep(Duration.ofMillis(300));
         } while (processorTime().minus(before).toMillis() > 10);
     }

@@ -84,11 +84,13 @@ public record MemberValue(Verdict verdict, String kind, long about) {
 
     private static Optional<MemberValue> networkInterface(
             String type, String value, Optional<HostDevices> devices) {
+        if (value.isEmpty() && type.equals("bridge")) {
+            return Optional.of(new MemberValue(Verdict.FINE, "noInterface", 0));
+        }
         if (value.isEmpty()) {
             return NEED_PARENT.contains(type)
                     ? Optional.of(new MemberValue(Verdict.REFUSED, "parent", 0))
-                    : Optional.of(new MemberValue(Verdict.FINE, "noInterface", 0))
-                            .filter(_ -> type.equals("bridge"));
+                    : Optional.empty();
         }
         var known = devices.map(HostDevices::interfaces);
         return known.isEmpty()

@@ -102,7 +102,7 @@ final class OperationTracker {
             }
             return count.filter(known -> known.all() > 0)
                     .map(known -> OptionalDouble.of((double) known.done() / known.all()))
-                    .orElseGet(() -> operation.share());
+                    .orElseGet(operation::share);
         }
 
         private Optional<Duration> left(OptionalDouble share, Instant now) {
