@@ -2,6 +2,7 @@ package dev.pileus.desktop;
 
 import static org.awaitility.Awaitility.await;
 
+import com.sun.javafx.tk.Toolkit;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -23,15 +24,26 @@ public final class SceneRobot extends FxRobot {
     }
 
     /// Clicks something that can be pushed away, by a notice for example, before the mouse is
-    /// there.
+    /// there. The click is a single one, however soon it follows another at the same place.
     FxRobot clickAt(Supplier<Point2D> where, MouseButton... buttons) {
         var place = where.get();
+        endClickSeries(place);
         moveTo(place);
         for (var now = where.get(); !now.equals(place); now = where.get()) {
             place = now;
             moveTo(place);
         }
         return clickOn(buttons);
+    }
+
+    /// JavaFX counts clicks at one place within half a second as a double click, whose second half
+    /// wizards ignore. Moving the mouse away starts a new count.
+    private void endClickSeries(Point2D place) {
+        int radius = FxThread.ask(() -> Toolkit.getToolkit().getMultiClickMaxX());
+        if (robotContext().getBaseRobot().retrieveMouse().distance(place) <= 2 * radius) {
+            double step = 3 * radius + 1;
+            moveTo(place.add(place.getX() > step ? -step : step, 0));
+        }
     }
 
     /// Lets things be drawn before it drops what it holds.

@@ -1,0 +1,90 @@
+package dev.pileus.desktop.wizards;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.desktop.Desktop;
+import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.SampleConsole;
+import dev.pileus.desktop.Tasks;
+import dev.pileus.desktop.i18n.Messages;
+import dev.pileus.desktop.i18n.Phrase;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.input.MouseEvent;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A wizard ignores the second half of a double click, so tests must not produce one by speed.
+@ExtendWith(Desktop.class)
+class WizardClicksIT {
+    @TempDir private Path settings;
+
+    @Test
+    void eachClickOfATestTurnsOnePage() {
+        try (var console = SampleConsole.usual(settings)) {
+            var clickCounts = new CopyOnWriteArrayList<Integer>();
+            Desktop.act(() -> {
+                WizardDialog.open(console.shell(), new Lifetime(), _ -> new NumberedPages());
+                console.scene()
+                        .addEventFilter(
+                                MouseEvent.MOUSE_PRESSED,
+                                press -> clickCounts.add(press.getClickCount()));
+            });
+
+            for (int click = 0; click < 5; click++) {
+                console.click("#wizard-next");
+            }
+
+            assertThat(console.says("Page 5")).isTrue();
+            assertThat(clickCounts).containsOnly(1);
+        }
+    }
+
+    private static final class NumberedPages extends WizardWorkflow<Integer> {
+        private static final Phrase TEXT = Phrase.verbatim("Pages");
+
+        NumberedPages() {
+            super(new Tasks(), 0);
+        }
+
+        @Override
+        public Phrase title() {
+            return TEXT;
+        }
+
+        @Override
+        protected List<Phrase> steps() {
+            return List.of(TEXT);
+        }
+
+        @Override
+        protected Phrase step(Integer page) {
+            return TEXT;
+        }
+
+        @Override
+        protected Node open(Integer page, Messages messages, Lifetime shown) {
+            return new Label("Page " + page);
+        }
+
+        @Override
+        protected Optional<Phrase> nextTitle(Integer page) {
+            return Optional.of(TEXT);
+        }
+
+        @Override
+        protected boolean isComplete(Integer page) {
+            return true;
+        }
+
+        @Override
+        protected void goOn(Integer page) {
+            show(page + 1);
+        }
+    }
+}
