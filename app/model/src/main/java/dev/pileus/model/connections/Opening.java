@@ -48,9 +48,10 @@ public sealed interface Opening {
             return !isIncus() && !server.has(NEWER_LXD);
         }
 
-        /// Whether the commands for its admin are those of Incus; else those of LXD.
+        /// Whether the commands for its admin are those of Incus; else those of LXD. Incus 7 shows
+        /// an untrusted client no extensions at all.
         public boolean isIncus() {
-            return server.has(ONLY_INCUS);
+            return server.has(ONLY_INCUS) || server.apiExtensions().isEmpty();
         }
     }
 
