@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.JsonNode;
 
 /// The daemon of one member: a process that can be ended and started again in the same state
 /// directory.
@@ -136,15 +137,21 @@ final class DaemonProcess {
 
     /// Returns the members as this daemon sees them.
     List<ClusterMember> clusterMembers() {
+        return Json.mapper()
+                .readerFor(new TypeReference<List<ClusterMember>>() {})
+                .readValue(query("/1.0/cluster/members?recursion=1"));
+    }
+
+    /// Returns the `metadata` of the answer to a GET request.
+    ///
+    /// @throws UncheckedIOException when the daemon does not answer, or refuses
+    JsonNode query(String path) {
         try {
-            var answer = get("/1.0/cluster/members?recursion=1");
+            var answer = get(path);
             if (!answer.isOk()) {
                 throw new IOException(answer.body());
             }
-            return Json.mapper()
-                    .readerFor(new TypeReference<List<ClusterMember>>() {})
-                    .at("/metadata")
-                    .readValue(answer.body());
+            return Json.mapper().readTree(answer.body()).path("metadata");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -3,23 +3,18 @@ package dev.pileus.testkit;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.extension.ParameterResolver;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Gives clusters of one product to tests; see [RealIncus].
 abstract class PeerExtension<C extends RealCluster>
-        implements ExecutionCondition, ParameterResolver, AfterEachCallback, AfterAllCallback {
-    private static final Logger LOG = LoggerFactory.getLogger(PeerExtension.class);
-
-    private static final String FAILED = "failed";
-
+        implements ExecutionCondition, ParameterResolver, AfterEachCallback {
     private final Peer peer;
     private final Class<C> type;
     private final int size;
@@ -58,7 +53,7 @@ abstract class PeerExtension<C extends RealCluster>
         return parameter
                 .findAnnotation(OwnCluster.class)
                 .map(own -> own(own, parameter.getIndex(), context))
-                .orElseGet(() -> shared(context));
+                .orElseGet(() -> shared(parameter, context));
     }
 
     /// Closed by the store at the end of the test, or of the class.
@@ -73,39 +68,35 @@ abstract class PeerExtension<C extends RealCluster>
     }
 
     /// Closed by the root store at the end of the run.
-    private C shared(ExtensionContext context) {
-        return context.getRoot()
-                .getStore(namespace())
-                .getOrComputeIfAbsent(type, none -> start.apply(ClusterOptions.size(size)), type);
+    private C shared(ParameterContext parameter, ExtensionContext context) {
+        if (parameter.getDeclaringExecutable().isAnnotationPresent(BeforeAll.class)) {
+            throw new ParameterResolutionException(
+                    "A shared cluster is valid for one test: use @OwnCluster in @BeforeAll");
+        }
+        var shared =
+                context.getRoot()
+                        .getStore(namespace())
+                        .getOrComputeIfAbsent(
+                                SharedCluster.class,
+                                _ ->
+                                        new SharedCluster(
+                                                () -> start.apply(ClusterOptions.size(size))),
+                                SharedCluster.class);
+        return type.cast(shared.acquire());
     }
 
     @Override
     public void afterEach(ExtensionContext context) {
-        if (context.getExecutionException().isPresent()) {
-            context.getRoot().getStore(namespace()).put(FAILED, true);
-        }
-    }
-
-    /// Gives up a shared cluster that cannot be made tidy, or on which a test has failed: what that
-    /// test left would fail others. The next class starts a new one.
-    @Override
-    public void afterAll(ExtensionContext context) {
-        var store = context.getRoot().getStore(namespace());
-        boolean failed = store.remove(FAILED) != null;
-        var shared = store.get(type, type);
-        if (shared != null && (failed || !tidy(shared, context))) {
-            store.remove(type);
-            shared.close();
-        }
-    }
-
-    private static boolean tidy(RealCluster shared, ExtensionContext context) {
-        try {
-            shared.tidy();
-            return true;
-        } catch (RuntimeException e) {
-            LOG.warn("{} left the shared cluster in disorder", context.getDisplayName(), e);
-            return false;
+        var shared =
+                context.getRoot()
+                        .getStore(namespace())
+                        .get(SharedCluster.class, SharedCluster.class);
+        if (shared != null) {
+            var test =
+                    context.getRequiredTestClass().getName()
+                            + "."
+                            + context.getRequiredTestMethod().getName();
+            shared.release(test, context.getExecutionException().isPresent());
         }
     }
 

@@ -20,6 +20,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
 
 /// A cluster of real daemons on 127.0.0.1, with a storage pool `default` (dir) and an image
 /// `busybox`. It lives in one directory and leaves nothing behind when closed; a shutdown hook
@@ -151,11 +152,24 @@ public abstract sealed class RealCluster implements AutoCloseable
                 .orElseThrow();
     }
 
+    /// Returns the stock client of this product and version, for tests that need it with a
+    /// configuration of their own.
+    public final Path clientProgram() {
+        return Programs.find(peer.client()).orElseThrow();
+    }
+
     /// Runs the stock client against the first member that is up, and returns what it printed.
     ///
     /// @throws CommandFailedException when it fails, with its standard error
     public final String client(String... arguments) {
         return run(firstUp().member(), arguments);
+    }
+
+    /// Returns the `metadata` of a member's answer to a GET request.
+    ///
+    /// @throws UncheckedIOException when the member does not answer, or refuses
+    final JsonNode query(String member, String path) {
+        return daemon(member).query(path);
     }
 
     private DaemonProcess firstUp() {
@@ -297,8 +311,8 @@ public abstract sealed class RealCluster implements AutoCloseable
                 .until(() -> reached.test(clusterMembers()));
     }
 
-    /// For the next test: all daemons up, nobody evacuated, no instances in the default project.
-    /// What else a test changes, it takes back itself.
+    /// Starts all daemons, deletes the instances of the default project and restores evacuated
+    /// members. Other objects and settings stay as they are.
     ///
     /// @throws IllegalStateException when members came or went
     public void tidy() {
