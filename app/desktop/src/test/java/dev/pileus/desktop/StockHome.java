@@ -4,7 +4,6 @@ import dev.pileus.client.remotes.ClientEnvironment;
 import dev.pileus.client.remotes.ClientEnvironment.OperatingSystem;
 import dev.pileus.client.remotes.FoundRemotes;
 import dev.pileus.testkit.Command;
-import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.RealCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,17 +15,17 @@ import java.util.TreeMap;
 
 /// The home of somebody who uses the stock client: it has a remote there, trusted by the cluster.
 ///
-/// @param client `incus` or `lxc`
-record StockHome(Path home, String client) {
+/// @param program `incus` or `lxc`
+record StockHome(Path home, Path program) {
     static final String REMOTE = "prod";
 
     /// Lets the stock client itself make its files, with a token.
     static StockHome trustedBy(RealCluster cluster, Path home) {
-        var client = cluster instanceof IncusCluster ? "incus" : "lxc";
-        Command.of(client, "remote", "add", REMOTE, cluster.issueTrustToken("stock"))
+        var program = cluster.clientProgram();
+        Command.of(program.toString(), "remote", "add", REMOTE, cluster.issueTrustToken("stock"))
                 .in(Map.of("PATH", System.getenv("PATH"), "HOME", home.toString()))
                 .output();
-        return new StockHome(home, client);
+        return new StockHome(home, program);
     }
 
     /// What a console of the same user finds there.
@@ -37,7 +36,7 @@ record StockHome(Path home, String client) {
 
     /// The members, as the stock client lists them.
     Command.Result members() {
-        return Command.of(client, "cluster", "list", REMOTE + ":")
+        return Command.of(program.toString(), "cluster", "list", REMOTE + ":")
                 .in(Map.of("PATH", System.getenv("PATH"), "HOME", home.toString()))
                 .run();
     }
@@ -45,7 +44,7 @@ record StockHome(Path home, String client) {
     /// What lies there: path to time of change and content.
     Map<String, String> files() {
         var files = new TreeMap<String, String>();
-        try (var paths = Files.walk(home.resolve(".config").resolve(client))) {
+        try (var paths = Files.walk(home.resolve(".config").resolve(program.getFileName()))) {
             for (var path : (Iterable<Path>) paths::iterator) {
                 files.put(path.toString(), Files.getLastModifiedTime(path) + content(path));
             }

@@ -5,10 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Event;
+import dev.pileus.testkit.DefaultRun;
+import dev.pileus.testkit.Incus6Cluster;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealIncus;
+import dev.pileus.testkit.RealIncus6;
 import dev.pileus.testkit.RealLxd;
 import java.time.Duration;
 import java.util.List;
@@ -113,8 +116,17 @@ class EventStreamIT {
 
     @Nested
     @RealIncus
+    @DefaultRun
     class OnIncus extends Contract {
         OnIncus(IncusCluster cluster) {
+            super(cluster);
+        }
+    }
+
+    @Nested
+    @RealIncus6
+    class OnIncus6 extends Contract {
+        OnIncus6(Incus6Cluster cluster) {
             super(cluster);
         }
     }

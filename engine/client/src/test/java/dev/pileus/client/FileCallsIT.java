@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.pileus.testkit.Incus6Cluster;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealContainers;
 import dev.pileus.testkit.RealIncus;
+import dev.pileus.testkit.RealIncus6;
 import dev.pileus.testkit.RealLxd;
 import dev.pileus.testkit.RealPileus;
 import java.io.IOException;
@@ -33,6 +35,12 @@ class FileCallsIT {
 
     @Test
     void replacesFilesOnIncus(IncusCluster incus) throws IOException {
+        replacesFiles(incus);
+    }
+
+    @Test
+    @RealIncus6
+    void replacesFilesOnIncus6(Incus6Cluster incus) throws IOException {
         replacesFiles(incus);
     }
 

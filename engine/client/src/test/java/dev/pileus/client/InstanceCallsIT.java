@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.InstanceState.InstanceStateChange;
 import dev.pileus.client.OperationCalls.OperationOutcome;
+import dev.pileus.testkit.DefaultRun;
+import dev.pileus.testkit.Incus6Cluster;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealIncus;
+import dev.pileus.testkit.RealIncus6;
 import dev.pileus.testkit.RealLxd;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -94,8 +97,17 @@ class InstanceCallsIT {
 
     @Nested
     @RealIncus
+    @DefaultRun
     class OnIncus extends Contract {
         OnIncus(IncusCluster cluster) {
+            super(cluster);
+        }
+    }
+
+    @Nested
+    @RealIncus6
+    class OnIncus6 extends Contract {
+        OnIncus6(Incus6Cluster cluster) {
             super(cluster);
         }
     }

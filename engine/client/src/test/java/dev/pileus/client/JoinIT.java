@@ -6,11 +6,14 @@ import static org.awaitility.Awaitility.await;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.client.ClusterCalls.ClusterJoin;
 import dev.pileus.client.OperationCalls.OperationOutcome;
+import dev.pileus.testkit.DefaultRun;
+import dev.pileus.testkit.Incus6Cluster;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.OwnCluster;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealIncus;
+import dev.pileus.testkit.RealIncus6;
 import dev.pileus.testkit.RealLxd;
 import dev.pileus.trust.PemCertificates;
 import java.time.Duration;
@@ -72,9 +75,19 @@ class JoinIT {
 
     @Nested
     @RealIncus
+    @DefaultRun
     class OnIncus {
         @Test
         void leavesJoinsAndFounds(@OwnCluster({"m1", "m2"}) IncusCluster cluster) {
+            JoinIT.leavesJoinsAndFounds(cluster);
+        }
+    }
+
+    @Nested
+    @RealIncus6
+    class OnIncus6 {
+        @Test
+        void leavesJoinsAndFounds(@OwnCluster({"m1", "m2"}) Incus6Cluster cluster) {
             JoinIT.leavesJoinsAndFounds(cluster);
         }
     }

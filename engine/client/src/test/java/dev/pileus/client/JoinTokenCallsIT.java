@@ -3,10 +3,13 @@ package dev.pileus.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.JoinToken;
+import dev.pileus.testkit.DefaultRun;
+import dev.pileus.testkit.Incus6Cluster;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealIncus;
+import dev.pileus.testkit.RealIncus6;
 import dev.pileus.testkit.RealLxd;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
@@ -59,8 +62,17 @@ class JoinTokenCallsIT {
 
     @Nested
     @RealIncus
+    @DefaultRun
     class OnIncus extends Contract {
         OnIncus(IncusCluster cluster) {
+            super(cluster);
+        }
+    }
+
+    @Nested
+    @RealIncus6
+    class OnIncus6 extends Contract {
+        OnIncus6(Incus6Cluster cluster) {
             super(cluster);
         }
     }

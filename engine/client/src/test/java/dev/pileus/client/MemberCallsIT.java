@@ -8,10 +8,13 @@ import dev.pileus.api.ClusterMember;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.MemberUpdate;
 import dev.pileus.client.OperationCalls.OperationOutcome;
+import dev.pileus.testkit.DefaultRun;
+import dev.pileus.testkit.Incus6Cluster;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealIncus;
+import dev.pileus.testkit.RealIncus6;
 import dev.pileus.testkit.RealLxd;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -151,20 +154,21 @@ class MemberCallsIT {
         }
 
         @Test
-        void saysThatAMemberIsEvacuatedAlready() {
+        void evacuatesAnEvacuatedMember() {
             finish(client.members().evacuate("m2", "stop"));
             assertThat(client.members().evacuate("m2", "stop"))
                     .isInstanceOfSatisfying(
                             Accepted.Running.class,
-                            running ->
-                                    assertThat(await(running))
-                                            .asInstanceOf(
-                                                    InstanceOfAssertFactories.type(
-                                                            OperationOutcome.Failed.class))
-                                            .extracting(OperationOutcome.Failed::error)
-                                            .asString()
-                                            .contains("already evacuated"));
+                            running -> assertSecondEvacuation(await(running)));
             finish(client.members().restore("m2", ""));
+        }
+
+        void assertSecondEvacuation(OperationOutcome outcome) {
+            assertThat(outcome)
+                    .asInstanceOf(InstanceOfAssertFactories.type(OperationOutcome.Failed.class))
+                    .extracting(OperationOutcome.Failed::error)
+                    .asString()
+                    .contains("already evacuated");
         }
 
         void finish(Accepted accepted) {
@@ -181,10 +185,9 @@ class MemberCallsIT {
         }
     }
 
-    @Nested
-    @RealIncus
-    class OnIncus extends WithInstances {
-        OnIncus(IncusCluster cluster) {
+    /// What Incus offers and LXD 5.0 lacks.
+    abstract static class IncusContract extends WithInstances {
+        IncusContract(IncusCluster cluster) {
             super(cluster);
         }
 
@@ -193,6 +196,28 @@ class MemberCallsIT {
             var state = client.members().state("m3");
             assertThat(state.sysinfo().totalRam()).isPositive();
             assertThat(state.storagePools()).containsKey("default");
+        }
+    }
+
+    @Nested
+    @RealIncus
+    @DefaultRun
+    class OnIncus extends IncusContract {
+        OnIncus(IncusCluster cluster) {
+            super(cluster);
+        }
+
+        @Override
+        void assertSecondEvacuation(OperationOutcome outcome) {
+            assertThat(outcome).isInstanceOf(OperationOutcome.Succeeded.class);
+        }
+    }
+
+    @Nested
+    @RealIncus6
+    class OnIncus6 extends IncusContract {
+        OnIncus6(Incus6Cluster cluster) {
+            super(cluster);
         }
     }
 

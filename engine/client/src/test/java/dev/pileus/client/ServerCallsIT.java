@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.api.Product;
+import dev.pileus.testkit.DefaultRun;
+import dev.pileus.testkit.Incus6Cluster;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealIncus;
+import dev.pileus.testkit.RealIncus6;
 import dev.pileus.testkit.RealLxd;
 import java.util.List;
 import org.junit.jupiter.api.Nested;
@@ -111,8 +114,17 @@ class ServerCallsIT {
 
     @Nested
     @RealIncus
+    @DefaultRun
     class OnIncus extends WithInstances {
         OnIncus(IncusCluster cluster) {
+            super(cluster, Product.INCUS);
+        }
+    }
+
+    @Nested
+    @RealIncus6
+    class OnIncus6 extends WithInstances {
+        OnIncus6(Incus6Cluster cluster) {
             super(cluster, Product.INCUS);
         }
     }

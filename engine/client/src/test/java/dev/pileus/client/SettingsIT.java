@@ -3,11 +3,14 @@ package dev.pileus.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.pileus.testkit.DefaultRun;
+import dev.pileus.testkit.Incus6Cluster;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.OwnCluster;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealIncus;
+import dev.pileus.testkit.RealIncus6;
 import dev.pileus.testkit.RealLxd;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -74,8 +77,17 @@ class SettingsIT {
 
     @Nested
     @RealIncus
+    @DefaultRun
     class OnIncus extends Contract {
         OnIncus(IncusCluster cluster) {
+            super(cluster);
+        }
+    }
+
+    @Nested
+    @RealIncus6
+    class OnIncus6 extends Contract {
+        OnIncus6(Incus6Cluster cluster) {
             super(cluster);
         }
     }

@@ -5,10 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.Certificate;
 import dev.pileus.api.TrustToken;
+import dev.pileus.testkit.DefaultRun;
+import dev.pileus.testkit.Incus6Cluster;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealIncus;
+import dev.pileus.testkit.RealIncus6;
 import dev.pileus.testkit.RealLxd;
 import dev.pileus.trust.ClientIdentity;
 import dev.pileus.trust.Fingerprint;
@@ -140,10 +143,9 @@ class TrustIT {
         }
     }
 
-    @Nested
-    @RealIncus
-    class OnIncus extends Contract {
-        OnIncus(IncusCluster cluster) {
+    /// Where Incus differs from LXD 5.0.
+    abstract static class IncusContract extends Contract {
+        IncusContract(IncusCluster cluster) {
             super(cluster);
         }
 
@@ -169,6 +171,23 @@ class TrustIT {
             } finally {
                 cluster.client("config", "unset", "core.remote_token_expiry");
             }
+        }
+    }
+
+    @Nested
+    @RealIncus
+    @DefaultRun
+    class OnIncus extends IncusContract {
+        OnIncus(IncusCluster cluster) {
+            super(cluster);
+        }
+    }
+
+    @Nested
+    @RealIncus6
+    class OnIncus6 extends IncusContract {
+        OnIncus6(Incus6Cluster cluster) {
+            super(cluster);
         }
     }
 

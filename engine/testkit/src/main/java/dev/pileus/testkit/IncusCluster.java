@@ -1,9 +1,13 @@
 package dev.pileus.testkit;
 
-/// A cluster of real Incus daemons.
-public final class IncusCluster extends RealCluster {
+/// A cluster of real Incus daemons: version 7.0, unless it is an [Incus6Cluster].
+public sealed class IncusCluster extends RealCluster permits Incus6Cluster {
     IncusCluster(ClusterOptions options) {
-        super(Peer.INCUS, options);
+        this(Peer.INCUS, options);
+    }
+
+    IncusCluster(Peer peer, ClusterOptions options) {
+        super(peer, options);
     }
 
     /// Three members `m1` to `m3`.

@@ -13,17 +13,26 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The products, and where they differ for somebody who starts them.
+/// The server products that tests start, and how their programs differ.
 enum Peer {
+    /// Incus 7.0 LTS, installed beside the distribution's Incus.
     INCUS(
-            "Incus",
+            "Incus 7",
+            "INCUS",
+            "/opt/incus7/bin/incusd",
+            "/opt/incus7/bin/incus",
+            "/opt/incus7/bin/incus admin init --preseed",
+            ".ci/install-incus7"),
+    /// Incus 6.0 LTS, from the distribution.
+    INCUS_6(
+            "Incus 6",
             "INCUS",
             "incusd",
             "incus",
             "incus admin init --preseed",
             "apt-get install -t bookworm-backports incus incus-client"),
     LXD("LXD", "LXD", "lxd", "lxc", "lxd init --preseed", "apt-get install lxd lxd-client"),
-    /// Our own engine, as built last, driven by the client of Incus.
+    /// Our own engine, as built last, driven by the client of Incus 6.
     PILEUS(
             "Pileus",
             "INCUS",

@@ -25,9 +25,10 @@ final class Programs {
 
     private Programs() {}
 
+    /// Returns the executable with this name, or at this absolute path.
     static Optional<Path> find(String program) {
         return DIRECTORIES.stream()
-                .map(directory -> Path.of(directory, program))
+                .map(directory -> Path.of(directory).resolve(program))
                 .filter(Files::isExecutable)
                 .findFirst();
     }

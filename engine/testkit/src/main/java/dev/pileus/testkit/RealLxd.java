@@ -5,6 +5,7 @@ import java.lang.annotation.Inherited;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// The tests of this class need a real LXD. A parameter of type [LxdCluster] is the cluster that
@@ -14,9 +15,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 ///
 /// Where LXD cannot run, the class is skipped with the command that installs it; with the
 /// environment variable `CI=true` it fails.
-@Target(ElementType.TYPE)
+@Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @Inherited
+@Tag(Tiers.CLUSTER)
 @ExtendWith(RealLxd.LxdExtension.class)
 public @interface RealLxd {
 

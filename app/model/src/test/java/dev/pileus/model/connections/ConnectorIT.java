@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.remotes.FoundRemotes;
 import dev.pileus.model.store.Intervals;
+import dev.pileus.testkit.Incus6Cluster;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.PeerMember;
 import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealIncus;
+import dev.pileus.testkit.RealIncus6;
 import dev.pileus.testkit.RealLxd;
 import dev.pileus.testkit.RealPileus;
 import dev.pileus.trust.ClientCertificates;
@@ -61,6 +63,7 @@ class ConnectorIT {
             var stranger =
                     (Opening.NotTrusted) connector.open(unknown.connection().pinned(fingerprint));
             assertThat(stranger.passwordMayHelp()).isEqualTo(passwords);
+            assertThat(stranger.isIncus()).isEqualTo(!(cluster instanceof LxdCluster));
 
             var token = cluster.issueTrustToken("wizard");
             try (var opened =
@@ -143,6 +146,15 @@ class ConnectorIT {
     @RealIncus
     class OnIncus extends Contract {
         OnIncus(IncusCluster cluster) {
+            super(cluster, false);
+        }
+    }
+
+    /// Unlike Incus 7, it shows its extensions to untrusted clients.
+    @Nested
+    @RealIncus6
+    class OnIncus6 extends Contract {
+        OnIncus6(Incus6Cluster cluster) {
             super(cluster, false);
         }
     }

@@ -17,11 +17,13 @@ import dev.pileus.model.store.Intervals;
 import dev.pileus.model.store.Link;
 import dev.pileus.model.store.LiveCluster;
 import dev.pileus.model.store.Peers;
+import dev.pileus.testkit.Incus6Cluster;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealContainers;
 import dev.pileus.testkit.RealIncus;
+import dev.pileus.testkit.RealIncus6;
 import dev.pileus.testkit.RealPileus;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -102,18 +104,29 @@ class MaintenanceIT {
 
         @Test
         void showsTheServersWordsWhenAnEvacuationFails() {
-            cluster.client("cluster", "evacuate", "m3", "--force");
-            await().atMost(TIMEOUT)
-                    .until(() -> over(OperationWork.Evacuating.class), Optional::isPresent);
+            var words = provokeRefusal();
             client.members().evacuate("m3", "");
             await().atMost(TIMEOUT)
                     .untilAsserted(() ->
                             assertThat(history.entries())
                                     .extracting(HistoryEntry::occurrence)
-                                    .contains(
-                                            new Occurrence.OperationFailed(
-                                                    new OperationWork.Evacuating("m3"),
-                                                    "Cluster member is already evacuated")));
+                                    .anyMatch(one ->
+                                            one
+                                                            instanceof
+                                                            Occurrence.OperationFailed(
+                                                                    var work,
+                                                                    var error)
+                                                    && work.equals(
+                                                            new OperationWork.Evacuating("m3"))
+                                                    && error.matches(words)));
+        }
+
+        /// Makes the next evacuation of `m3` fail, and returns a pattern of the server's words.
+        String provokeRefusal() {
+            cluster.client("cluster", "evacuate", "m3", "--force");
+            await().atMost(TIMEOUT)
+                    .until(() -> over(OperationWork.Evacuating.class), Optional::isPresent);
+            return "Cluster member is already evacuated";
         }
 
         /// The first sight may come after the first instance is done, so a start at 0 is no
@@ -153,7 +166,25 @@ class MaintenanceIT {
     @Nested
     @RealIncus
     class OnIncus extends Contract {
+        private final IncusCluster incus;
+
         OnIncus(IncusCluster cluster) {
+            super(cluster);
+            this.incus = cluster;
+        }
+
+        /// Incus 7 accepts a second evacuation, so a container that cannot move live ends it.
+        @Override
+        String provokeRefusal() {
+            incus.launch("live", "m3", "-c", "cluster.evacuate=live-migrate");
+            return "(?s)Failed to evacuate instances:.*default/live: Failed to migrate.*";
+        }
+    }
+
+    @Nested
+    @RealIncus6
+    class OnIncus6 extends Contract {
+        OnIncus6(Incus6Cluster cluster) {
             super(cluster);
         }
     }

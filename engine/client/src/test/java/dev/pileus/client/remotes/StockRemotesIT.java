@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.client.ServerClient;
 import dev.pileus.client.remotes.ClientEnvironment.OperatingSystem;
+import dev.pileus.testkit.DefaultRun;
+import dev.pileus.testkit.Incus6Cluster;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealIncus;
+import dev.pileus.testkit.RealIncus6;
 import dev.pileus.testkit.RealLxd;
 import java.nio.file.Path;
 import java.util.Map;
@@ -48,7 +51,9 @@ class StockRemotesIT {
         }
 
         private void addRemote(String token) throws Exception {
-            var command = new ProcessBuilder(client.command(), "remote", "add", "prod", token);
+            var command =
+                    new ProcessBuilder(
+                            cluster.clientProgram().toString(), "remote", "add", "prod", token);
             command.environment().put(client.variable("CONF"), home.toString());
             var process =
                     command.redirectErrorStream(true)
@@ -60,8 +65,17 @@ class StockRemotesIT {
 
     @Nested
     @RealIncus
+    @DefaultRun
     class OfIncus extends Contract {
         OfIncus(IncusCluster cluster) {
+            super(cluster, StockClient.INCUS);
+        }
+    }
+
+    @Nested
+    @RealIncus6
+    class OfIncus6 extends Contract {
+        OfIncus6(Incus6Cluster cluster) {
             super(cluster, StockClient.INCUS);
         }
     }
