@@ -33,6 +33,9 @@
     <test.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.compiler>
     <!-- side by side: most of their time goes into waiting for elections and time limits; each JVM has clusters of its own -->
     <test.forks>2</test.forks>
+    <!-- the JUnit tags of the integration tests that ./pileus test runs without options; see DefaultRun -->
+    <default.tests>default</default.tests>
+    <integration.tags/>
     <!-- programs set it to target/app and name the dependency plugin: one folder for the class path -->
     <jar.folder>${project.build.directory}</jar.folder>
 
@@ -613,6 +616,7 @@
             <configuration>
               <skipTests>${skip.integration}</skipTests>
               <forkCount>${test.forks}</forkCount>
+              <groups>${integration.tags}</groups>
               <includes>
                 <include>**/*IT.java</include>
               </includes>
@@ -624,6 +628,20 @@
   </build>
 
   <profiles>
+    <!-- ./pileus test -->
+    <profile>
+      <id>default-tests</id>
+      <properties>
+        <integration.tags>${default.tests}</integration.tags>
+      </properties>
+    </profile>
+    <!-- the parts: exactly what the default run leaves out -->
+    <profile>
+      <id>other-tests</id>
+      <properties>
+        <integration.tags>!(${default.tests})</integration.tags>
+      </properties>
+    </profile>
     <!-- ./pileus runs Maven itself on JDK 25: then one compiler, which gets faster with each module, serves them all;
          .mvn/jvm.config opens it to Error Prone -->
     <profile>

@@ -12,6 +12,8 @@
 
   <properties>
     <jar.folder>${project.build.directory}/app</jar.folder>
+    <!-- also every window test that needs no cluster -->
+    <default.tests>default | !cluster</default.tests>
   </properties>
 
   <dependencies>

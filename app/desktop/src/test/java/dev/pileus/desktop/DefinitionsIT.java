@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.MemberStatus;
 import dev.pileus.desktop.actions.Entity;
+import dev.pileus.testkit.DefaultRun;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.PeerMember;
@@ -35,6 +36,7 @@ class DefinitionsIT {
     private final SceneRobot robot = new SceneRobot();
 
     @Test
+    @DefaultRun
     void poolsAreCreatedPerMemberOnIncus(IncusCluster incus) throws Exception {
         poolsAreCreatedPerMember(incus);
     }
@@ -45,6 +47,7 @@ class DefinitionsIT {
     }
 
     @Test
+    @DefaultRun
     void poolsAreCreatedPerMemberOnPileus(PileusCluster pileus) throws Exception {
         poolsAreCreatedPerMember(pileus);
     }

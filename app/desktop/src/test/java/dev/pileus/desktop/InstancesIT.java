@@ -7,6 +7,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.desktop.actions.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.testkit.Command.CommandFailedException;
+import dev.pileus.testkit.DefaultRun;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.PileusCluster;
@@ -42,6 +43,7 @@ class InstancesIT {
     @TempDir private Path settings;
 
     @Test
+    @DefaultRun
     void instancesOnIncus(IncusCluster incus) throws Exception {
         instances(incus);
     }
@@ -52,6 +54,7 @@ class InstancesIT {
     }
 
     @Test
+    @DefaultRun
     void instancesOnPileus(PileusCluster pileus) throws Exception {
         instances(pileus);
     }

@@ -8,6 +8,7 @@ import dev.pileus.model.plan.Destination;
 import dev.pileus.model.plan.EvacuationMode;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.testkit.DefaultRun;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.PileusCluster;
@@ -41,12 +42,14 @@ class MaintenanceIT {
     private final SceneRobot robot = new SceneRobot();
 
     @Test
+    @DefaultRun
     void evacuatesAndRestoresByDragOnIncus(IncusCluster incus) throws Exception {
         evacuatesAndRestoresTheThird(incus);
     }
 
     @Test
     @RealContainers
+    @DefaultRun
     void evacuatesAndRestoresByDragOnPileus(PileusCluster pileus) throws Exception {
         evacuatesAndRestoresTheThird(pileus);
     }

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.desktop.map.MapDump;
 import dev.pileus.model.join.ExpectedMember;
+import dev.pileus.testkit.DefaultRun;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.PileusCluster;
@@ -34,6 +35,7 @@ class MembershipIT {
     private final SceneRobot robot = new SceneRobot();
 
     @Test
+    @DefaultRun
     void comesAndGoesOnIncus(IncusCluster incus) throws Exception {
         comesAndGoes(incus);
     }
@@ -44,6 +46,7 @@ class MembershipIT {
     }
 
     @Test
+    @DefaultRun
     void comesAndGoesOnPileus(PileusCluster pileus) throws Exception {
         comesAndGoes(pileus);
     }

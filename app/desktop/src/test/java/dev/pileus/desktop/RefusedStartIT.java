@@ -23,7 +23,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// The packaged console on a way that leads nowhere: one clear line, no trace of a stack, and an
 /// exit code that scripts can act on.
-@RealIncus
 class RefusedStartIT {
     private static final int FAILED = 1;
     private static final int WRONG_USE = 2;
@@ -117,23 +116,27 @@ class RefusedStartIT {
     }
 
     @Test
+    @RealIncus
     void aCertificateThatIsNotKnown(IncusCluster incus) {
         refuses(incus.member("m1").hostAndPort(), incus.fingerprint());
     }
 
     @Test
+    @RealIncus
     void anotherCertificateThanBefore(IncusCluster incus) throws IOException {
         save(connection(incus, "ab".repeat(32)));
         refuses("prod", "presents another certificate than before");
     }
 
     @Test
+    @RealIncus
     void aServerThatDoesNotTrustUs(IncusCluster incus) throws IOException {
         save(connection(incus, incus.fingerprint()));
         refuses("prod", "does not trust this client yet");
     }
 
     @Test
+    @RealIncus
     void aFileThatCannotBeWritten(IncusCluster incus) {
         refuses(
                 FAILED,

@@ -1,6 +1,7 @@
 package dev.pileus.client;
 
 import dev.pileus.api.Product;
+import dev.pileus.testkit.DefaultRun;
 import dev.pileus.testkit.OwnCluster;
 import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealContainers;
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
 /// What the client's tests ask of Incus and LXD, asked of our engine.
+@DefaultRun
 class EngineContractIT {
     @Nested
     @RealPileus

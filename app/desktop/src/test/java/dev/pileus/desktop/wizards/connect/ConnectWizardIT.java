@@ -6,6 +6,7 @@ import dev.pileus.desktop.Desktop;
 import dev.pileus.desktop.shell.ClusterEntry;
 import dev.pileus.model.connections.Connector;
 import dev.pileus.model.connections.Opening;
+import dev.pileus.testkit.DefaultRun;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.PileusCluster;
@@ -64,6 +65,7 @@ class ConnectWizardIT {
         }
 
         @Test
+        @DefaultRun
         void leadsFromAnAddressOverTheFingerprintAndATokenToASavedCluster() {
             window.giveAddress(cluster.member("m1").hostAndPort());
             window.awaitShown("#connect-fingerprint");
