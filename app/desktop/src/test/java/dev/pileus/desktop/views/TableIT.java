@@ -11,13 +11,13 @@ import dev.pileus.desktop.SampleConsole;
 import dev.pileus.desktop.actions.Entity;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.model.store.ClusterImage;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import javafx.collections.ListChangeListener;
 import javafx.event.Event;
 import javafx.geometry.Orientation;
 import javafx.scene.Node;
@@ -80,7 +80,8 @@ class TableIT {
         assertThat(names()).hasSize(42);
     }
 
-    /// Counts processor time, which other tests do not add to.
+    /// Counts the two things that take quadratic time: a notification for each selected row, and
+    /// the table's own sorting, after which it compares each selected row with every other.
     @Test
     void selectsAndSortsTwentyThousandRows() {
         console.show(
@@ -88,15 +89,21 @@ class TableIT {
                         IntStream.range(0, 20_000)
                                 .mapToObj(number -> instance("web-" + (20_000 - number)))
                                 .toList()));
-        var threads = ManagementFactory.getThreadMXBean();
-        long before = FxThread.ask(threads::getCurrentThreadCpuTime);
+        var notifications = new AtomicInteger();
+        var ownSorts = new AtomicInteger();
+        Desktop.act(() -> {
+            table().getSelectionModel()
+                    .getSelectedItems()
+                    .addListener((ListChangeListener<Object>) _ -> notifications.incrementAndGet());
+            table().setSortPolicy(_ -> ownSorts.incrementAndGet() > 0);
+        });
 
         Desktop.act(() -> table().getSelectionModel().selectAll());
         clickOnHeader("NAME");
         Desktop.settle();
 
-        var spent = Duration.ofNanos(FxThread.ask(threads::getCurrentThreadCpuTime) - before);
-        assertThat(spent).isLessThan(Duration.ofSeconds(5));
+        assertThat(notifications).hasValueBetween(1, 10);
+        assertThat(ownSorts).hasValue(0);
         assertThat(names()).startsWith("web-1", "web-2");
         assertThat(FxThread.ask(() -> table().getSelectionModel().getSelectedIndices().size()))
                 .isEqualTo(20_000);

@@ -95,16 +95,28 @@ class LiveClusterIT {
         /// LXD 5.0 always says 0.
         abstract boolean tellsLoad();
 
+        /// Instances are polled once an hour here, so only events can bring the change.
         @Test
-        void seesAnInstanceStopAndStartWithinASecond() throws InterruptedException {
+        void seesAnInstanceStopAndStartWithoutPolling() throws InterruptedException {
             cluster.launch("busy", "m2");
+            var usual = Intervals.standard();
+            var rarely =
+                    new Intervals(
+                            usual.members(),
+                            usual.load(),
+                            Duration.ofHours(1),
+                            usual.rest(),
+                            usual.gap(),
+                            usual.loadTimeout(),
+                            usual.finished(),
+                            usual.headStart());
             try (var client = Peers.overHttps(cluster, "m1");
-                    var live = read(client)) {
+                    var live = read(client, rarely)) {
                 await().atMost(TIMEOUT).until(() -> isLive(live));
                 cluster.client("stop", "-f", "busy");
-                await().atMost(Duration.ofSeconds(1)).until(() -> !instance(live).isRunning());
+                await().atMost(TIMEOUT).until(() -> !instance(live).isRunning());
                 cluster.client("start", "busy");
-                await().atMost(Duration.ofSeconds(1)).until(() -> instance(live).isRunning());
+                await().atMost(TIMEOUT).until(() -> instance(live).isRunning());
             } finally {
                 cluster.client("delete", "-f", "busy");
             }
@@ -165,9 +177,13 @@ class LiveClusterIT {
         }
 
         static LiveCluster read(ServerClient client) throws InterruptedException {
+            return read(client, Intervals.standard());
+        }
+
+        static LiveCluster read(ServerClient client, Intervals intervals)
+                throws InterruptedException {
             var live =
-                    LiveCluster.open(
-                            new ClientSource(client), Intervals.standard(), InstantSource.system());
+                    LiveCluster.open(new ClientSource(client), intervals, InstantSource.system());
             assertThat(live.awaitFirst(TIMEOUT)).isTrue();
             return live;
         }

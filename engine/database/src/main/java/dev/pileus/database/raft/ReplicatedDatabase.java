@@ -185,6 +185,11 @@ public final class ReplicatedDatabase implements Database {
         return lifecycle.current().map(local -> local.node().view().leads()).orElse(false);
     }
 
+    /// Returns how long a request that begins now would look for the leader.
+    Duration leaderTimeout() {
+        return leaderClient.deadline().left();
+    }
+
     /// The last entry in this member's log.
     long lastLogged() throws IOException {
         return lifecycle.current().orElseThrow().node().view().lastLogged();
@@ -266,7 +271,7 @@ public final class ReplicatedDatabase implements Database {
 
     @Override
     public <T> T readLatest(Query<T> query) {
-        reads.catchUp(leaderClient.deadline().left());
+        reads.catchUp(leaderTimeout());
         return read(query);
     }
 

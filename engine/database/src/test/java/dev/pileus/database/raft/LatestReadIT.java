@@ -113,10 +113,12 @@ class LatestReadIT {
             var gone = group.followerId();
             var left = group.member(group.leaderId());
             group.crash(gone);
-            assertThat(untilRefused(left)).isLessThan(Duration.ofSeconds(12));
+            assertThat(left.leaderTimeout()).isLessThanOrEqualTo(TestGroup.TIMING.timeout());
+            assertRefusesWrite(left);
             // the loss is known: the next ones wait for one election
-            assertThat(untilRefused(left)).isLessThan(Duration.ofSeconds(7));
-            assertThat(untilRefused(left)).isLessThan(Duration.ofSeconds(3));
+            assertRefusesWrite(left);
+            assertThat(left.leaderTimeout()).isLessThanOrEqualTo(TestGroup.TIMING.electionMax());
+            assertRefusesWrite(left);
             group.reopen(gone);
             await().atMost(Duration.ofSeconds(15))
                     .ignoreExceptionsInstanceOf(NoLeaderException.class)
@@ -125,12 +127,10 @@ class LatestReadIT {
         }
     }
 
-    private static Duration untilRefused(Database database) {
-        var start = System.nanoTime();
+    private static void assertRefusesWrite(Database database) {
         assertThatThrownBy(() -> database.write(Batch.of(Example.member(1, "node1"))))
                 .isInstanceOf(NoLeaderException.class)
                 .hasMessageContaining("no majority of the database members answered");
-        return Duration.ofNanos(System.nanoTime() - start);
     }
 
     private static List<String> latest(Database database) {

@@ -2,30 +2,61 @@ package dev.pileus.database.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import dev.pileus.database.Batch;
 import dev.pileus.database.Example;
+import dev.pileus.database.raft.ratis.LogWriter;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /// Fails when another Ratis needs another `LogWriter`, or none any more.
 class LogWriterIT {
     @TempDir Path folder;
 
+    private final Logger logger = (Logger) LoggerFactory.getLogger(LogWriter.class);
+    private final List<String> messages = new CopyOnWriteArrayList<>();
+    private final AppenderBase<ILoggingEvent> appender =
+            new AppenderBase<>() {
+                @Override
+                protected void append(ILoggingEvent event) {
+                    messages.add(event.getMessage());
+                }
+            };
+
+    @BeforeEach
+    void recordMessages() {
+        appender.start();
+        logger.addAppender(appender);
+        logger.setLevel(Level.DEBUG);
+    }
+
+    @AfterEach
+    void stopRecording() {
+        logger.setLevel(null);
+        logger.detachAppender(appender);
+    }
+
+    /// The writer's own poll ends it first in a few stops, by chance.
     @Test
-    void stopsTenTimesInLessThanFiveSeconds() throws Exception {
+    void interruptsTheIdleWriterAtMostStopsAndLosesNoEntry() throws Exception {
         try (var group = TestGroup.voters(folder, 1)) {
-            var spent = Duration.ZERO;
             for (var id = 1; id <= 10; id++) {
                 group.member(1).write(Batch.of(Example.member(id, "node" + id)));
-                var begin = Instant.now();
                 group.stop(1);
-                spent = spent.plus(Duration.between(begin, Instant.now()));
                 group.reopen(1);
             }
-            assertThat(spent).isLessThan(Duration.ofSeconds(5));
+            assertThat(messages)
+                    .containsOnly("Interrupted the idle log writer")
+                    .hasSizeGreaterThan(5);
             assertThat(TestGroup.names(group.member(1))).hasSize(10);
         }
     }

@@ -23,6 +23,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A member without a replica has the same database as the others.
 class SpareIT {
+    /// A change answers the open poll of a spare; it does not wait for the next one.
+    private static final Duration BEFORE_THE_POLL_ENDS =
+            MemberRequestHandler.LONG_POLL.minusSeconds(2);
+
     @TempDir Path folder;
 
     @Test
@@ -100,11 +104,11 @@ class SpareIT {
             var before = members.get();
             var rolesBefore = roles.get();
             group.member(1).write(Batch.of(Example.member(1, "node1")));
-            await().atMost(Duration.ofSeconds(2)).until(() -> members.get() > before);
+            await().atMost(BEFORE_THE_POLL_ENDS).until(() -> members.get() > before);
             assertThat(roles).hasValue(rolesBefore);
             group.member(2)
                     .write(Batch.of(Statement.of("INSERT INTO roles VALUES (1, 'event-hub')")));
-            await().atMost(Duration.ofSeconds(2)).until(() -> roles.get() > rolesBefore);
+            await().atMost(BEFORE_THE_POLL_ENDS).until(() -> roles.get() > rolesBefore);
         }
     }
 

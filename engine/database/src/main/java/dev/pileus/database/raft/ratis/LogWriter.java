@@ -51,6 +51,7 @@ public final class LogWriter {
             boolean idle = lock.hasWaiters((Condition) get(queue, "notEmpty"));
             if (idle) {
                 threads.shutdownNow();
+                LOG.debug("Interrupted the idle log writer");
             }
             return idle || threads.isTerminated();
         } finally {
