@@ -54,6 +54,8 @@
     <jetty.version>12.1.12</jetty.version>
     <jspecify.version>1.0.0</jspecify.version>
     <jazzer.version>0.30.0</jazzer.version>
+    <!-- not 1.10 or newer: those print text of their own into the output of tests -->
+    <jqwik.version>1.9.3</jqwik.version>
     <junit.version>5.14.4</junit.version>
     <junixsocket.version>2.11.0</junixsocket.version>
     <jeditermfx.version>1.0.0</jeditermfx.version>
@@ -358,6 +360,11 @@
         <version>${jazzer.version}</version>
       </dependency>
       <dependency>
+        <groupId>net.jqwik</groupId>
+        <artifactId>jqwik</artifactId>
+        <version>${jqwik.version}</version>
+      </dependency>
+      <dependency>
         <groupId>org.testfx</groupId>
         <artifactId>testfx-core</artifactId>
         <version>${testfx.version}</version>
@@ -601,6 +608,10 @@
           <trimStackTrace>true</trimStackTrace>
           <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
           <skipTests>${skip.unit}</skipTests>
+          <systemPropertyVariables>
+            <jqwik.database>${project.build.directory}/jqwik-database</jqwik.database>
+            <jqwik.reporting.onlyfailures>true</jqwik.reporting.onlyfailures>
+          </systemPropertyVariables>
           <environmentVariables>
             <PILEUS_SHORT_LIVED>yes</PILEUS_SHORT_LIVED>
           </environmentVariables>
