@@ -7,7 +7,7 @@ import dev.pileus.cli.CommandException;
 import java.nio.charset.StandardCharsets;
 
 class PreseedFuzzTest {
-    @FuzzTest(maxDuration = "2m")
+    @FuzzTest
     void areReadOrRefused(byte[] input) {
         try {
             var preseed = PreseedFormat.read(new String(input, StandardCharsets.UTF_8));

@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.util.Map;
 
 class ImageFuzzTest {
-    @FuzzTest(maxDuration = "2m")
+    @FuzzTest
     void archivesAreReadOrRefused(byte[] input) throws IOException {
         var file = Files.createTempFile("image", ".tar");
         try {
@@ -24,7 +24,7 @@ class ImageFuzzTest {
         }
     }
 
-    @FuzzTest(maxDuration = "2m")
+    @FuzzTest
     void manifestsAreReadOrRefused(byte[] input) {
         try {
             assertThat(Manifests.parse(input).architecture()).isNotEmpty();
@@ -33,7 +33,7 @@ class ImageFuzzTest {
         }
     }
 
-    @FuzzTest(maxDuration = "2m")
+    @FuzzTest
     void templatesAreFilledInOrRefused(byte[] input) {
         var values = Map.<String, Object>of("name", "c1", "config", Map.of("user.a", "b"));
         try {

@@ -17,7 +17,7 @@ class FilterFuzzTest {
                              "config":{"user.a":"b c","limits.cpu":"2"},"profiles":["default"]}\
                             """);
 
-    @FuzzTest(maxDuration = "2m")
+    @FuzzTest
     void answersOrRefuses(byte[] input) {
         try {
             var filter = Filter.parse(new String(input, StandardCharsets.UTF_8));
