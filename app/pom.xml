@@ -13,5 +13,6 @@
   <modules>
     <module>model</module>
     <module>desktop</module>
+    <module>tooling</module>
   </modules>
 </project>

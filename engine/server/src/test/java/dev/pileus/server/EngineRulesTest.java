@@ -15,7 +15,7 @@ import java.time.Instant;
 import java.util.UUID;
 
 /// The walls inside the engine that Maven cannot keep. Each rule says why it stands. What holds for
-/// the whole house is in the console's `HouseRulesTest`.
+/// all modules is in `HouseRulesTest` of `app/tooling`.
 @AnalyzeClasses(packages = "dev.pileus", importOptions = ImportOption.DoNotIncludeTests.class)
 class EngineRulesTest {
     private static final String[] WIRES = {

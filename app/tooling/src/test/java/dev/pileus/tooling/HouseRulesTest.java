@@ -1,4 +1,4 @@
-package dev.pileus.desktop;
+package dev.pileus.tooling;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.targetOwner;
@@ -7,9 +7,12 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static com.tngtech.archunit.library.freeze.FreezingArchRule.freeze;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -18,6 +21,9 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import dev.pileus.desktop.theme.Icons;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -29,12 +35,26 @@ import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.NullMarked;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/// The walls inside the house that Maven cannot keep. Each rule says why it stands.
+/// The rules for all modules that Maven cannot enforce. Each says why it stands. A frozen rule
+/// tolerates the violations that are listed in `src/test/frozen-violations`.
 @AnalyzeClasses(packages = "dev.pileus", importOptions = ImportOption.DoNotIncludeTests.class)
 class HouseRulesTest {
-    private static final String[] OURS_BEYOND_API = {
-        "dev.pileus.trust..", "dev.pileus.client..", "dev.pileus.model..", "dev.pileus.desktop.."
-    };
+    private static final Path ROOT = Path.of("../..");
+
+    /// Fails for a module that the POM of this one does not depend on.
+    @ArchTest
+    static void everyMainClassIsChecked(JavaClasses imported) throws IOException {
+        try (var files = Files.walk(ROOT)) {
+            var names =
+                    files.map(Path::toString)
+                            .filter(file -> file.matches(".*/src/main/java/.*\\.java"))
+                            .map(file -> file.replaceAll(".*/src/main/java/|\\.java$", ""))
+                            .map(file -> file.replace('/', '.'))
+                            .toList();
+            assertThat(names).hasSizeGreaterThan(500);
+            assertThat(names).filteredOn(name -> !imported.contain(name)).isEmpty();
+        }
+    }
 
     @ArchTest
     static final ArchRule apiKnowsNobody =
@@ -42,8 +62,9 @@ class HouseRulesTest {
                     .that()
                     .resideInAPackage("dev.pileus.api..")
                     .should()
-                    .dependOnClassesThat()
-                    .resideInAnyPackage(OURS_BEYOND_API)
+                    .dependOnClassesThat(
+                            resideInAPackage("dev.pileus..")
+                                    .and(not(resideInAPackage("dev.pileus.api.."))))
                     .orShould()
                     .dependOnClassesThat()
                     .resideInAnyPackage("java.nio.file..", "java.net..", "okhttp3..")
@@ -112,27 +133,21 @@ class HouseRulesTest {
 
     @ArchTest
     static final ArchRule timeIsInjected =
-            noClasses()
-                    .that()
-                    .resideInAnyPackage("dev.pileus.model..", "dev.pileus.desktop..")
-                    .should()
-                    .callMethod(Instant.class, "now")
-                    .orShould()
-                    .callMethod(LocalDateTime.class, "now")
-                    .orShould()
-                    .callMethod(ZonedDateTime.class, "now")
-                    .because("tests turn the clock instead of waiting for it");
+            freeze(
+                    noClasses()
+                            .that()
+                            .resideInAPackage("dev.pileus..")
+                            .should()
+                            .callMethod(Instant.class, "now")
+                            .orShould()
+                            .callMethod(LocalDateTime.class, "now")
+                            .orShould()
+                            .callMethod(ZonedDateTime.class, "now")
+                            .because("tests turn the clock instead of waiting for it"));
 
     @ArchTest
-    static final ArchRule modelFeaturesHaveNoCycles =
-            slices().matching("dev.pileus.model.(*)..")
-                    .should()
-                    .beFreeOfCycles()
-                    .because("a feature can then be read, and moved, by itself");
-
-    @ArchTest
-    static final ArchRule desktopFeaturesHaveNoCycles =
-            slices().matching("dev.pileus.desktop.(*)..")
+    static final ArchRule featuresHaveNoCycles =
+            slices().matching("dev.pileus.(*).(*)..")
                     .should()
                     .beFreeOfCycles()
                     .because("a feature can then be read, and moved, by itself");
@@ -166,19 +181,21 @@ class HouseRulesTest {
 
     @ArchTest
     static final ArchRule nothingSleeps =
-            noClasses()
-                    .that(resideInAPackage("dev.pileus.."))
-                    .and()
-                    .resideOutsideOfPackage("dev.pileus.testkit..")
-                    .and(not(named("Pause")))
-                    .and(not(named("Repeater")))
-                    .should()
-                    .callMethod(Thread.class, "sleep", long.class)
-                    .orShould()
-                    .callMethod(Thread.class, "sleep", Duration.class)
-                    .orShould()
-                    .callMethod(TimeUnit.class, "sleep", long.class)
-                    .because("conditions are awaited; the time between tries has two doors");
+            freeze(
+                    noClasses()
+                            .that(resideInAPackage("dev.pileus.."))
+                            .and()
+                            .resideOutsideOfPackage("dev.pileus.testkit..")
+                            .and(not(named("Pause")))
+                            .and(not(named("Repeater")))
+                            .should()
+                            .callMethod(Thread.class, "sleep", long.class)
+                            .orShould()
+                            .callMethod(Thread.class, "sleep", Duration.class)
+                            .orShould()
+                            .callMethod(TimeUnit.class, "sleep", long.class)
+                            .because(
+                                    "conditions are awaited; the time between tries has two doors"));
 
     private static DescribedPredicate<JavaClass> named(String name) {
         return DescribedPredicate.describe(
