@@ -159,7 +159,7 @@ final class Contender implements AutoCloseable {
             var options = ClusterOptions.size(members);
             return switch (this) {
                 case PILEUS -> PileusCluster.start(options);
-                case INCUS -> IncusCluster.start(options);
+                case INCUS -> IncusCluster.startNewest(options);
                 case LXD -> LxdCluster.start(options);
             };
         }

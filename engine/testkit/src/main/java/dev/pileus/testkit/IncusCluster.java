@@ -22,6 +22,14 @@ public sealed class IncusCluster extends RealCluster permits Incus6Cluster {
         return formPeers(() -> new IncusCluster(options));
     }
 
+    /// Starts a cluster of Incus 7.0 where that is installed, else one of Incus 6.0.
+    ///
+    /// @throws IllegalStateException when neither can run here, saying why
+    public static IncusCluster startNewest(ClusterOptions options) {
+        boolean only6 = Peer.INCUS.missing().isPresent() && Peer.INCUS_6.missing().isEmpty();
+        return only6 ? Incus6Cluster.start(options) : start(options);
+    }
+
     /// Runs `incus` against the first member that is up.
     ///
     /// @return what it printed
