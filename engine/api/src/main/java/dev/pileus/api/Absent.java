@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// What stands in for values that a server leaves out or sends as `null`. Real servers do both:
+/// Substitutes empty values for those that a server omits or sends as `null`. Real servers do both:
 /// `roles`, `groups`, `config`, `used_by` and whole lists have been seen as `null`.
 final class Absent {
     private Absent() {}
@@ -29,7 +29,7 @@ final class Absent {
         return Collections.unmodifiableList(present);
     }
 
-    /// Keeps the server's order.
+    /// Returns an immutable copy without null values, in the server's key order.
     static <V> Map<String, V> map(@Nullable Map<String, ? extends @Nullable V> values) {
         if (values == null || values.isEmpty()) {
             return Map.of();
@@ -46,7 +46,7 @@ final class Absent {
         return Collections.unmodifiableMap(present);
     }
 
-    /// Maps of maps, such as devices.
+    /// Copies a map of maps, such as devices, dropping null values on both levels.
     static Map<String, Map<String, String>> maps(
             @Nullable Map<String, ? extends @Nullable Map<String, String>> values) {
         if (values == null) {

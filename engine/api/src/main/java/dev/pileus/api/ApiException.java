@@ -1,7 +1,7 @@
 package dev.pileus.api;
 
-/// A refusal by a server: an HTTP status and the server's own words (contract 21). Decide by
-/// [#status()], show [#text()].
+/// An API error: an HTTP status and the server's error message (contract 21). Branch on
+/// [#status()], display [#text()].
 public final class ApiException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -3,15 +3,15 @@ package dev.pileus.api;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// `GET /1.0/cluster`: whether the server is clustered, under which name, and the per-member keys
-/// that a newcomer has to fill in (contract 8.1).
+/// `GET /1.0/cluster`: whether the server is clustered, its member name, and the member-specific
+/// keys that a joining server has to supply (contract 8.1).
 public record Cluster(String serverName, boolean enabled, List<MemberConfigKey> memberConfig) {
     public Cluster {
         serverName = Absent.text(serverName);
         memberConfig = Absent.list(memberConfig);
     }
 
-    /// Body of `PUT /1.0/cluster/certificate`: what all members present from now on (contract 8.7).
+    /// Body of `PUT /1.0/cluster/certificate`: the new certificate of all members (contract 8.7).
     ///
     /// @param clusterCertificate PEM
     /// @param clusterCertificateKey PEM; never log it
@@ -30,13 +30,12 @@ public record Cluster(String serverName, boolean enabled, List<MemberConfigKey> 
 
     /// Body of `PUT /1.0/cluster`: bootstraps, joins or leaves (contract 8.2).
     ///
-    /// @param enabled false leaves; null when the request does not say, which must not count as
-    ///   leaving
-    /// @param clusterAddress of a member of the cluster to join; empty to begin a new one
-    /// @param clusterCertificate PEM of what that member presents
-    /// @param serverAddress under which others will reach this server
-    /// @param clusterToken never log it
-    /// @param clusterPassword what LXD up to 5.0 sends instead; never log it
+    /// @param enabled false to leave the cluster; null if omitted, which must not count as leaving
+    /// @param clusterAddress address of a member of the cluster to join; empty to bootstrap
+    /// @param clusterCertificate PEM certificate that this member presents
+    /// @param serverAddress address at which the other members will reach this server
+    /// @param clusterToken the join token; never log it
+    /// @param clusterPassword sent by LXD up to 5.0 instead of the token field; never log it
     public record ClusterPut(
             String serverName,
             @Nullable Boolean enabled,

@@ -29,7 +29,8 @@ public record ClusterGroup(
 
     /// Body of `PUT` and `PATCH /1.0/cluster/groups/NAME`.
     ///
-    /// @param config null: stays. Clients that are older than it would erase it with every edit
+    /// @param config null keeps the current config, which clients that predate the field would
+    ///   otherwise erase with every edit
     public record GroupChange(
             String description, List<String> members, @Nullable Map<String, String> config) {
         public GroupChange {
@@ -38,6 +39,7 @@ public record ClusterGroup(
             config = config == null ? null : Absent.map(config);
         }
 
+        /// Returns `group` with this change applied.
         public ClusterGroup replace(ClusterGroup group) {
             return new ClusterGroup(
                     group.name(),

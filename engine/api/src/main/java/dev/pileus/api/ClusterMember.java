@@ -8,7 +8,7 @@ import java.util.Map;
 /// @param roles as the server names them; unknown ones are kept (see [MemberRole])
 /// @param url `https://host:port`
 /// @param database true while the member holds any raft role
-/// @param status as the server words it; [#condition()] for decisions
+/// @param status the server's status text; branch on [#condition()] instead
 public record ClusterMember(
         String serverName,
         String url,
@@ -21,7 +21,8 @@ public record ClusterMember(
         String description,
         Map<String, String> config,
         List<String> groups) {
-    /// Key of [#config()]: who may place instances here: `all` (default), `group` or `manual`.
+    /// Key of [#config()] that controls automatic instance placement on this member: `all`
+    /// (default), `group` or `manual`.
     public static final String SCHEDULER = "scheduler.instance";
 
     public ClusterMember {
@@ -37,6 +38,7 @@ public record ClusterMember(
         groups = Absent.list(groups);
     }
 
+    /// Returns the parsed [#status()].
     public MemberStatus condition() {
         return MemberStatus.of(status);
     }
@@ -54,7 +56,7 @@ public record ClusterMember(
         return roles.contains(MemberRole.STANDBY);
     }
 
-    /// `all`, `group` or `manual`.
+    /// Returns the value of `scheduler.instance`: `all` (also when unset), `group` or `manual`.
     public String scheduler() {
         var value = config.getOrDefault(SCHEDULER, "");
         return value.isEmpty() ? "all" : value;

@@ -10,10 +10,10 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
-/// An immutable map in a given order, in a quarter of the memory of a `LinkedHashMap`: a console
-/// keeps several for each of 20,000 instances. A lookup goes through the keys one by one.
+/// An immutable, ordered map that needs a quarter of the memory of a `LinkedHashMap`: a console
+/// keeps several for each of 20,000 instances. Lookup is a linear search.
 final class CompactMap<V> extends AbstractMap<String, V> {
-    /// With more keys than this, lookups would take longer than they should.
+    /// Maximum number of keys; beyond it the linear search is too slow.
     static final int MAX_SIZE = 50;
 
     /// Recent arrays of keys by their hash. Most instances have the same keys, and share one array.
@@ -85,7 +85,7 @@ final class CompactMap<V> extends AbstractMap<String, V> {
         return new Entries();
     }
 
-    /// Servers send the same keys in the same order.
+    /// Compares the arrays first, a fast path since servers send the same keys in the same order.
     @Override
     public boolean equals(@Nullable Object other) {
         return (other instanceof CompactMap<?> map

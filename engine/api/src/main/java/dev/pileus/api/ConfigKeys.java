@@ -4,10 +4,10 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Map;
 
-/// `GET /1.0/metadata/configuration`: the configuration keys of everything that a server knows,
-/// with their explanations.
+/// `GET /1.0/metadata/configuration`: all configuration keys that a server supports, with their
+/// documentation.
 ///
-/// @param configs such as `storage_zfs` (Incus) or `storage-zfs` (LXD), then groups of keys
+/// @param configs by entity, such as `storage_zfs` (Incus) or `storage-zfs` (LXD), then by group
 public record ConfigKeys(Map<String, Map<String, Group>> configs) {
     public static final ConfigKeys NONE = new ConfigKeys(Map.of());
 
@@ -17,14 +17,14 @@ public record ConfigKeys(Map<String, Map<String, Group>> configs) {
 
     /// Keys that belong together.
     ///
-    /// @param keys each map has one entry: the key and what is known of it
+    /// @param keys each map has one entry: the key's name and its documentation
     public record Group(List<Map<String, Key>> keys) {
         public Group {
             keys = Absent.list(keys);
         }
     }
 
-    /// What is known of a key.
+    /// The documentation of one configuration key.
     ///
     /// @param type `string`, `bool`, `integer`, …; may be empty
     /// @param scope `local` when it differs per member, else `global` or empty

@@ -3,13 +3,13 @@ package dev.pileus.api;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/// The frame round every answer (contract 1).
+/// The JSON wrapper of every API response (contract 1).
 ///
-/// @param type `sync`, `async` or `error`; anything else is no answer of an Incus or LXD server
+/// @param type `sync`, `async` or `error`; any other value means the peer is not Incus or LXD
 /// @param statusCode a number of [StatusCode]; 200 for `sync`, 100 for `async`, 0 for `error`
 /// @param operation `/1.0/operations/UUID` of an `async` answer, perhaps with a query; else empty
 /// @param errorCode the HTTP status of an `error` answer
-/// @param metadata what was asked for; `null` when there is nothing to say
+/// @param metadata the payload; `null` if there is none
 public record Envelope(
         String type,
         String status,

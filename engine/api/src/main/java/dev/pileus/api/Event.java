@@ -9,7 +9,7 @@ import tools.jackson.databind.JsonNode;
 
 /// One frame of `/1.0/events` (contract 6).
 ///
-/// @param type `lifecycle`, `operation`, `logging` and what servers add
+/// @param type `lifecycle`, `operation`, `logging` or a server-specific type
 /// @param location member where it happened; empty on a standalone server
 /// @param project may be empty for server-wide work
 public record Event(
@@ -50,7 +50,7 @@ public record Event(
         }
     }
 
-    /// What happened to which object, and who asked for it.
+    /// The metadata of a lifecycle event: the action, the affected object and the requestor.
     ///
     /// @param action e.g. `cluster-member-evacuated`, `instance-migrated`
     /// @param source URL of the object
@@ -69,7 +69,7 @@ public record Event(
             project = Absent.text(project);
         }
 
-        /// Who asked.
+        /// The client whose request caused the event.
         ///
         /// @param protocol `unix`, `tls`, `oidc` or `cluster`
         public record Requestor(String username, String protocol, String address) {

@@ -3,13 +3,13 @@ package dev.pileus.api;
 import java.util.Locale;
 import java.util.Set;
 
-/// Configuration keys that are either on or off, read as the servers read them.
+/// Parses boolean configuration values as Incus and LXD do.
 public final class Flags {
     private static final Set<String> ON = Set.of("true", "1", "yes", "on");
 
     private Flags() {}
 
-    /// Whether a value, valid or empty, means yes.
+    /// Returns true for `true`, `1`, `yes` and `on`, ignoring case. Does not validate the value.
     public static boolean isOn(String value) {
         return ON.contains(value.toLowerCase(Locale.ROOT));
     }

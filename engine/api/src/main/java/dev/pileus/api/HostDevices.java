@@ -2,8 +2,8 @@ package dev.pileus.api;
 
 import java.util.List;
 
-/// The part of `GET /1.0/resources?target=MEMBER` that says where storage pools and networks can
-/// live (contract 18).
+/// The part of `GET /1.0/resources?target=MEMBER` that lists the disks and network cards available
+/// for storage pools and networks (contract 18).
 public record HostDevices(Storage storage, Network network) {
     public static final HostDevices NONE =
             new HostDevices(new Storage(List.of()), new Network(List.of()));
@@ -23,7 +23,7 @@ public record HostDevices(Storage storage, Network network) {
     ///
     /// @param id name below `/dev`
     /// @param size in bytes
-    /// @param mounted whether a file system on it is in use; older servers do not tell
+    /// @param mounted whether a file system on it is in use; older servers do not report it
     public record Disk(
             String id,
             long size,
@@ -40,7 +40,7 @@ public record HostDevices(Storage storage, Network network) {
             return "/dev/" + id;
         }
 
-        /// Nothing can be seen on it.
+        /// Returns whether the disk appears unused: writable, not mounted and without partitions.
         public boolean isEmpty() {
             return partitions.isEmpty() && !mounted && !readOnly;
         }

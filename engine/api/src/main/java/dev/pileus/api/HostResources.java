@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// `GET /1.0/resources` as a server tells it (contract 18): the hardware of one member. [Resources]
+/// The full response of `GET /1.0/resources` (contract 18): the hardware of one member. [Resources]
 /// is the part of it that the console reads. Sizes are bytes, frequencies MHz.
 public record HostResources(
         Cpu cpu,
@@ -42,7 +42,7 @@ public record HostResources(
         }
     }
 
-    /// Part of a socket.
+    /// A CPU cache of a socket.
     ///
     /// @param type `Data`, `Instruction` or `Unified`
     public record Cache(int level, String type, long size) {}
@@ -55,7 +55,7 @@ public record HostResources(
         }
     }
 
-    /// What the system schedules on.
+    /// A logical processor, the unit on which the kernel schedules.
     ///
     /// @param id number of the processor in the whole system
     /// @param thread number within its core
@@ -77,7 +77,7 @@ public record HostResources(
     public record NumaNode(
             int numaNode, long hugepagesUsed, long hugepagesTotal, long used, long total) {}
 
-    /// Graphics cards are not looked for.
+    /// Placeholder: the engine does not detect graphics cards.
     public record Gpu(List<String> cards, int total) {
         public Gpu {
             cards = List.copyOf(cards);
@@ -155,21 +155,21 @@ public record HostResources(
             int partition,
             boolean mounted) {}
 
-    /// Devices on the USB are not looked for.
+    /// Placeholder: the engine does not detect USB devices.
     public record Usb(List<String> devices, int total) {
         public Usb {
             devices = List.copyOf(devices);
         }
     }
 
-    /// Devices on the PCI bus are not looked for.
+    /// Placeholder: the engine does not detect PCI devices.
     public record Pci(List<String> devices, int total) {
         public Pci {
             devices = List.copyOf(devices);
         }
     }
 
-    /// What the firmware says of the machine.
+    /// System information reported by the firmware.
     ///
     /// @param type `physical`, `virtual-machine` or `container`
     public record Machine(

@@ -5,14 +5,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-/// What instances are made from (contract 17).
+/// An image from which instances are created (contract 17).
 ///
 /// @param fingerprint SHA-256 of the file, in hexadecimal; of a split image, of the metadata file
 ///   followed by the root file system
 /// @param size of its files in bytes
-/// @param filename as the one who brought it called it
+/// @param filename the file name given at import
 /// @param expiresAt [#NEVER] when it does not expire
-/// @param profiles those of instances made from it when nobody names others
+/// @param profiles applied to new instances whose request names no profiles
 public record Image(
         String fingerprint,
         long size,
@@ -30,7 +30,7 @@ public record Image(
         Instant lastUsedAt,
         Instant expiresAt,
         String project) {
-    /// How the API writes that there is no such moment.
+    /// The API's value for an unset timestamp: Go's zero time.
     public static final Instant NEVER = Instant.parse("0001-01-01T00:00:00Z");
 
     public static final String CONTAINER = "container";
@@ -50,7 +50,7 @@ public record Image(
         project = Absent.text(project);
     }
 
-    /// A name for an image, as the image itself lists it.
+    /// An alias as embedded in its image.
     public record Alias(String name, String description) {
         public Alias {
             name = Absent.text(name);
@@ -58,7 +58,8 @@ public record Image(
         }
     }
 
-    /// The same where a server does not tell the project: LXD 5.0 lists those of one.
+    /// Returns a copy with the given project, for servers that omit it: LXD 5.0 lists the images of
+    /// one project only.
     public Image in(String itsProject) {
         return new Image(
                 fingerprint,
@@ -79,7 +80,7 @@ public record Image(
                 itsProject);
     }
 
-    /// What a client may change.
+    /// Returns the part that `PUT` replaces.
     public ImageUpdate writable() {
         return new ImageUpdate(autoUpdate, properties, isPublic, expiresAt, profiles);
     }

@@ -12,14 +12,14 @@ public record ImageAlias(String name, String description, String target, String 
         type = Absent.text(type);
     }
 
-    /// What a client may change.
+    /// Returns the part that `PUT` replaces.
     public ImageAliasUpdate writable() {
         return new ImageAliasUpdate(description, target);
     }
 
     /// Body of `PUT /1.0/images/aliases/NAME`.
     ///
-    /// @param target fingerprint, or the beginning of one
+    /// @param target fingerprint, or a prefix of one
     public record ImageAliasUpdate(String description, String target) {
         public ImageAliasUpdate {
             description = Absent.text(description);

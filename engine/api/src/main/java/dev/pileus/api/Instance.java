@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 /// A container or virtual machine (contract 15.1).
 ///
 /// @param type `container` or `virtual-machine`
-/// @param status as the server words it, e.g. `Running`, `Stopped`, `Frozen`, `Error`
+/// @param status the server's status text, e.g. `Running`, `Stopped`, `Frozen`, `Error`
 /// @param location member that holds it; `none` on a standalone server
-/// @param expandedConfig own keys over those of the profiles
-/// @param expandedDevices own devices over those of the profiles: name to keys
+/// @param expandedConfig the profiles' keys, overridden by the instance's own
+/// @param expandedDevices the profiles' devices, overridden by the instance's own; by name
 /// @param state only with `recursion=2`, and not for an offline member
 /// @param snapshots only with `recursion=2`, and only where there are some
 public record Instance(
@@ -44,10 +44,11 @@ public record Instance(
     /// Volatile key: the member it was evacuated from.
     public static final String EVACUATE_ORIGIN = "volatile.evacuate.origin";
 
-    /// Volatile key: `RUNNING` when a stop was not the user's wish.
+    /// Volatile key: the last power state. Remains `RUNNING` when the instance was stopped other
+    /// than on the user's request, e.g. by an evacuation.
     public static final String LAST_POWER = "volatile.last_state.power";
 
-    /// Volatile key: the group it was placed by.
+    /// Volatile key: the cluster group that the instance was targeted at.
     public static final String CLUSTER_GROUP = "volatile.cluster.group";
 
     public Instance {
@@ -101,8 +102,8 @@ public record Instance(
         return statusCode == StatusCode.RUNNING;
     }
 
-    /// Whether there is anything to stop: a frozen instance is up as well. What its member does not
-    /// tell of counts as down.
+    /// Returns whether the instance can be stopped, which includes a frozen one. Status `Error`, as
+    /// reported for instances of an offline member, counts as down.
     public boolean isUp() {
         return statusCode != StatusCode.STOPPED && statusCode != StatusCode.ERROR;
     }
@@ -121,14 +122,14 @@ public record Instance(
         return config.getOrDefault(key, "");
     }
 
-    /// Body of `POST /1.0/instances/NAME`: another name, or another place. The capitals are the
-    /// stock servers'.
+    /// Body of `POST /1.0/instances/NAME`: renames or moves an instance. The capitalised JSON names
+    /// are those of Incus and LXD.
     ///
     /// @param migration whether it is to go to another member, pool or project
-    /// @param live while it runs; means nothing for a stopped instance
-    /// @param config null: as it is
-    /// @param devices null: as they are
-    /// @param profiles null: as they are
+    /// @param live whether to migrate it while running; ignored for a stopped instance
+    /// @param config null to keep the current config
+    /// @param devices null to keep the current devices
+    /// @param profiles null to keep the current profiles
     public record InstancePost(
             String name,
             boolean migration,

@@ -12,7 +12,7 @@ import java.util.Map;
 /// @param width columns of the terminal, 0: the usual 80
 /// @param height rows of the terminal, 0: the usual 25
 /// @param recordOutput whether the output is kept as files in the instance's logs
-/// @param cwd where it begins, empty: `/`
+/// @param cwd the working directory; empty for `/`
 public record InstanceExec(
         List<String> command,
         Map<String, String> environment,
@@ -35,7 +35,7 @@ public record InstanceExec(
     /// @param width columns, 0: the usual 80
     /// @param height rows, 0: the usual 25
     /// @param type `console` or `vga`; empty means `console`
-    /// @param force whether somebody else who looks at it is sent away
+    /// @param force whether to disconnect a client that is already attached
     public record InstanceConsole(int width, int height, String type, boolean force) {
         public InstanceConsole {
             type = Absent.text(type);

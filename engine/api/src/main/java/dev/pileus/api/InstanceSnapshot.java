@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// What an instance was at some moment.
+/// A snapshot of an instance.
 ///
-/// @param name without the instance's
-/// @param expiresAt [#NEVER] when it stays
-/// @param size in bytes; -1 when the server does not tell
+/// @param name without the `INSTANCE/` prefix
+/// @param expiresAt [#NEVER] if it does not expire
+/// @param size in bytes; -1 if the server does not report it
 public record InstanceSnapshot(
         String name,
         String architecture,
@@ -25,7 +25,7 @@ public record InstanceSnapshot(
         Instant lastUsedAt,
         String description,
         long size) {
-    /// How servers write that something has no end.
+    /// The expiry of a snapshot that does not expire: Go's zero time.
     public static final Instant NEVER = Instant.parse("0001-01-01T00:00:00Z");
 
     public InstanceSnapshot {
@@ -51,9 +51,9 @@ public record InstanceSnapshot(
 
     /// Body of `POST /1.0/instances/NAME/snapshots`.
     ///
-    /// @param name empty: the server makes one up
-    /// @param stateful with the memory of its processes
-    /// @param expiresAt null: as `snapshots.expiry` says
+    /// @param name empty to let the server generate one
+    /// @param stateful whether to include the memory of the instance's processes
+    /// @param expiresAt null to apply `snapshots.expiry`
     public record NewSnapshot(String name, boolean stateful, @Nullable Instant expiresAt) {
         public NewSnapshot {
             name = Absent.text(name);

@@ -6,14 +6,14 @@ import java.util.Map;
 ///
 /// @param type `image`, `copy`, `migration` or `none`
 /// @param alias of an image
-/// @param fingerprint of an image, or its beginning
-/// @param properties of an image, instead of its name
-/// @param server where the image is, when that is not this server
+/// @param fingerprint of an image, or a prefix of it
+/// @param properties select an image instead of an alias
+/// @param server URL of the remote image server; empty for a local image
 /// @param source an instance, or `INSTANCE/SNAPSHOT`, to copy
-/// @param project of the source; empty: the same
-/// @param instanceOnly without its snapshots
-/// @param certificate of the other server, as PEM, where no authority vouches for it
-/// @param secret with which the other server gives an image away that is not public
+/// @param project of the source; empty for that of the new instance
+/// @param instanceOnly whether to copy without snapshots
+/// @param certificate of the remote server, as PEM, if no trusted CA signed it
+/// @param secret grants access to a private image on the remote server
 public record InstanceSource(
         String type,
         String alias,
@@ -44,28 +44,28 @@ public record InstanceSource(
         secret = Absent.text(secret);
     }
 
-    /// An image of this server.
+    /// Returns a source for the local image with this alias.
     public static InstanceSource image(String alias) {
         return of("image", alias, "", "", "", "");
     }
 
-    /// An image of this server.
+    /// Returns a source for the local image with this fingerprint.
     ///
-    /// @param fingerprint or its beginning
+    /// @param fingerprint complete, or a prefix
     public static InstanceSource fingerprint(String fingerprint) {
         return of("image", "", fingerprint, "", "", "");
     }
 
-    /// An image that a public server of simplestreams offers.
+    /// Returns a source for an image on a public simplestreams server.
     ///
-    /// @param server its address
+    /// @param server its URL
     public static InstanceSource published(String alias, String server) {
         return of("image", alias, "", server, "", "");
     }
 
-    /// Another instance.
+    /// Returns a source that copies an instance.
     ///
-    /// @param project where it is
+    /// @param project that of the instance to copy
     public static InstanceSource copy(String instance, String project) {
         return of("copy", "", "", "", instance, project);
     }
@@ -94,12 +94,12 @@ public record InstanceSource(
                 "");
     }
 
-    /// Whether it is an image that another server has.
+    /// Returns whether the source is an image on a remote server.
     public boolean isElsewhere() {
         return type.equals("image") && !server.isEmpty();
     }
 
-    /// The same image, for a request that only fetches it.
+    /// Converts this to the source of a `POST /1.0/images` request that pulls the image.
     public NewImage.Source image() {
         return new NewImage.Source(
                 "image",
@@ -116,13 +116,13 @@ public record InstanceSource(
                 "");
     }
 
-    /// Without the secret.
+    /// Omits the secret.
     @Override
     public String toString() {
         return "InstanceSource[" + type + " " + server + fingerprint + alias + source + "]";
     }
 
-    /// Whether snapshots stay behind.
+    /// Returns whether a copy omits the snapshots.
     public boolean withoutSnapshots() {
         return instanceOnly || containerOnly;
     }

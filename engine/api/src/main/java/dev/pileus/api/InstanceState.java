@@ -4,11 +4,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-/// What an instance uses at the moment. Memory and disk in bytes, processor time in nanoseconds.
+/// The runtime state and resource usage of an instance. Memory and disk in bytes, processor time in
+/// nanoseconds.
 ///
 /// @param disk by device
 /// @param network by interface; empty while the instance is stopped
-/// @param startedAt the epoch while it is stopped, or when the server does not tell
+/// @param startedAt the epoch while it is stopped, or if the server does not report it
 public record InstanceState(
         String status,
         int statusCode,
@@ -28,7 +29,7 @@ public record InstanceState(
         startedAt = startedAt == null ? Instant.EPOCH : startedAt;
     }
 
-    /// Of an instance that uses nothing.
+    /// Returns a state with the given status and no resource usage.
     public static InstanceState idle(String status, int statusCode) {
         return new InstanceState(
                 status, statusCode, Map.of(), Memory.NONE, Cpu.NONE, Map.of(), 0, 0, Instant.EPOCH);
@@ -45,9 +46,9 @@ public record InstanceState(
         public static final Cpu NONE = new Cpu(0, 0);
     }
 
-    /// A network interface inside.
+    /// A network interface inside the instance.
     ///
-    /// @param hostName the other end, on the host; empty where there is none
+    /// @param hostName name of the host-side interface; empty if there is none
     /// @param state `up` or `down`
     /// @param type such as `loopback` or `broadcast`
     public record Interface(
@@ -68,7 +69,7 @@ public record InstanceState(
         }
     }
 
-    /// What has gone through an interface.
+    /// The traffic counters of an interface.
     public record Counters(
             long bytesReceived,
             long bytesSent,

@@ -5,7 +5,7 @@ import java.util.Map;
 
 /// The writable part of an instance, body of `PUT /1.0/instances/NAME`.
 ///
-/// @param restore a snapshot to go back to instead of anything else; empty: none
+/// @param restore a snapshot to restore, in which case the other fields are ignored; or empty
 public record InstanceUpdate(
         String architecture,
         Map<String, String> config,
@@ -24,13 +24,13 @@ public record InstanceUpdate(
         restore = Absent.text(restore);
     }
 
-    /// The same with other keys.
+    /// Returns a copy with the given config.
     public InstanceUpdate withConfig(Map<String, String> other) {
         return new InstanceUpdate(
                 architecture, other, devices, ephemeral, profiles, stateful, description, restore);
     }
 
-    /// The same with other devices.
+    /// Returns a copy with the given devices.
     public InstanceUpdate withDevices(Map<String, Map<String, String>> other) {
         return new InstanceUpdate(
                 architecture, config, other, ephemeral, profiles, stateful, description, restore);

@@ -1,7 +1,7 @@
 package dev.pileus.api;
 
-/// A text that is no token. The message says what is wrong and never repeats the text: it may hold
-/// a secret.
+/// Thrown when a token cannot be decoded. The message names the defect and never repeats the input,
+/// which may hold a secret.
 public final class InvalidTokenException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -24,6 +24,10 @@ public record JoinToken(
         expiresAt = expiresAt == null ? TrustToken.NEVER : expiresAt;
     }
 
+    /// Parses a token from base64-encoded JSON, ignoring white space.
+    ///
+    /// @throws InvalidTokenException if it is malformed, or lacks the server name, addresses,
+    ///   secret or fingerprint
     public static JoinToken decode(String text) throws InvalidTokenException {
         var token = TokenCodec.decode(text, JoinToken.class);
         TokenCodec.require(!token.serverName.isEmpty(), "server name");
@@ -33,6 +37,7 @@ public record JoinToken(
         return token;
     }
 
+    /// Returns the token as base64-encoded JSON, including the secret.
     public String encode() {
         return TokenCodec.encode(this);
     }

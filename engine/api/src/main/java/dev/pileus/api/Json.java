@@ -11,9 +11,9 @@ import tools.jackson.databind.ext.javatime.deser.InstantDeserializer;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 
-/// The one JSON mapper of the wire: snake case, only the components of records, unknown keys
-/// ignored, `null` for a missing number read as 0, moments within the years 1 to 9999: the stock
-/// clients understand no others. Immutable and thread-safe.
+/// The shared JSON mapper of the REST API. Uses snake case, writes only record components, ignores
+/// unknown keys and reads a `null` number as 0. Rejects timestamps outside the years 1 to 9999,
+/// which the stock clients cannot parse. Immutable and thread-safe.
 public final class Json {
     private static final Instant FIRST = Instant.parse("0001-01-01T00:00:00Z");
     private static final Instant END = Instant.parse("+10000-01-01T00:00:00Z");
@@ -43,7 +43,8 @@ public final class Json {
         }
     }
 
-    /// Whether other programs can read this moment.
+    /// Returns whether a timestamp lies within the years 1 to 9999, which the stock clients can
+    /// parse.
     public static boolean isWritable(Instant moment) {
         return !moment.isBefore(FIRST) && moment.isBefore(END);
     }

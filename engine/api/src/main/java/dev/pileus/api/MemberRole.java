@@ -19,7 +19,8 @@ public final class MemberRole {
 
     private MemberRole() {}
 
-    /// The leader votes as well; newer LXD shows it with the leader role alone.
+    /// Returns whether a role makes its member a database voter. Includes the leader, which newer
+    /// LXD reports with the leader role alone.
     public static boolean votes(String role) {
         return role.equals(VOTER) || role.equals(VOTER_LXD) || role.equals(LEADER);
     }

@@ -43,9 +43,9 @@ public record MemberState(SystemInfo sysinfo, Map<String, PoolUsage> storagePool
     /// `POST /1.0/cluster/members/NAME/state`.
     ///
     /// @param action `evacuate` or `restore`
-    /// @param mode empty: each instance decides. Evacuation: `auto`, `migrate`, `live-migrate`,
-    ///   `stop` and, with `clustering_evacuation_stop_options`, `stateful-stop`, `force-stop`.
-    ///   Restore: empty or `skip`.
+    /// @param mode for an evacuation: empty to use each instance's `cluster.evacuate`, or `auto`,
+    ///   `migrate`, `live-migrate`, `stop` and, with `clustering_evacuation_stop_options`,
+    ///   `stateful-stop`, `force-stop`. For a restore: empty or `skip`.
     public record MemberStateChange(String action, String mode) {
         public MemberStateChange {
             action = Absent.text(action);

@@ -2,7 +2,8 @@ package dev.pileus.api;
 
 import java.util.Locale;
 
-/// What a member's status word means. Words that we do not know are [#UNKNOWN] and shown as sent.
+/// The parsed status of a cluster member. Unrecognised values map to [#UNKNOWN] and are displayed
+/// as sent.
 public enum MemberStatus {
     ONLINE,
     OFFLINE,
@@ -12,7 +13,7 @@ public enum MemberStatus {
     BLOCKED,
     UNKNOWN;
 
-    /// Ignores case: the stock clients print upper case.
+    /// Parses a status, ignoring case since the stock clients print upper case.
     public static MemberStatus of(String word) {
         return switch (word.toLowerCase(Locale.ROOT)) {
             case "online" -> ONLINE;
@@ -25,7 +26,8 @@ public enum MemberStatus {
         };
     }
 
-    /// Evacuated, or on the way there or back: automatic placement leaves the member out.
+    /// Returns whether the member is evacuated, evacuating or restoring, in which case automatic
+    /// placement skips it.
     public boolean inMaintenance() {
         return this == EVACUATED || this == EVACUATING || this == RESTORING;
     }

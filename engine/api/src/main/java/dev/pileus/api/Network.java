@@ -29,24 +29,25 @@ public record Network(
         project = Absent.text(project);
     }
 
-    /// The same, used by others.
+    /// Returns a copy with the given `used_by` URLs.
     public Network usedBy(List<String> urls) {
         return new Network(
                 config, description, name, type, urls, managed, status, locations, project);
     }
 
-    /// The same where a server does not tell the project: LXD 5.0 lists those of one.
+    /// Returns a copy with the given project, for servers that omit it: LXD 5.0 lists the networks
+    /// of one project only.
     public Network in(String itsProject) {
         return new Network(
                 config, description, name, type, usedBy, managed, status, locations, itsProject);
     }
 
-    /// What a client may change.
+    /// Returns the part that `PUT` replaces.
     public ConfigUpdate writable() {
         return new ConfigUpdate(description, config);
     }
 
-    /// The body of `POST /1.0/networks`: a network, or with `?target=` its part on one member.
+    /// The body of `POST /1.0/networks`. With `?target=` it defines the member-specific config.
     ///
     /// @param type empty for `bridge`
     public record NewNetwork(
@@ -59,10 +60,10 @@ public record Network(
         }
     }
 
-    /// One of `GET /1.0/networks/NAME/leases`: an address that a network has given to somebody.
+    /// An entry of `GET /1.0/networks/NAME/leases`: an IP address assigned on a network.
     ///
     /// @param type `dynamic`, `static` or `gateway`
-    /// @param location the member that gave it
+    /// @param location the member that issued the lease
     public record NetworkLease(
             String hostname, String hwaddr, String address, String type, String location) {
         public static final String DYNAMIC = "dynamic";
@@ -76,7 +77,7 @@ public record Network(
         }
     }
 
-    /// `GET /1.0/networks/NAME/state`: what an interface of a host does at this moment.
+    /// `GET /1.0/networks/NAME/state`: the current state of a host interface.
     ///
     /// @param state `up` or `down`
     /// @param type `broadcast`, `loopback`, …
@@ -101,7 +102,7 @@ public record Network(
         /// @param scope `global`, `link` or `local`
         public record Address(String family, String address, String netmask, String scope) {}
 
-        /// Since the interface exists.
+        /// Traffic counters since the interface was created.
         public record Counters(
                 long bytesReceived, long bytesSent, long packetsReceived, long packetsSent) {}
     }

@@ -26,16 +26,16 @@ public record NewImage(
         source = source == null ? Source.NONE : source;
     }
 
-    /// Where it comes from.
+    /// The origin of a new image.
     ///
     /// @param type `instance`, `snapshot`, `image` or `url`
     /// @param name of an instance, or `INSTANCE/SNAPSHOT`
     /// @param mode of an image: `pull` or `push`
     /// @param server URL of another server
     /// @param certificate of that server, as PEM
-    /// @param secret with which that server gives an image away that is not public
-    /// @param project of an image or instance elsewhere
-    /// @param imageType `container` or `virtual-machine`, where a name stands for both; may be
+    /// @param secret grants access to a private image on that server
+    /// @param project of the source image or instance
+    /// @param imageType `container` or `virtual-machine`, for an alias that exists for both; may be
     ///   empty
     public record Source(
             String type,
@@ -67,13 +67,14 @@ public record NewImage(
             imageType = Absent.text(imageType);
         }
 
-        /// A public image of another server.
+        /// Returns a source that pulls a public image from a remote server.
         public static Source published(
                 String server, String protocol, String certificate, String alias) {
             return published(server, protocol, certificate, alias, "");
         }
 
-        /// The same where a name stands for images of several types.
+        /// Returns a source that pulls a public image of the given type, for an alias that exists
+        /// for several types.
         public static Source published(
                 String server, String protocol, String certificate, String alias, String type) {
             return new Source(
@@ -91,7 +92,7 @@ public record NewImage(
                     type);
         }
 
-        /// Without the secret.
+        /// Omits the secret.
         @Override
         public String toString() {
             return "Source[" + type + " " + name + server + fingerprint + alias + "]";

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Body of `POST /1.0/instances`.
 ///
-/// @param name empty: the server makes one up
+/// @param name empty to let the server generate one
 /// @param type `container` (also when empty) or `virtual-machine`
 /// @param profiles null: those of the image, or `default`
 /// @param start whether to start it at once
@@ -33,7 +33,7 @@ public record NewInstance(
         description = Absent.text(description);
     }
 
-    /// The same under this name and from this source.
+    /// Returns a copy with the given name and source.
     public NewInstance with(String newName, InstanceSource newSource) {
         return new NewInstance(
                 newName,

@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
 /// @param operationClass `task`, `websocket` or `token`
 /// @param resources kind to URLs, e.g. `instances` to `/1.0/instances/i1`; empty when the server
 ///   sends `null`
-/// @param metadata results and progress; keys that end in `_progress` are text for people
+/// @param metadata results and progress; keys that end in `_progress` hold human-readable text
 /// @param err why it failed, empty otherwise
 /// @param location member that does the work; `none` on a standalone server
 public record Operation(
@@ -47,22 +47,24 @@ public record Operation(
         location = Absent.text(location);
     }
 
+    /// Returns whether the operation has succeeded, failed or been cancelled.
     public boolean isFinished() {
         return statusCode >= StatusCode.SUCCESS;
     }
 
+    /// Returns whether the operation has failed or been cancelled.
     public boolean hasFailed() {
         return statusCode >= StatusCode.FAILURE;
     }
 
-    /// A text of the metadata, empty when missing or not a text.
+    /// Returns a string value of the metadata; empty if the key is missing or has another type.
     public String text(String key) {
         var value = metadata.get(key);
         return value == null || !value.isString() ? "" : value.stringValue();
     }
 
-    /// The newest progress text for people (`evacuation_progress`, `create_instance_progress`, …),
-    /// empty when there is none.
+    /// Returns the human-readable progress: the first string whose metadata key ends in `_progress`
+    /// (`evacuation_progress`, `create_instance_progress`, …); empty if there is none.
     public String progress() {
         return metadata.entrySet().stream()
                 .filter(entry -> entry.getKey().endsWith("_progress"))
@@ -72,9 +74,9 @@ public record Operation(
                 .orElse("");
     }
 
-    /// Returns how much is done, from 0 to 1. Servers tell it under the key `progress`, with
-    /// numbers as text (`{"percent":"42","speed":"34655812"}`), or in texts such as `rootfs: 42%
-    /// (34.66MB/s)`.
+    /// Returns the completed fraction, from 0 to 1. Servers report it under the key `progress`,
+    /// with numbers as strings (`{"percent":"42","speed":"34655812"}`), or in progress texts such
+    /// as `rootfs: 42% (34.66MB/s)`.
     public OptionalDouble share() {
         var text = PERCENT.matcher(progress());
         var percent = progressNumber("percent");
@@ -84,7 +86,7 @@ public record Operation(
         return percent.stream().mapToDouble(done -> Math.clamp(done / 100.0, 0, 1)).findFirst();
     }
 
-    /// Returns the speed of a transfer, where the server tells it.
+    /// Returns the speed of a transfer, if the server reports it.
     public OptionalLong bytesPerSecond() {
         return progressNumber("speed");
     }

@@ -1,6 +1,7 @@
 package dev.pileus.api;
 
-/// Which server speaks. Only for names and commands: what a server can do is in its API extensions.
+/// The server implementation. Use it only for display names and commands; detect features by API
+/// extension.
 public enum Product {
     INCUS("Incus", "incus"),
     LXD("LXD", "lxc"),
@@ -24,12 +25,12 @@ public enum Product {
         };
     }
 
-    /// The name to show, empty when the server does not tell.
+    /// Returns the display name; empty for an unknown product.
     public String title() {
         return title;
     }
 
-    /// The stock client that drives such a server.
+    /// Returns the command-line client for this product: `incus` or `lxc`.
     public String command() {
         return command;
     }

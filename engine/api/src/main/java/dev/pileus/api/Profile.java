@@ -3,9 +3,9 @@ package dev.pileus.api;
 import java.util.List;
 import java.util.Map;
 
-/// What instances can have in common (contract 18).
+/// A named set of config and devices that instances share (contract 18).
 ///
-/// @param devices name to its keys, among them `type`
+/// @param devices each device's keys, including `type`, by device name
 /// @param usedBy URLs of instances
 public record Profile(
         String name,
@@ -23,17 +23,18 @@ public record Profile(
         project = Absent.text(project);
     }
 
-    /// The same, used by others.
+    /// Returns a copy with the given `used_by` URLs.
     public Profile usedBy(List<String> urls) {
         return new Profile(name, description, config, devices, urls, project);
     }
 
-    /// The same where a server does not tell the project: LXD 5.0 lists those of one.
+    /// Returns a copy with the given project, for servers that omit it: LXD 5.0 lists the profiles
+    /// of one project only.
     public Profile in(String itsProject) {
         return new Profile(name, description, config, devices, usedBy, itsProject);
     }
 
-    /// What a client may change.
+    /// Returns the part that `PUT` replaces.
     public ProfileUpdate writable() {
         return new ProfileUpdate(description, config, devices);
     }

@@ -4,9 +4,10 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Map;
 
-/// A room of its own for instances and, as its `features.*` say, for more (contract 18).
+/// A namespace for instances and, depending on its `features.*` keys, for other entities such as
+/// images and profiles (contract 18).
 ///
-/// @param usedBy URLs of what is in it
+/// @param usedBy URLs of the entities in the project
 public record Project(
         String name, String description, Map<String, String> config, List<String> usedBy) {
     public static final String DEFAULT = "default";
@@ -18,14 +19,15 @@ public record Project(
         usedBy = Absent.list(usedBy);
     }
 
-    /// Whether it has things of its own, rather than those of the default project.
+    /// Returns whether the project has its own entities of a kind, rather than using those of the
+    /// default project.
     ///
-    /// @param feature which things, e.g. `features.images`
+    /// @param feature the config key of that kind, e.g. `features.images`
     public boolean hasOwn(String feature) {
         return name.equals(DEFAULT) || "true".equals(config.get(feature));
     }
 
-    /// What a client may change.
+    /// Returns the part that `PUT` replaces.
     public ConfigUpdate writable() {
         return new ConfigUpdate(description, config);
     }
@@ -38,7 +40,7 @@ public record Project(
             resources = Absent.map(resources);
         }
 
-        /// Usage of one kind.
+        /// The limit and usage of one kind of resource.
         ///
         /// @param limit -1: unlimited
         public record Share(@JsonProperty("Limit") long limit, @JsonProperty("Usage") long usage) {}

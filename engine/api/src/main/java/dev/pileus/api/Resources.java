@@ -19,7 +19,7 @@ public record Resources(Cpu cpu, Memory memory, Load load) {
         }
     }
 
-    /// Bytes.
+    /// Memory usage in bytes.
     public record Memory(long used, long total) {}
 
     /// Load averages; all 0 where the server lacks the extension `resources_load`.

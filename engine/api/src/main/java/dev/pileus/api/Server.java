@@ -35,7 +35,7 @@ public record Server(
         return auth.equals("trusted");
     }
 
-    /// Test for an extension, never for a version number.
+    /// Returns whether the server has an API extension. Detect features this way, never by version.
     public boolean has(String extension) {
         return apiExtensions.contains(extension);
     }
@@ -44,7 +44,7 @@ public record Server(
         return Product.of(environment.server());
     }
 
-    /// What a server tells about itself and its host.
+    /// Information about the server and its host.
     ///
     /// @param addresses where it listens, `host:port`
     /// @param certificate PEM of the certificate presented on the network
@@ -76,7 +76,7 @@ public record Server(
                         List.of(), List.of(), "", "", "", "", "", "", "", Map.of(), "", "", "", "",
                         false, "", "", 0, "", List.of());
 
-        /// A kind of storage pool that the server can have.
+        /// A storage driver that the server supports.
         public record StorageDriver(@JsonProperty("Name") String name) {
             public StorageDriver {
                 name = Absent.text(name);

@@ -1,7 +1,7 @@
 package dev.pileus.api;
 
-/// The numbers that operations and instances carry beside their status words (contract 1.1). 400
-/// and 401 are states of an operation here, not HTTP codes.
+/// The numeric status codes that operations and instances carry beside their status text (contract
+/// 1.1). 400 and 401 are states of an operation here, not HTTP codes.
 public final class StatusCode {
     public static final int OPERATION_CREATED = 100;
     public static final int STARTED = 101;

@@ -7,7 +7,7 @@ import java.util.Set;
 /// A storage pool (contract 13).
 ///
 /// @param config without the keys that differ per member, unless one member was asked for
-/// @param usedBy URLs of what lies on it or names it
+/// @param usedBy URLs of the entities that are stored on the pool or refer to it
 /// @param status `Pending`, `Created`, `Errored` or `Unknown`
 /// @param locations members where it is defined; `none` on a standalone server
 public record StoragePool(
@@ -20,7 +20,7 @@ public record StoragePool(
         List<String> locations) {
     public static final String CREATED = "Created";
 
-    /// Drivers of pools that all members reach.
+    /// Drivers of remote storage, which all members share.
     private static final Set<String> SHARED =
             Set.of(
                     "ceph",
@@ -33,7 +33,7 @@ public record StoragePool(
                     "pure",
                     "alletra");
 
-    /// As clients see it that may not know the server's configuration.
+    /// Returns a copy without config, for restricted clients.
     public StoragePool withoutConfig() {
         return new StoragePool(Map.of(), description, name, driver, usedBy, status, locations);
     }
@@ -48,22 +48,23 @@ public record StoragePool(
         locations = Absent.list(locations);
     }
 
-    /// Whether all members have the same one, rather than each a part of its own.
+    /// Returns whether the pool is remote storage shared by all members, rather than local to each.
     public boolean isShared() {
         return SHARED.contains(driver);
     }
 
-    /// The same, used by others.
+    /// Returns a copy with the given `used_by` URLs.
     public StoragePool usedBy(List<String> urls) {
         return new StoragePool(config, description, name, driver, urls, status, locations);
     }
 
-    /// What a client may change.
+    /// Returns the part that `PUT` replaces.
     public ConfigUpdate writable() {
         return new ConfigUpdate(description, config);
     }
 
-    /// The body of `POST /1.0/storage-pools`: a pool, or with `?target=` its part on one member.
+    /// The body of `POST /1.0/storage-pools`. With `?target=` it defines the member-specific
+    /// config.
     public record NewStoragePool(
             String name, String driver, String description, Map<String, String> config) {
         public NewStoragePool {

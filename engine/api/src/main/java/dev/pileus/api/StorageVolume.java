@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// What lies on a storage pool (contract 13.4).
+/// A volume or bucket on a storage pool (contract 13.4).
 ///
 /// @param type `custom`, `container` for that of an instance, or `bucket`
 /// @param contentType `filesystem`, `block` (a disk for virtual machines) or `iso`
@@ -38,26 +38,26 @@ public record StorageVolume(
         createdAt = createdAt == null ? Instant.EPOCH : createdAt;
     }
 
-    /// The same on another member.
+    /// Returns a copy with `member` as its location.
     public StorageVolume on(String member) {
         return new StorageVolume(
                 config, description, name, type, usedBy, member, contentType, project, createdAt);
     }
 
-    /// Whether it is a folder for instances; others are disks of virtual machines.
+    /// Returns whether the content type is `filesystem`; the others are disks of virtual machines.
     public boolean hasFiles() {
         return contentType.equals(FILESYSTEM);
     }
 
-    /// What a client may change.
+    /// Returns the part that `PUT` replaces.
     public ConfigUpdate writable() {
         return new ConfigUpdate(description, config);
     }
 
-    /// Body of `POST /1.0/storage-pools/POOL/volumes/TYPE/NAME`: another name, or another pool.
+    /// Body of `POST /1.0/storage-pools/POOL/volumes/TYPE/NAME`: renames or moves a volume.
     ///
-    /// @param pool empty: the same
-    /// @param project empty: the same
+    /// @param pool empty to keep the pool
+    /// @param project empty to keep the project
     /// @param migration whether another server is to fetch it
     public record VolumePost(String name, String pool, String project, boolean migration) {
         public VolumePost {
@@ -69,9 +69,9 @@ public record StorageVolume(
 
     /// How full a volume is (contract 13.4).
     ///
-    /// @param usage null where its pool cannot tell
+    /// @param usage null if the pool cannot report it
     public record VolumeState(@Nullable Usage usage) {
-        /// Bytes.
+        /// Space in bytes.
         ///
         /// @param total 0 where there is no limit
         public record Usage(long used, long total) {}
@@ -79,7 +79,7 @@ public record StorageVolume(
 
     /// Body of `PUT /1.0/storage-pools/POOL/volumes/TYPE/NAME`.
     ///
-    /// @param restore a snapshot to go back to; then nothing else is changed
+    /// @param restore a snapshot to restore, in which case nothing else is changed
     public record VolumeUpdate(String description, Map<String, String> config, String restore) {
         public VolumeUpdate {
             description = Absent.text(description);
@@ -87,6 +87,7 @@ public record StorageVolume(
             restore = Absent.text(restore);
         }
 
+        /// Returns the description and config, without the snapshot to restore.
         public ConfigUpdate content() {
             return new ConfigUpdate(description, config);
         }
@@ -109,13 +110,13 @@ public record StorageVolume(
             source = source == null ? Source.NONE : source;
         }
 
-        /// What it is a copy of.
+        /// The volume or snapshot to copy.
         ///
-        /// @param type empty for nothing, or `copy`
+        /// @param type `copy`, or empty to create an empty volume
         /// @param name of a volume, or `VOLUME/SNAPSHOT`
-        /// @param location the member that has it; empty: where it is found
-        /// @param volumeOnly without its snapshots
-        /// @param project empty: the same
+        /// @param location the member that holds it; empty to let the server locate it
+        /// @param volumeOnly whether to copy without snapshots
+        /// @param project empty for that of the new volume
         public record Source(
                 String type,
                 String name,

@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import tools.jackson.core.JacksonException;
 
-/// Tokens travel as padded base64 of compact JSON. Decoding ignores white space and unknown keys.
+/// Encodes tokens as padded base64 of compact JSON. Decoding ignores white space and unknown keys.
 final class TokenCodec {
     private TokenCodec() {}
 

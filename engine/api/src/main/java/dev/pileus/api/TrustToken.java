@@ -17,7 +17,7 @@ public record TrustToken(
         List<String> addresses,
         String secret,
         Instant expiresAt) {
-    /// The zero time of the servers' language.
+    /// The expiry of a token that does not expire: Go's zero time.
     public static final Instant NEVER = Instant.parse("0001-01-01T00:00:00Z");
 
     public TrustToken {
@@ -28,6 +28,10 @@ public record TrustToken(
         expiresAt = expiresAt == null ? NEVER : expiresAt;
     }
 
+    /// Parses a token from base64-encoded JSON, ignoring white space.
+    ///
+    /// @throws InvalidTokenException if it is malformed, or lacks the addresses, secret or
+    ///   fingerprint
     public static TrustToken decode(String text) throws InvalidTokenException {
         var token = TokenCodec.decode(text, TrustToken.class);
         TokenCodec.require(!token.addresses.isEmpty(), "server addresses");
@@ -36,6 +40,7 @@ public record TrustToken(
         return token;
     }
 
+    /// Returns the token as base64-encoded JSON, including the secret.
     public String encode() {
         return TokenCodec.encode(this);
     }

@@ -4,9 +4,9 @@ import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// A volume as it was once.
+/// A snapshot of a storage volume.
 ///
-/// @param name in lists after that of the volume: `VOLUME/SNAPSHOT`
+/// @param name in lists prefixed with the volume's name: `VOLUME/SNAPSHOT`
 /// @param expiresAt null when it does not expire
 public record VolumeSnapshot(
         String name,
@@ -23,14 +23,14 @@ public record VolumeSnapshot(
         createdAt = createdAt == null ? Instant.EPOCH : createdAt;
     }
 
-    /// What a client may change.
+    /// Returns the part that `PUT` replaces.
     public VolumeSnapshotUpdate writable() {
         return new VolumeSnapshotUpdate(description, expiresAt);
     }
 
     /// Body of `POST …/volumes/TYPE/NAME/snapshots`.
     ///
-    /// @param name empty: made up
+    /// @param name empty to let the server generate one
     public record NewVolumeSnapshot(String name, String description, @Nullable Instant expiresAt) {
         public NewVolumeSnapshot {
             name = Absent.text(name);

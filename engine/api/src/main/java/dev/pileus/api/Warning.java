@@ -2,7 +2,7 @@ package dev.pileus.api;
 
 import java.time.Instant;
 
-/// Something a server wants an admin to know (contract 18).
+/// A problem that a server has recorded for the administrator (contract 18).
 ///
 /// @param status `new`, `acknowledged` or `resolved`
 /// @param severity `low`, `moderate` or `high`

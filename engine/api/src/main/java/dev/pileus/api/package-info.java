@@ -1,5 +1,4 @@
-/// The vocabulary of the REST API: what Incus, LXD and our engine say to each other and to their
-/// clients. No I/O.
+/// The request and response types of the REST API of Incus, LXD and our engine. No I/O.
 @NullMarked
 package dev.pileus.api;
 
