@@ -5,8 +5,8 @@ import java.time.InstantSource;
 import java.util.List;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 
-/// Makes new client identities: an EC P-384 key and a certificate that it signs itself, the kind
-/// the stock clients make. Thread-safe.
+/// Generates client identities: an EC P-384 key and a self-signed certificate, as the stock clients
+/// do. Thread-safe.
 public final class ClientCertificates {
     private final InstantSource time;
     private final SecureRandom random;
@@ -16,9 +16,9 @@ public final class ClientCertificates {
         this.random = random;
     }
 
-    /// A new key and its certificate, valid for ten years from now.
+    /// Generates a key and its certificate, valid for ten years from now.
     ///
-    /// @param commonName what people see in trust lists, usually `user@host`
+    /// @param commonName the name displayed in trust lists, usually `user@host`
     public ClientIdentity create(String commonName) {
         return new SelfSigned(commonName, List.of(KeyPurposeId.id_kp_clientAuth), List.of())
                 .create(time.instant(), random);

@@ -14,8 +14,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
-/// What a client shows a server: its certificate, with intermediate ones if there are any, and the
-/// private key that belongs to the first. Immutable; never prints the key.
+/// A TLS identity: a certificate, followed by any intermediate ones, and the private key of the
+/// first. Immutable; never prints the key.
 ///
 /// Files with such a pair are read by [IdentityFiles].
 public record ClientIdentity(List<X509Certificate> chain, PrivateKey key) {
@@ -42,7 +42,8 @@ public record ClientIdentity(List<X509Certificate> chain, PrivateKey key) {
         return Fingerprint.of(certificate());
     }
 
-    /// Offers this identity to every server that asks for one. Thread-safe.
+    /// Returns a thread-safe key manager that presents this identity to every peer that requests
+    /// one.
     public X509ExtendedKeyManager keyManager() {
         return new IdentityKeyManager(this);
     }
@@ -75,9 +76,9 @@ public record ClientIdentity(List<X509Certificate> chain, PrivateKey key) {
         };
     }
 
-    /// Shows one identity, as client or as server, whatever issuers the other side asks for:
-    /// clusters know certificates by fingerprint, and the JDK's own managers hide self-signed ones
-    /// from a server that names authorities.
+    /// Presents one identity, as client or as server, regardless of the issuers that the peer
+    /// accepts: clusters identify certificates by fingerprint, and the JDK's key managers withhold
+    /// self-signed ones from a server that lists CAs.
     private static final class IdentityKeyManager extends X509ExtendedKeyManager {
         private static final String ALIAS = "identity";
 

@@ -7,9 +7,9 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509TrustManager;
 
-/// Which certificates of clients a server lets through the handshake: all of them. The handshake
-/// proves that the client has the key; whether its fingerprint is trusted is asked for each
-/// request, so that a stranger can still redeem a token.
+/// A server's TLS policy for client certificates: accept all. The handshake proves possession of
+/// the key; the fingerprint is checked against the trust store for each request, so that an
+/// untrusted client can still redeem a token.
 public final class ClientTrust {
     private ClientTrust() {}
 

@@ -34,8 +34,8 @@ public record Fingerprint(String hex) {
         }
     }
 
-    /// Reads what people and other tools write: upper or lower case, with or without colons, blanks
-    /// and a leading `SHA256:`.
+    /// Parses a fingerprint as users and other tools write it: upper or lower case, with or without
+    /// colons, white space and a leading `SHA256:`.
     ///
     /// @throws IllegalArgumentException if what remains is not 64 hexadecimal digits
     public static Fingerprint parse(String text) {

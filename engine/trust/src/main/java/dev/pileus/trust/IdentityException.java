@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/// A certificate or key file cannot be used. The subclass says why, so that a window can say it in
-/// the user's language; the message says it in English and names the file.
+/// Thrown when a certificate or key file cannot be used. The subclass gives the reason, so that the
+/// UI can localise it; the message is English and names the file.
 public abstract sealed class IdentityException extends IOException {
     private final Path file;
 

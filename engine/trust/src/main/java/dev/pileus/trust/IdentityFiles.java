@@ -24,7 +24,7 @@ public record IdentityFiles(Path certificate, Path key) {
                 directory.resolve(name + ".crt"), directory.resolve(name + ".key"));
     }
 
-    /// Whether both files are there; says nothing about what is in them.
+    /// Returns whether both files exist, without checking their content.
     public boolean exist() {
         return Files.isRegularFile(certificate) && Files.isRegularFile(key);
     }
@@ -42,15 +42,16 @@ public record IdentityFiles(Path certificate, Path key) {
         }
     }
 
-    /// Writes the pair: directories only for their owner (0700), the key only for its owner (0600)
-    /// from its first byte, each file whole or not at all. Replaces what was there.
+    /// Writes the pair, replacing each file atomically. Sets the directories to mode 0700; the key
+    /// has mode 0600 from its creation.
     public void save(ClientIdentity identity) throws IOException {
         AtomicFile.closeDirectory(key);
         AtomicFile.closeDirectory(certificate);
         saveInSharedDirectory(identity);
     }
 
-    /// The same in a directory that others may enter, which is left as it is.
+    /// Writes the pair like [#save], but into existing directories whose permissions stay
+    /// unchanged.
     public void saveInSharedDirectory(ClientIdentity identity) throws IOException {
         AtomicFile.writeBeside(key, PrivateKeyFile.text(identity.key()), OWNER_ONLY);
         AtomicFile.writeBeside(certificate, PemCertificates.text(identity.chain()), OWNER_WRITES);

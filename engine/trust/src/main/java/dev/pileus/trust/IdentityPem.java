@@ -5,31 +5,32 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 
-/// An identity as two PEM texts: how it travels. Never prints the key.
+/// An identity as PEM certificate and PEM key, the form in which it is transmitted. Never prints
+/// the key.
 public record IdentityPem(String certificate, String key) {
     public static IdentityPem of(ClientIdentity identity) {
         return new IdentityPem(
                 PemCertificates.text(identity.chain()), PrivateKeyFile.text(identity.key()));
     }
 
-    /// Reads both and checks that they belong together.
+    /// Parses the certificate and the key, and checks that they match.
     ///
-    /// @throws IllegalArgumentException if one of them is damaged, or they do not; the message says
-    ///   which, and nothing of what is in them
+    /// @throws IllegalArgumentException if either is malformed or they do not match; the message
+    ///   gives the reason but none of their content
     public ClientIdentity identity() {
         return new ClientIdentity(chain(), privateKey());
     }
 
-    /// The key.
+    /// Parses the private key.
     ///
-    /// @throws IllegalArgumentException if it is no private key
+    /// @throws IllegalArgumentException if it is not an unencrypted PEM private key
     public PrivateKey privateKey() {
         return PrivateKeyFile.parse(key);
     }
 
-    /// The certificate and those above it.
+    /// Parses the certificate and any intermediate ones.
     ///
-    /// @throws IllegalArgumentException if it is no certificate
+    /// @throws IllegalArgumentException if the text is malformed or holds no PEM certificate
     public List<X509Certificate> chain() {
         try {
             return PemCertificates.parse(certificate);

@@ -7,24 +7,25 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import org.bouncycastle.crypto.generators.SCrypt;
 
-/// What is kept of a password: salt and scrypt hash, in hexadecimal digits.
+/// Hashes passwords with scrypt. The stored form is the salt followed by the hash, in hexadecimal.
 public final class PasswordHash {
     private static final int SALT_BYTES = 32;
     private static final int HASH_BYTES = 64;
-    // about 50 ms and 16 MiB a try
+    // about 50 ms and 16 MiB per hash
     private static final int COST = 1 << 14;
     private static final int BLOCK_SIZE = 8;
 
     private PasswordHash() {}
 
-    /// A hash with a new salt.
+    /// Hashes a password with a new random salt.
     public static String of(String password, SecureRandom random) {
         var salt = new byte[SALT_BYTES];
         random.nextBytes(salt);
         return HexFormat.of().formatHex(salt) + HexFormat.of().formatHex(hash(password, salt));
     }
 
-    /// Whether it is the password that the hash was made of; always takes its time.
+    /// Returns whether a password matches a stored hash, comparing in constant time. Returns false
+    /// for a malformed hash.
     public static boolean matches(String password, String stored) {
         try {
             var bytes = HexFormat.of().parseHex(stored);

@@ -37,12 +37,14 @@ public final class PemCertificates {
         }
     }
 
-    /// Replaces a file, whole or not at all; its directory must exist.
+    /// Writes a chain atomically, with mode 0644. The directory must exist.
     public static void write(Path file, List<X509Certificate> chain) throws IOException {
         AtomicFile.writeBeside(file, text(chain), "rw-r--r--");
     }
 
-    /// All certificates of a PEM text in their order, at least one. Other blocks are skipped.
+    /// Returns the certificates of a PEM text in their order, skipping other blocks.
+    ///
+    /// @throws CertificateException if the text is malformed or holds no certificate
     public static List<X509Certificate> parse(String pem) throws CertificateException {
         var certificates = new ArrayList<X509Certificate>();
         try (var reader = new PemReader(new StringReader(pem))) {
@@ -80,7 +82,7 @@ public final class PemCertificates {
         return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(der);
     }
 
-    /// Reads text files that belong to the user but may be anything, within a limit.
+    /// Reads user-supplied text files with a size limit, since a path may name any file.
     static final class SmallFile {
         /// Bytes; a chain of certificates with keys of 8192 bits needs less than 32 KiB.
         private static final int LIMIT = 1 << 20;

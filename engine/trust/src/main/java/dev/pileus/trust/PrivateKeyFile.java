@@ -57,7 +57,7 @@ final class PrivateKeyFile {
         }
     }
 
-    /// PKCS#8: the one form that every tool reads for every algorithm.
+    /// Encodes a key as PKCS#8 PEM, the one format that every tool reads for every algorithm.
     static String text(PrivateKey key) {
         var text = new StringWriter();
         try (var writer = new PemWriter(text)) {
@@ -70,7 +70,7 @@ final class PrivateKeyFile {
 
     private static @Nullable PrivateKeyInfo firstKey(Path file, String pem) throws IOException {
         if (pem.contains("ENCRYPTED")) {
-            // both forms say so: a "Proc-Type: 4,ENCRYPTED" header, an "ENCRYPTED PRIVATE KEY"
+            // matches both the "Proc-Type: 4,ENCRYPTED" header and the "ENCRYPTED PRIVATE KEY"
             // label
             throw new IdentityException.PassphraseProtected(file);
         }

@@ -26,14 +26,14 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/// An EC P-384 key and the certificate that it signs itself, valid for ten years.
+/// Generates an EC P-384 key and a self-signed certificate, valid for ten years.
 ///
-/// @param usages what the certificate may be shown for
-/// @param names further names of the owner, none for clients
+/// @param usages the extended key usages
+/// @param names the subject alternative names; none for clients
 record SelfSigned(String commonName, List<KeyPurposeId> usages, List<GeneralName> names) {
     private static final Duration LIFETIME = Duration.ofDays(3652);
 
-    /// A member whose clock is late must accept a new certificate at once.
+    /// Backdates the validity, so that a member whose clock is behind accepts a new certificate.
     private static final Duration CLOCK_DIFFERENCE = Duration.ofHours(1);
 
     private static final int SERIAL_BITS = 127;

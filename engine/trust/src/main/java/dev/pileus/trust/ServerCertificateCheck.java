@@ -6,7 +6,7 @@ import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/// A trust manager for one side only: clients that look at a server. The extended type keeps the
+/// Base class of trust managers that check server certificates only. The extended type keeps the
 /// JDK from adding checks of its own (host names, key sizes) to a pinned certificate.
 abstract class ServerCertificateCheck extends X509ExtendedTrustManager {
     abstract void check(X509Certificate[] chain, String authType) throws CertificateException;

@@ -8,7 +8,8 @@ import java.util.stream.Stream;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 
-/// Makes identities for members: shown to clients, and to other members as a client. Thread-safe.
+/// Generates member identities, which serve as server certificates and, towards other members, as
+/// client certificates. Thread-safe.
 public final class ServerCertificates {
     private final InstantSource time;
     private final SecureRandom random;
@@ -18,9 +19,9 @@ public final class ServerCertificates {
         this.random = random;
     }
 
-    /// A new key and its certificate, valid for ten years from now.
+    /// Generates a key and its certificate, valid for ten years from now.
     ///
-    /// @param hostNames where people reach the server, the first of them is its own
+    /// @param hostNames the server's DNS names; the first also forms the common name `root@HOST`
     /// @param addresses IP addresses in their text form
     public ClientIdentity create(List<String> hostNames, Set<String> addresses) {
         var names =

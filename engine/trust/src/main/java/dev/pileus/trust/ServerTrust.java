@@ -15,11 +15,11 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/// Which certificates of a server a client accepts. Whatever is refused arrives as an
+/// A client's policy for accepting server certificates. A rejection is reported as an
 /// [UntrustedCertificateException] with the certificate that was presented.
 public sealed interface ServerTrust {
-    /// Exactly one certificate, whatever its dates, names and issuer say: the usual way, because
-    /// all members of a cluster present the same self-signed certificate.
+    /// Accepts exactly one certificate, ignoring its validity dates, names and issuer. The usual
+    /// policy, because all members of a cluster present the same self-signed certificate.
     record Pinned(Fingerprint fingerprint) implements ServerTrust {
         @Override
         public X509TrustManager trustManager() {
@@ -27,7 +27,7 @@ public sealed interface ServerTrust {
         }
     }
 
-    /// Each of several certificates: while a cluster changes its own.
+    /// Accepts any of several certificates, for the time in which a cluster replaces its own.
     record PinnedSet(Set<Fingerprint> fingerprints) implements ServerTrust {
         public PinnedSet {
             fingerprints = Set.copyOf(fingerprints);
@@ -39,25 +39,25 @@ public sealed interface ServerTrust {
         }
     }
 
-    /// Certificates that can be replaced by others while connections are open: a cluster may change
-    /// its own under a client that stays.
+    /// A set of pinned certificates that can be replaced while connections are open, since a
+    /// cluster may change its certificate during a client's lifetime.
     final class Renewable implements ServerTrust {
         private final boolean needsAuthority;
         private volatile Set<Fingerprint> expected;
 
-        /// @param first empty: an authority of this machine vouches for the servers
+        /// @param first the initial pin; empty to validate against the system's CAs
         private Renewable(Optional<Fingerprint> first) {
             this.expected = first.map(Set::of).orElse(Set.of());
             this.needsAuthority = first.isEmpty();
         }
 
-        /// Whether an authority vouched for the servers at the beginning.
+        /// Returns whether this policy was created without a pin, and thus validates against CAs.
         public boolean needsAuthority() {
             return needsAuthority;
         }
 
-        /// Accepts these from the next handshake on, and no others but those that an authority
-        /// vouches for if one did at the beginning.
+        /// Replaces the pinned certificates from the next handshake on. CA-signed certificates
+        /// remain accepted if [#needsAuthority] is true.
         public void expect(Set<Fingerprint> fingerprints) {
             expected = Set.copyOf(fingerprints);
         }
@@ -84,7 +84,7 @@ public sealed interface ServerTrust {
         }
     }
 
-    /// Certificates that an authority of this machine vouches for. The client must also compare the
+    /// Accepts certificates signed by a CA that this system trusts. The client must also verify the
     /// host name.
     record Authorities() implements ServerTrust {
         @Override
@@ -98,8 +98,8 @@ public sealed interface ServerTrust {
         }
     }
 
-    /// None: the handshake always fails, and so tells what a server presents before anything is
-    /// sent.
+    /// Rejects every certificate. The failed handshake reveals the server's certificate before any
+    /// request is sent.
     record Nobody() implements ServerTrust {
         @Override
         public X509TrustManager trustManager() {
@@ -111,9 +111,9 @@ public sealed interface ServerTrust {
         return new Pinned(fingerprint);
     }
 
-    /// Certificates that can be replaced later.
+    /// Returns a policy whose pinned certificates can be replaced later.
     ///
-    /// @param first empty: an authority of this machine vouches for the servers
+    /// @param first the initial pin; empty to validate against the system's CAs
     static Renewable renewable(Optional<Fingerprint> first) {
         return new Renewable(first);
     }
@@ -122,22 +122,23 @@ public sealed interface ServerTrust {
         return new Authorities();
     }
 
+    /// Returns a policy that rejects every certificate.
     static ServerTrust nobody() {
         return new Nobody();
     }
 
-    /// Whether a certificate is accepted for itself, whatever host presents it. The names of others
-    /// have to be compared.
+    /// Returns whether a certificate is trusted by fingerprint alone. If not, the host name must be
+    /// verified as well.
     default boolean isPinned(X509Certificate certificate) {
         return true;
     }
 
-    /// A manager that applies this rule. Thread-safe.
+    /// Returns a thread-safe trust manager that applies this policy.
     X509TrustManager trustManager();
 
-    /// What makes connections by this rule.
+    /// Returns a TLS socket factory that applies this policy.
     ///
-    /// @param keys with which a client presents itself; none for a stranger
+    /// @param keys supply the client certificate; none for an anonymous client
     default SSLSocketFactory socketFactory(KeyManager... keys) {
         try {
             var context = SSLContext.getInstance("TLS");
@@ -181,7 +182,7 @@ public sealed interface ServerTrust {
         }
     }
 
-    /// Accepts nothing; its refusal carries what was presented.
+    /// Rejects every certificate; the exception carries the one presented.
     static final class NobodyTrustManager extends ServerCertificateCheck {
         @Override
         void check(X509Certificate[] chain, String authType) throws UntrustedCertificateException {
@@ -189,7 +190,7 @@ public sealed interface ServerTrust {
         }
     }
 
-    /// Accepts what the authorities in a key store vouch for; a refusal carries what was presented.
+    /// Accepts certificates signed by a CA in a key store; a rejection carries the one presented.
     final class AuthorityTrustManager extends ServerCertificateCheck {
         private final X509TrustManager authorities;
 

@@ -5,8 +5,8 @@ import java.security.cert.X509Certificate;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// A server presented a certificate that the client does not accept. Carries both sides of the
-/// comparison, for a person to decide.
+/// Thrown when a server presents a certificate that the client does not accept. Carries the
+/// presented certificate and the expected fingerprint, so that the user can decide.
 public final class UntrustedCertificateException extends CertificateException {
     private final X509Certificate presented;
     private final @Nullable Fingerprint expected;

@@ -1,4 +1,4 @@
-/// Who is who on the wire: key pairs, certificates, fingerprints and pinning. No network I/O.
+/// TLS identities and trust: key pairs, certificates, fingerprints and pinning. No network I/O.
 @NullMarked
 package dev.pileus.trust;
 

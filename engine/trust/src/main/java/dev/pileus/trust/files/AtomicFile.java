@@ -11,23 +11,23 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/// Writes a small file so that nobody ever sees half of it, or sees it with wider permissions. On
-/// systems without POSIX permissions (Windows) the user's own profile directory protects it.
+/// Writes small files atomically, so that they are never visible incomplete or with wider
+/// permissions. Without POSIX permissions (Windows), the user's profile directory protects them.
 public final class AtomicFile {
     private static final String OWNER_DIRECTORY = "rwx------";
     private static final String OWNER_ONLY = "rw-------";
 
     private AtomicFile() {}
 
-    /// For the owner only. Directories that are missing are made so too; one that is there keeps
-    /// its permissions.
+    /// Writes a file with mode 0600. Creates missing directories with mode 0700; existing ones keep
+    /// their permissions.
     public static void write(Path file, String text) throws IOException {
         var directory = directory(file);
         Files.createDirectories(directory, attributes(directory, OWNER_DIRECTORY));
         writeBeside(file, text, OWNER_ONLY);
     }
 
-    /// The same in a directory that exists.
+    /// Writes a temporary file in the target's directory, which must exist, and renames it.
     ///
     /// @param permissions such as `rw-r--r--`
     public static void writeBeside(Path file, String text, String permissions) throws IOException {
@@ -53,7 +53,7 @@ public final class AtomicFile {
         return directory;
     }
 
-    /// Makes the directory of a file, or closes the one that is there, for all but its owner.
+    /// Creates the parent directory of a file if necessary, and sets its mode to 0700.
     public static void closeDirectory(Path file) throws IOException {
         var directory = directory(file);
         Files.createDirectories(directory, attributes(directory, OWNER_DIRECTORY));

@@ -9,14 +9,14 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import org.jspecify.annotations.Nullable;
 
-/// A file, or a folder with all that is in it.
+/// Deletes files and directories recursively.
 public final class DirectoryTree {
     private DirectoryTree() {}
 
-    /// Deletes it if it is there. Symbolic links are deleted, never followed.
+    /// Deletes a file or directory tree if it exists. Symbolic links are deleted, never followed.
     ///
-    /// @throws IOException if anything is left, also because somebody has written meanwhile:
-    ///   Commons IO is silent about that
+    /// @throws IOException if anything remains, including files created concurrently, which Commons
+    ///   IO does not report
     public static void delete(Path root) throws IOException {
         if (Files.exists(root, LinkOption.NOFOLLOW_LINKS)) {
             Files.walkFileTree(root, new Deletion());

@@ -1,5 +1,5 @@
-/// Files that are written whole, and folders that are deleted whole: for all rooms, as this is the
-/// lowest one that touches the disk.
+/// Atomic file writes and recursive deletion. Shared by the other modules, as this is the lowest
+/// one that accesses the disk.
 @NullMarked
 package dev.pileus.trust.files;
 
