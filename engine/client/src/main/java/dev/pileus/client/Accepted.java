@@ -2,12 +2,12 @@ package dev.pileus.client;
 
 import dev.pileus.api.Operation;
 
-/// How a server took a change. Which calls run in the background differs between servers and their
-/// versions, so every such call returns this.
+/// The immediate result of a change request: completed, or running as a background operation. Which
+/// calls are asynchronous differs between servers and versions, so every such call returns this.
 public sealed interface Accepted {
     /// The change is made.
     record Done() implements Accepted {}
 
-    /// The server works on it; [OperationCalls#await] waits for the end.
+    /// The change runs as a background operation; [OperationCalls#await] waits for it.
     record Running(Operation operation) implements Accepted {}
 }

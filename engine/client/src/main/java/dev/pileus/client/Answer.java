@@ -13,7 +13,7 @@ import tools.jackson.core.JsonToken;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.ObjectReader;
 
-/// A server's `sync` or `async` envelope, read into the shapes that the caller expects.
+/// A `sync` or `async` response, whose metadata is deserialized on demand to the caller's type.
 ///
 /// @param json the whole envelope, well-formed; it is not consumed
 /// @param etag empty when the server sent none
@@ -57,17 +57,18 @@ record Answer(Endpoint endpoint, ApiRequest request, boolean isAsync, Buffer jso
         });
     }
 
-    /// What a call that may or may not run in the background came to.
+    /// Returns the background operation of an `async` response, or completion for a `sync` one.
     Accepted accepted() {
         return isAsync ? new Accepted.Running(as(Operation.class)) : new Accepted.Done();
     }
 
-    /// For work that was accepted and failed later.
+    /// Creates the exception for a request that was accepted but failed later.
     ClientException failed(Failure failure) {
         return new ClientException(failure, endpoint, request.toString(), null);
     }
 
-    /// Binds from the bytes: a tree of 20,000 instances would be many times their size.
+    /// Deserializes directly from the bytes, since a JSON tree of 20,000 instances would be many
+    /// times their size.
     ///
     /// @param reader gets the parser at the metadata, or at the envelope's end if there is none
     private <T> T metadata(Function<JsonParser, T> reader) {

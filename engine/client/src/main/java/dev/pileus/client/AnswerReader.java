@@ -18,12 +18,12 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.exc.JacksonIOException;
 import tools.jackson.core.exc.StreamReadException;
 
-/// Turns an HTTP response into an [Answer] or a list, or says why it is neither.
+/// Turns an HTTP response into an [Answer] or a list; throws [ClientException] if it is neither.
 final class AnswerReader {
-    /// Bytes of an answer that is kept in memory.
+    /// Maximum size in bytes of a response that is buffered in memory.
     private static final long LIMIT = 64L << 20;
 
-    /// Bytes of a list that is bound while it arrives. An instance of Incus takes 3 to 4 kB.
+    /// Maximum size in bytes of a streamed list. An instance of Incus takes 3 to 4 kB.
     private static final long LIST_LIMIT = 256L << 20;
 
     private static final int HTTP_FORBIDDEN = 403;
@@ -44,7 +44,7 @@ final class AnswerReader {
         return new Answer(endpoint, request, envelope.isAsync(), json, etag == null ? "" : etag);
     }
 
-    /// Binds a list while it arrives, without keeping its bytes.
+    /// Deserializes a list as it arrives, without buffering the response.
     <T> List<T> read(Response response, ListReader<T> list) throws IOException {
         if (!response.isSuccessful()) {
             return read(response).listOf(list.shape());
@@ -88,7 +88,7 @@ final class AnswerReader {
         }
     }
 
-    /// What says whether there is an answer; the metadata is skipped.
+    /// The envelope fields that indicate success or failure; the metadata is skipped.
     private record Head(String type, int errorCode, String error) {
         Envelope envelope() {
             return new Envelope(type, "", 0, "", errorCode, error, null);
@@ -125,7 +125,8 @@ final class AnswerReader {
         return Okio.buffer(tee).inputStream();
     }
 
-    /// A failure to read, not a fault of the JSON.
+    /// Unwraps the I/O error behind a Jackson exception; throws instead if the size limit was
+    /// exceeded.
     private IOException broken(JacksonIOException e) {
         var cause = e.getCause();
         if (cause instanceof LimitedInput.TooLarge tooLarge) {
@@ -134,7 +135,8 @@ final class AnswerReader {
         return cause == null ? new IOException(e) : cause;
     }
 
-    /// Servers answer 403 also for other reasons (an evacuated member), and with other words.
+    /// Classifies an error response. Only 403 with "not authorized" means an untrusted client:
+    /// servers also use 403 for other reasons, such as an evacuated member.
     private static Failure refusal(int status, String text) {
         var stranger =
                 status == HTTP_FORBIDDEN
@@ -152,7 +154,7 @@ final class AnswerReader {
         return new ClientException(failure, endpoint, request.toString(), cause);
     }
 
-    /// A stream that fails when it goes on for too long.
+    /// A stream that fails once more bytes than its limit have been read.
     static final class LimitedInput extends FilterInputStream {
         private final long limit;
         private long seen;

@@ -31,7 +31,7 @@ record ApiRequest(
 
     ApiRequest {
         path = List.copyOf(path);
-        // a name like this would silently address something else, such as the list above it
+        // such a segment would silently address another resource, such as the parent collection
         if (path.stream()
                 .anyMatch(name -> name.isEmpty() || name.equals(".") || name.equals(".."))) {
             throw new IllegalArgumentException("Names must not be empty, \".\" or \"..\": " + path);
@@ -49,7 +49,7 @@ record ApiRequest(
         return new ApiRequest(method, List.of(VERSION), new LinkedHashMap<>(), null, "");
     }
 
-    /// A parameter with an empty value is left out.
+    /// Adds a query parameter, unless its value is empty.
     ApiRequest query(String name, String value) {
         if (value.isEmpty()) {
             return this;
@@ -63,7 +63,7 @@ record ApiRequest(
         return new ApiRequest(method, path, query, content, ifMatch);
     }
 
-    /// For `PATCH`: what is empty in the document is not sent, and stays as it is on the server.
+    /// Sets a `PATCH` body. Omits empty top-level fields, so that the server keeps their values.
     ApiRequest changes(Object content) {
         ObjectNode document = Json.mapper().valueToTree(content);
         document.removeIf(
@@ -75,7 +75,7 @@ record ApiRequest(
         return new ApiRequest(method, path, query, body, etag);
     }
 
-    /// Only what reads may be sent twice.
+    /// Returns whether the method is `GET` or `HEAD`; only those may be retried after sending.
     boolean isReading() {
         return READING.contains(method);
     }

@@ -9,15 +9,16 @@ import okhttp3.Protocol;
 import okhttp3.Response;
 import org.jspecify.annotations.Nullable;
 
-/// How far one call came: the same exception means another thing before and after the connection
-/// was made, and only what was never sent may be sent again elsewhere. Travels as the call's tag.
+/// Records which stage an HTTP call reached; attached as the call's tag. The same exception means
+/// different things before and after connecting, and only an unsent change may be retried
+/// elsewhere.
 final class CallProgress {
     private volatile boolean dialled;
     private volatile boolean connected;
     private volatile boolean sent;
     private volatile boolean answered;
 
-    /// Of a call that had a connection already.
+    /// Returns the progress of a call that is already connected.
     static CallProgress connected() {
         var progress = new CallProgress();
         progress.connected = true;
@@ -32,13 +33,13 @@ final class CallProgress {
         return sent;
     }
 
-    /// Whether the call used a connection of an earlier one, and heard nothing: the server may have
-    /// closed it long ago.
+    /// Returns whether the call reused a pooled connection and got no response, which suggests that
+    /// the server had closed it.
     boolean isStale() {
         return connected && !dialled && !answered;
     }
 
-    /// Whether an HTTP server answered, be it incompletely.
+    /// Returns whether the response headers arrived, even if the body did not.
     boolean isAnswered() {
         return answered;
     }

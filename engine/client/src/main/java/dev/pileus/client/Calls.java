@@ -5,7 +5,7 @@ import java.util.List;
 import okhttp3.WebSocket;
 import okhttp3.WebSocketListener;
 
-/// What the calls of each feature share: where requests go and how long they may take.
+/// The transport and timeouts shared by the per-resource call classes.
 final class Calls {
     private static final Duration HOST_WORK = Duration.ofMinutes(15);
 
@@ -29,23 +29,23 @@ final class Calls {
         return transport.send(request, timeouts, AnswerReader::read);
     }
 
-    /// For lists that may be too long to be kept as bytes.
+    /// Sends a request and streams its result, for lists that may be too large to buffer.
     <T> List<T> stream(ApiRequest request, ListReader<T> list) {
         return transport.send(request, timeouts, (reader, response) -> reader.read(response, list));
     }
 
-    /// The same at one endpoint.
+    /// Returns a copy that uses one endpoint only, without failover.
     Calls only(Endpoint endpoint) {
         var addresses = ClusterEndpoints.fixed(List.of(endpoint));
         return new Calls(new Transport(transport.wire(), addresses), timeouts);
     }
 
-    /// The same for what servers answer only after work on several hosts.
+    /// Returns a copy that waits at least `answer`, for requests that do work on several hosts.
     Calls patiently(Duration answer) {
         return new Calls(transport, timeouts.patient(answer));
     }
 
-    /// Opens a websocket. The listener hears how that went.
+    /// Opens a websocket asynchronously; success or failure is reported to the listener.
     WebSocket open(Endpoint endpoint, ApiRequest request, WebSocketListener listener) {
         return transport
                 .wire()
@@ -57,13 +57,15 @@ final class Calls {
                 .newWebSocket(request.at(endpoint).tag(Timeouts.class, timeouts).build(), listener);
     }
 
-    /// A change that is answered only when disks are formatted, interfaces set up or instances
-    /// updated, often on one member after the other. Incus breaks it off if the client hangs up.
+    /// Sends a change with a long timeout: the response comes only after disks are formatted,
+    /// interfaces set up or instances updated, often member by member. Incus aborts the change if
+    /// the client disconnects.
     void changeOnHosts(ApiRequest request) {
         patiently(HOST_WORK).change(request);
     }
 
-    /// A change that most servers make at once: waits where one makes it in the background.
+    /// Sends a change that most servers apply synchronously, and waits for the operation if a
+    /// server starts one.
     void change(ApiRequest request) {
         var answer = send(request);
         if (answer.isAsync()) {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// `/1.0/certificates`: whom the cluster trusts.
+/// `/1.0/certificates`: the cluster's trust store.
 public final class CertificateCalls {
     private static final String CLIENT = "client";
     private static final String EXPLICIT_TOKEN = "explicit_trust_token";
@@ -27,14 +27,14 @@ public final class CertificateCalls {
 
     /// Trusts another client's certificate. Refused with 409 when it is trusted already.
     ///
-    /// @param name for people
-    /// @param projects the only ones the client may use; none means it may do everything
+    /// @param name the display name
+    /// @param projects those to which the client is restricted; empty for full access
     public void add(String name, X509Certificate certificate, List<String> projects) {
         var content = addition(name, projects, "certificate", base64(certificate));
         calls.change(certificates("POST").body(content));
     }
 
-    /// Trusts a certificate as an entry says. Refused with 409 when it is trusted already.
+    /// Adds an entry to the trust store. Refused with 409 when it is trusted already.
     public void add(Certificate entry) {
         calls.change(
                 certificates("POST")
@@ -48,15 +48,14 @@ public final class CertificateCalls {
                                         "description", entry.description())));
     }
 
-    /// Has this client's own certificate trusted, by a token that somebody issued for it. Ask the
-    /// endpoints that the token names: some servers know only tokens of their own.
+    /// Adds this client's own certificate to the trust store by redeeming a trust token. Use the
+    /// endpoints named in the token: some servers accept only tokens that they issued themselves.
     public void addWithToken(String token) {
         try {
             addSelf(Map.of("type", CLIENT, "trust_token", token));
         } catch (ClientException e) {
-            // servers before `explicit_trust_token` look for it in the password; which product it
-            // is
-            // they do not tell a stranger
+            // servers without `explicit_trust_token` expect the token in the password field, and an
+            // untrusted client cannot see which product it talks to
             if (!(e.failure() instanceof Failure.NotTrusted) || knowsTokenField()) {
                 throw e;
             }
@@ -64,24 +63,28 @@ public final class CertificateCalls {
         }
     }
 
-    /// Has this client's own certificate trusted, by the password of an LXD up to 5.
+    /// Adds this client's own certificate to the trust store, using the trust password of LXD up to
+    /// 5.
     ///
-    /// @param name for people
+    /// @param name the display name
     public void addWithPassword(String name, String password) {
         addSelf(Map.of("type", CLIENT, "name", name, "password", password));
     }
 
-    /// Has this server's own certificate trusted as that of a member to be, by a join token.
+    /// Adds the caller's own certificate to the trust store as that of a joining member, sending
+    /// the join token in the `trust_token` field.
     ///
     /// @param member the name in the token
     public void addMemberWithToken(String member, String token) {
         addSelf(Map.of("type", "server", "name", member, "trust_token", token));
     }
 
-    /// Has this server's own certificate trusted as that of a future member.
+    /// Adds the caller's own certificate to the trust store as that of a joining member, sending
+    /// the secret in the password field.
     ///
     /// @param name under which the server is going to join
-    /// @param address where it will be: what cannot work does not cost the token
+    /// @param address its future address, so that a join that cannot work is refused before the
+    ///   token is consumed
     /// @param secret the join token, or the trust password
     public void addMember(String name, String address, String secret) {
         addSelf(Map.of("type", "server", "name", name, "password", secret, "address", address));
@@ -90,21 +93,21 @@ public final class CertificateCalls {
     /// Issues a token with which another client becomes trusted.
     ///
     /// @param name what the client will be called
-    /// @param projects the only ones it may use; none means it may do everything
+    /// @param projects those to which the client is restricted; empty for full access
     public TrustToken createToken(String name, List<String> projects) {
         var answer = calls.send(certificates("POST").body(addition(name, projects, "token", true)));
         return TokenReader.trust(answer.as(Operation.class))
                 .orElseThrow(() -> answer.failed(new Failure.Unreadable("no token in the answer")));
     }
 
-    /// The token for a client that an operation keeps while nobody has used it.
+    /// Returns the unused trust token that an operation holds; empty for any other operation.
     public static Optional<TrustToken> openToken(Operation operation) {
         return operation.operationClass().equals(Operation.CLASS_TOKEN) && !operation.isFinished()
                 ? TokenReader.trust(operation)
                 : Optional.empty();
     }
 
-    /// No longer trusts a client, or a member left over from a failed join.
+    /// Removes a client, or a member left over from a failed join, from the trust store.
     public void delete(String fingerprint) {
         calls.change(ApiRequest.of("DELETE", "certificates", fingerprint));
     }

@@ -2,8 +2,8 @@ package dev.pileus.client;
 
 import org.jspecify.annotations.Nullable;
 
-/// A request failed. Decide by [#failure()]; the message is one English sentence that names the
-/// request, the endpoint and the server's own words, and never holds a secret.
+/// Thrown when a request fails. Branch on [#failure()]; the message is one English sentence with
+/// the request, the endpoint and the server's error text, and never holds a secret.
 public final class ClientException extends RuntimeException {
     private static final int BAD_REQUEST = 400;
     private static final int NOT_FOUND = 404;
@@ -25,8 +25,8 @@ public final class ClientException extends RuntimeException {
         return failure;
     }
 
-    /// Which endpoint failed; the most telling one when several did (the others are suppressed
-    /// exceptions).
+    /// Returns the endpoint that failed. If several did, it is the one with the most informative
+    /// failure, and the others are suppressed exceptions.
     public Endpoint endpoint() {
         return endpoint;
     }
@@ -41,17 +41,18 @@ public final class ClientException extends RuntimeException {
         return failure instanceof Failure.Refused refused && refused.status() == status;
     }
 
-    /// Whether the server has nothing there (404).
+    /// Returns whether the server answered 404 Not Found.
     public boolean isNotFound() {
         return isRefusal(NOT_FOUND);
     }
 
-    /// Whether the server cannot do what was asked (400).
+    /// Returns whether the server answered 400 Bad Request.
     public boolean isBadRequest() {
         return isRefusal(BAD_REQUEST);
     }
 
-    /// Whether the request may have been carried out, now or later, although nobody said so.
+    /// Returns whether the request may have taken effect, or still may, without confirmation: after
+    /// a timeout, a lost connection or an interrupt.
     public boolean isOutcomeUnknown() {
         return switch (failure) {
             case Failure.NoAnswer _, Failure.ConnectionLost _, Failure.Interrupted _ -> true;

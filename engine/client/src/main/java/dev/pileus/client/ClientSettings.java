@@ -6,13 +6,13 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// How to reach one server or cluster, and as whom.
+/// The endpoints, TLS settings and timeouts for connecting to one server or cluster.
 ///
-/// @param endpoints tried in this order, then members that the client learns of
+/// @param endpoints tried in this order, followed by the members that the client discovers
 /// @param trust which certificate an `https` endpoint may present; all members of a cluster present
 ///   the same one
-/// @param identity shown to `https` endpoints; null for an anonymous look
-/// @param timeouts for requests that do not ask for others
+/// @param identity presented to `https` endpoints; null to connect anonymously
+/// @param timeouts the default for all requests
 public record ClientSettings(
         List<Endpoint> endpoints,
         ServerTrust trust,
@@ -25,13 +25,13 @@ public record ClientSettings(
         }
     }
 
-    /// A server on this machine.
+    /// Returns settings for a local server's unix socket, with the default timeouts.
     public static ClientSettings unix(Path socket) {
         return new ClientSettings(
                 List.of(new Endpoint.Unix(socket)), ServerTrust.nobody(), null, Timeouts.DEFAULT);
     }
 
-    /// A server or cluster on the network, with the usual time limits.
+    /// Returns settings for a server or cluster on the network, with the default timeouts.
     public static ClientSettings https(
             List<Endpoint> endpoints, ServerTrust trust, @Nullable ClientIdentity identity) {
         return new ClientSettings(endpoints, trust, identity, Timeouts.DEFAULT);

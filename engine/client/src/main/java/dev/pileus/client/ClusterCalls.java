@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// `/1.0/cluster`: whether a server is clustered, and becoming so.
+/// `/1.0/cluster`: cluster status, bootstrap, join and the cluster certificate.
 public final class ClusterCalls {
     private static final String PASSWORD = "cluster_password";
     private static final String TOKEN_EXTENSION = "explicit_trust_token";
@@ -35,7 +35,7 @@ public final class ClusterCalls {
         return join(join, secretField());
     }
 
-    /// The same with the cluster's password instead of a token.
+    /// Joins a cluster with its trust password instead of a token.
     public Accepted joinWithPassword(ClusterJoin join) {
         return join(join, PASSWORD);
     }
@@ -52,8 +52,8 @@ public final class ClusterCalls {
         return calls.send(cluster("PUT").body(content)).accepted();
     }
 
-    /// Gives all members another certificate, which they present at once. A certificate that does
-    /// not cover the members' addresses takes the cluster apart: check before.
+    /// Replaces the cluster certificate, which all members present at once. Validate it first: one
+    /// that does not cover the members' addresses breaks the cluster.
     ///
     /// @param certificate PEM
     /// @param key PEM of its private key
@@ -82,7 +82,8 @@ public final class ClusterCalls {
     /// @param clusterCertificate PEM of the certificate that the cluster presents, compared with
     ///   the token's fingerprint
     /// @param secret the join token, or the trust password of an LXD up to 5; never log it
-    /// @param memberConfig the keys of [dev.pileus.api.Cluster] with values
+    /// @param memberConfig the member-specific keys listed by [dev.pileus.api.Cluster], with their
+    ///   values filled in
     public record ClusterJoin(
             String memberName,
             String serverAddress,

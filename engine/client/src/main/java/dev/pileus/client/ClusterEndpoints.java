@@ -6,20 +6,20 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Where one cluster can be reached: the configured endpoints and the members learned of, the one
-/// that worked last first. Thread-safe.
+/// The endpoints of one cluster in failover order: the last one that worked, then the configured
+/// ones, then discovered members. Thread-safe.
 final class ClusterEndpoints {
     private final List<Endpoint> configured;
     private final boolean learning;
     private List<Endpoint> learned = List.of();
     private @Nullable Endpoint preferred;
 
-    /// Fixed endpoints.
+    /// Creates a list that ignores discovered members.
     static ClusterEndpoints fixed(List<Endpoint> endpoints) {
         return new ClusterEndpoints(endpoints, false);
     }
 
-    /// Endpoints that members are added to as they become known.
+    /// Creates a list that is extended by discovered members.
     static ClusterEndpoints learning(List<Endpoint> endpoints) {
         return new ClusterEndpoints(endpoints, true);
     }
@@ -43,7 +43,7 @@ final class ClusterEndpoints {
         preferred = endpoint;
     }
 
-    /// The next request begins elsewhere, if there is an elsewhere.
+    /// Prefers the next endpoint, if there is one and the failed endpoint was first in order.
     synchronized void failed(Endpoint endpoint) {
         var order = new ArrayList<>(inOrder());
         if (order.size() > 1 && order.getFirst().equals(endpoint)) {
@@ -51,7 +51,7 @@ final class ClusterEndpoints {
         }
     }
 
-    /// Replaces what was learned before; members that left are forgotten.
+    /// Replaces the discovered endpoints, which drops members that have left.
     synchronized void learn(Collection<Endpoint> members) {
         if (!learning) {
             return;

@@ -6,11 +6,11 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/// Where a server listens. Its text is the form that [#parse] reads.
+/// The address of a server. Its string form is accepted by [#parse].
 public sealed interface Endpoint {
     int DEFAULT_PORT = 8443;
 
-    /// A unix socket on this machine; whoever may open it is fully trusted.
+    /// A local unix socket. Any process that may open it is fully trusted.
     record Unix(Path socket) implements Endpoint {
         @Override
         public String toString() {
@@ -49,7 +49,7 @@ public sealed interface Endpoint {
     /// Reads `unix:PATH`, `unix://PATH`, `https://HOST[:PORT]` and, as tokens and `addresses` write
     /// it, `HOST[:PORT]`. The port is 8443 unless given; IPv6 addresses stand in brackets.
     ///
-    /// @throws IllegalArgumentException for anything else; the message is for people, in English
+    /// @throws IllegalArgumentException for anything else, with a user-facing message in English
     static Endpoint parse(String text) {
         var trimmed = text.strip();
         if (trimmed.startsWith("unix:")) {

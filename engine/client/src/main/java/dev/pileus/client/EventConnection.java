@@ -37,10 +37,10 @@ final class EventConnection extends WebSocketListener {
         this.sink = sink;
     }
 
-    /// Returns when the connection is over, with the reason. An interrupt closes it.
+    /// Blocks until the connection ends, and returns the reason. An interrupt closes it.
     ClientException follow() {
         try {
-            // an ordinary answer first: a failed handshake of a websocket tells far less
+            // probe with a plain request first: a failed websocket handshake gives far less detail
             calls.only(endpoint).send(ApiRequest.root("GET"));
         } catch (ClientException e) {
             return e;
@@ -57,7 +57,7 @@ final class EventConnection extends WebSocketListener {
         }
     }
 
-    /// How long events arrived; zero when the connection never opened.
+    /// Returns the time since the connection opened; zero if it never did.
     Duration lifetime() {
         return open ? Duration.ofNanos(Math.max(1, System.nanoTime() - openedAt)) : Duration.ZERO;
     }
@@ -92,7 +92,7 @@ final class EventConnection extends WebSocketListener {
         end.complete(explained(fault, response));
     }
 
-    /// Leaves the server a moment to answer.
+    /// Sends a close frame, waits briefly for the server's reply, then cancels the socket.
     private void sayGoodbye(WebSocket socket) {
         try {
             if (open && socket.close(NORMAL_END, null)) {

@@ -9,14 +9,14 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What happens in a cluster, as it happens. Connects again when the connection breaks, to each
+/// A subscription to the events of a cluster. Reconnects with exponential backoff, trying each
 /// endpoint in turn, until closed. Thread-safe.
 public final class EventStream implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EventStream.class);
     private static final Duration SHORTEST_PAUSE = Duration.ofMillis(250);
     private static final int LONGEST_PAUSE_STEP = 6;
 
-    /// A connection that lived as long as this was a good one: the next attempt follows at once.
+    /// Minimum lifetime of a connection after which the backoff is reset.
     private static final Duration STABLE = Duration.ofSeconds(10);
 
     private final Calls calls;
@@ -26,10 +26,10 @@ public final class EventStream implements AutoCloseable {
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Thread thread = Thread.ofVirtual().name("pileus-events").unstarted(this::run);
 
-    // of the stream's own thread
+    // accessed only by the stream's own thread
     private int failedRounds;
 
-    // of the thread that receives, one at a time
+    // accessed by the websocket threads, one at a time
     private volatile boolean connectedBefore;
 
     private EventStream(Calls calls, ApiRequest request, EventReceiver receiver) {
@@ -53,7 +53,7 @@ public final class EventStream implements AutoCloseable {
         return stream;
     }
 
-    /// Ends the stream. Waits for a call of the receiver that is under way; no other one begins.
+    /// Ends the stream. Waits for a running receiver callback; no further callback starts.
     @Override
     public void close() {
         synchronized (telling) {
@@ -77,7 +77,8 @@ public final class EventStream implements AutoCloseable {
         }
     }
 
-    /// Follows the first endpoint that lets it in, to the end of that connection.
+    /// Connects to the first endpoint that accepts, blocks until that connection ends, and returns
+    /// the cause.
     private ClientException round() {
         var failures = new ArrayList<ClientException>();
         for (var endpoint : calls.transport().addresses().inOrder()) {
@@ -103,7 +104,7 @@ public final class EventStream implements AutoCloseable {
                 : SHORTEST_PAUSE.multipliedBy(1L << Math.min(failedRounds - 1, LONGEST_PAUSE_STEP));
     }
 
-    /// A fault of the receiver must not end the stream.
+    /// Runs a receiver callback unless closed. Logs its exceptions, which must not end the stream.
     private void tell(Runnable call) {
         synchronized (telling) {
             if (closed.getCount() == 0) {
@@ -117,7 +118,7 @@ public final class EventStream implements AutoCloseable {
         }
     }
 
-    /// What an [EventConnection] tells.
+    /// Forwards the callbacks of an [EventConnection] to the receiver.
     final class Sink {
         void opened(Endpoint endpoint) {
             var again = connectedBefore;
@@ -134,15 +135,15 @@ public final class EventStream implements AutoCloseable {
         }
     }
 
-    /// Told by an [EventStream] what happens, one call at a time, on threads of the stream. Calls
-    /// should return soon: events wait meanwhile.
+    /// The callbacks of an [EventStream], invoked one at a time on the stream's threads. They
+    /// should return quickly, since they block event delivery.
     public interface EventReceiver {
-        /// Events arrive from now on. A reader who wants to miss nothing reads the state of things
-        /// after this call.
+        /// Called when the stream has connected. To miss no change, load the server's state after
+        /// this call.
         void connected(Endpoint endpoint);
 
-        /// Follows [#connected] when the stream was broken before: events were missed, so read the
-        /// state of things again.
+        /// Called after [#connected] on a reconnect: events were missed, so reload the server's
+        /// state.
         void resyncNeeded();
 
         void event(Event event);

@@ -11,8 +11,8 @@ import okhttp3.Call;
 import okhttp3.Callback;
 import okhttp3.Response;
 
-/// One request at one endpoint. The calling thread only waits, so that an interrupt ends it at once
-/// whatever the socket does.
+/// One request to one endpoint. I/O runs on another thread while the caller waits, so that an
+/// interrupt takes effect at once even if the socket blocks.
 ///
 /// @param <T> what the response is read into
 final class Exchange<T> {
@@ -47,7 +47,8 @@ final class Exchange<T> {
             if (!progress.isStale()) {
                 throw e;
             }
-            // the daemon was restarted, or this machine slept: what else is idle is dead as well
+            // the daemon restarted or this machine slept, so the other idle connections are dead
+            // too
             wire.forgetIdleConnections();
             if (!request.isReading() || !(e.failure() instanceof Failure.ConnectionLost)) {
                 throw e;

@@ -4,8 +4,8 @@ import dev.pileus.trust.Fingerprint;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
 
-/// Why a request failed: complete, so that a window can say each case in the user's language. Texts
-/// named `detail` come from the operating system or a library and are English.
+/// The reason why a request failed. The cases are exhaustive, so that the UI can localise each.
+/// Components named `detail` come from the operating system or a library and are English.
 public sealed interface Failure {
     /// No connection; nothing was sent.
     record Unreachable(Reason reason, String detail) implements Failure {
@@ -13,7 +13,7 @@ public sealed interface Failure {
             HOST_UNKNOWN,
             REFUSED,
             TIMED_OUT,
-            /// No route, network down, and what else operating systems say.
+            /// No route, network down, or any other network error.
             NETWORK,
             /// There is no unix socket at that path.
             NO_SOCKET,
@@ -22,7 +22,7 @@ public sealed interface Failure {
         }
     }
 
-    /// Connected, but silent for too long: a hung daemon, a frozen host or a cable that was pulled.
+    /// Connected, but the response timed out: a hung daemon, a frozen host or a dead link.
     record NoAnswer() implements Failure {}
 
     /// The connection broke before the answer was complete: usually the daemon stopped. Whether a
@@ -38,16 +38,16 @@ public sealed interface Failure {
     record UntrustedServer(X509Certificate presented, Optional<Fingerprint> expected)
             implements Failure {}
 
-    /// The server does not know this client's certificate, password or token.
+    /// The server does not accept this client's certificate, password or token.
     record NotTrusted(String text) implements Failure {}
 
-    /// The server says no.
+    /// The server returned an error response.
     ///
-    /// @param status HTTP status, e.g. 404, 409, 412 (changed meanwhile), 503 (no quorum, starting)
-    /// @param text the server's own words
+    /// @param status HTTP status, e.g. 404, 409, 412 (ETag mismatch), 503 (no quorum, starting)
+    /// @param text the server's error message
     record Refused(int status, String text) implements Failure {}
 
-    /// An answer of the right server that makes no sense, or is too large.
+    /// The response came from an Incus or LXD server, but cannot be deserialized or is too large.
     record Unreadable(String detail) implements Failure {}
 
     /// The calling thread was interrupted (its interrupt flag is set again), or the client was

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
-/// Says what an exception of the network means for the user.
+/// Maps network exceptions to a [Failure].
 final class Faults {
     private Faults() {}
 

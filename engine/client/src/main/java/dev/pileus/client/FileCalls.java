@@ -28,15 +28,15 @@ import java.util.stream.Stream;
 import okhttp3.RequestBody;
 import okhttp3.Response;
 
-/// `/1.0/instances/NAME/files`: what an instance has in its files, whether it runs or not. Files go
-/// through in pieces, whatever their size.
+/// `/1.0/instances/NAME/files`: the file system of a running or stopped instance. Files of any size
+/// are streamed.
 public final class FileCalls {
     private static final int NOT_FOUND = 404;
 
-    /// As Linux itself follows.
+    /// Maximum number of symbolic links followed in one path, as in Linux.
     private static final int MOST_LINKS = 40;
 
-    /// Lookups at the same time.
+    /// Maximum number of concurrent stat requests.
     private static final int AT_ONCE = 16;
 
     private static final int PROBE_SIZE = 1 << 16;
@@ -45,13 +45,13 @@ public final class FileCalls {
     private static final Entry UNKNOWN =
             new Entry("", "", "", "", Instant.EPOCH, OptionalLong.empty());
 
-    /// Stands in a name for bytes that are not UTF-8. Nothing is found under such a name.
+    /// The replacement character for bytes that are not UTF-8. A name with it cannot be looked up.
     private static final String NOT_UTF_8 = "\uFFFD";
 
     private static final RequestBody EMPTY = RequestBody.create(new byte[0], Transfer.OCTETS);
 
-    /// How servers refuse a new file in `/proc`, `/sys` and read-only folders. A full disk is not
-    /// among these: writing in place would destroy the old file there.
+    /// Matches the errors for creating a file in `/proc`, `/sys` and read-only directories.
+    /// Excludes a full disk, where the fallback of writing in place would destroy the old file.
     private static final Pattern CLOSED_FOLDER =
             Pattern.compile("(?i)not found|not exist|no such file|permi(ssion|tted)|read-only");
 
@@ -69,12 +69,12 @@ public final class FileCalls {
         this.instance = instance;
     }
 
-    /// What a path is.
+    /// The metadata of a file, directory or symbolic link.
     ///
     /// @param type `file`, `directory` or `symlink`
     /// @param mode as `0644`
-    /// @param modified the epoch where the server does not tell
-    /// @param size of a regular file in bytes; empty where the server does not tell
+    /// @param modified the epoch if the server does not report it
+    /// @param size of a regular file in bytes; empty if the server does not report it
     public record Entry(
             String type,
             String mode,
@@ -87,7 +87,8 @@ public final class FileCalls {
         }
     }
 
-    /// What is in a folder, by name. What cannot be looked at has no type.
+    /// Lists a directory by name, with one request per entry. Entries whose metadata cannot be read
+    /// have an empty type.
     public SortedMap<String, Entry> list(String folder) {
         var entries = new ConcurrentSkipListMap<String, Entry>();
         var names = calls.send(file("GET", folder)).listOf(String.class);
@@ -112,7 +113,7 @@ public final class FileCalls {
         return entries;
     }
 
-    /// Empty when there is nothing of that name.
+    /// Returns the metadata of a path; empty if it does not exist.
     public Optional<Entry> stat(String path) {
         try (var response = new Transfer(calls, file("HEAD", path)).send(null, Map.of())) {
             if (response.code() == NOT_FOUND) {
@@ -122,7 +123,7 @@ public final class FileCalls {
                 return Optional.of(entry(response));
             }
         }
-        // an answer to HEAD cannot say what is wrong
+        // a HEAD response has no body, so repeat with GET to obtain the error message
         try (var response = new Transfer(calls, file("GET", path)).get()) {
             return Optional.of(entry(response));
         }
@@ -157,7 +158,7 @@ public final class FileCalls {
         }
     }
 
-    /// Incus and LXD call them differently.
+    /// Returns a header under its Incus or LXD prefix; empty if absent.
     private static String header(Response response, String name) {
         return PRODUCTS.stream()
                 .map(product -> response.header(product + name))
@@ -166,15 +167,15 @@ public final class FileCalls {
                 .orElse("");
     }
 
-    /// Where a path leads in the end.
+    /// Resolves a symbolic link to its final target.
     ///
     /// @return the path itself unless it is a symbolic link
     public String follow(String path) {
         return isLink(path) ? realPath(path) : path;
     }
 
-    /// Returns a path without symbolic links, `.` and `..`. It need not exist. Takes a request for
-    /// each of its names.
+    /// Returns a path without symbolic links, `.` and `..`. It need not exist. Sends a request for
+    /// each path component.
     public String realPath(String path) {
         var real = new ArrayDeque<String>();
         var rest = new ArrayDeque<>(names(path));
@@ -216,9 +217,9 @@ public final class FileCalls {
         return target.toString(StandardCharsets.UTF_8);
     }
 
-    /// Whether something is a pipe, a device or a socket. Reading one may never end.
+    /// Returns whether a path is a pipe, a device or a socket. Reading one may never end.
     ///
-    /// @param entry what [#stat] has told of the path
+    /// @param entry the result of [#stat] for the path
     public boolean isSpecial(String path, Entry entry) {
         if (!entry.type().equals("file") || entry.size().orElse(0) > 0) {
             return false;
@@ -226,15 +227,15 @@ public final class FileCalls {
         try {
             return !sftp(socket -> new SftpClient(socket).isRegularFile(path));
         } catch (ClientException unknown) {
-            // reading it will tell what is wrong
+            // the subsequent read reports the error
             return false;
         }
     }
 
-    /// Fetches a file.
+    /// Downloads a file.
     ///
-    /// @param progress hears how many bytes have arrived
-    /// @throws UncheckedIOException when it cannot be written
+    /// @param progress receives the number of bytes downloaded so far
+    /// @throws UncheckedIOException if the local file cannot be written
     public void download(String path, Path target, LongConsumer progress) {
         try (var to = Files.newOutputStream(target)) {
             new Transfer(calls, file("GET", path)).fetch(to, progress);
@@ -254,8 +255,8 @@ public final class FileCalls {
     /// point or a file in `/proc`, is overwritten in place. Devices, pipes, and programs with the
     /// setuid or setgid bit are refused.
     ///
-    /// @param progress hears how many bytes have left
-    /// @throws UncheckedIOException when it cannot be read
+    /// @param progress receives the number of bytes sent so far
+    /// @throws UncheckedIOException if the local file cannot be read
     public void upload(Path source, String path, LongConsumer progress) {
         var content = Transfer.file(source, progress);
         var present = stat(path);
@@ -292,13 +293,13 @@ public final class FileCalls {
         return new Transfer(calls, request).upgrade("sftp", conversation);
     }
 
-    /// Returns false if the folder takes no new files.
+    /// Creates an empty file; returns false if the directory does not allow new files.
     private boolean createIfAllowed(String path, Entry entry) {
         try {
             create(path, entry);
             return true;
         } catch (ClientException failure) {
-            // only the end: Incus quotes the path before it, which may contain any of the words
+            // match only after the last colon: Incus quotes the path first, which could match too
             if (failure.failure() instanceof Failure.Refused(var _, var text)
                     && CLOSED_FOLDER.matcher(text.substring(text.lastIndexOf(':') + 1)).find()) {
                 return false;
@@ -307,8 +308,8 @@ public final class FileCalls {
         }
     }
 
-    /// Creates an empty file. Servers set a mode only after the content, which everybody could read
-    /// until then.
+    /// Creates an empty file. Servers set the mode only after writing the content, which would be
+    /// world-readable until then.
     private void create(String path, Entry entry) {
         fill(path, EMPTY, entry);
     }
@@ -324,8 +325,8 @@ public final class FileCalls {
         }
     }
 
-    /// Incus and LXD hang up when the disk fills, and their answer is lost with the connection.
-    /// They repeat it for a piece that is small enough to be sent at once.
+    /// Recovers the error behind a lost connection. Incus and LXD disconnect when the disk is full,
+    /// losing the response; they repeat it for an append small enough to be sent at once.
     private RuntimeException explain(RuntimeException failure, String path, Entry entry) {
         if (failure instanceof ClientException lost
                 && lost.failure() instanceof Failure.ConnectionLost
@@ -360,7 +361,8 @@ public final class FileCalls {
         }
     }
 
-    /// Windows has no such rights.
+    /// Returns the octal mode of a local file, or a default where there are no unix modes
+    /// (Windows).
     private static String mode(Path source) {
         if (!source.getFileSystem().supportedFileAttributeViews().contains("unix")) {
             return Files.isDirectory(source) ? "0755" : "0644";
@@ -372,12 +374,12 @@ public final class FileCalls {
         }
     }
 
-    /// Makes a folder in one that exists.
+    /// Creates a directory owned by root with mode 0755. Its parent must exist.
     public void makeFolder(String path) {
         write(path, EMPTY, ownedByRoot("directory", "0755"));
     }
 
-    /// The same with the mode of a folder of this computer.
+    /// Creates a directory owned by root with the mode of the local directory `model`.
     public void makeFolder(String path, Path model) {
         write(path, EMPTY, ownedByRoot("directory", mode(model)));
     }

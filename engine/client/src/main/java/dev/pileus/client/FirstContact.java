@@ -4,12 +4,13 @@ import dev.pileus.trust.ServerTrust;
 import java.security.cert.X509Certificate;
 import java.util.List;
 
-/// A look at a server that is not known yet.
+/// Retrieves the certificate of a server that is not trusted yet.
 public final class FirstContact {
     private FirstContact() {}
 
-    /// The certificate that an endpoint presents, for a person to compare fingerprints. Nothing is
-    /// sent. Throws [ClientException] when there is none to see.
+    /// Returns the certificate that an endpoint presents, so that the user can verify its
+    /// fingerprint. Sends no request. Throws [ClientException] if the connection fails before a
+    /// certificate arrives.
     ///
     /// @throws IllegalArgumentException for a unix socket, which presents nothing
     public static X509Certificate presentedBy(Endpoint endpoint, Timeouts timeouts) {

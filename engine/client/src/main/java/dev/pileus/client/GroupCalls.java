@@ -36,7 +36,7 @@ public final class GroupCalls {
     /// Replaces description, members and config by those of `group`. A member whose only group this
     /// is stays in it.
     ///
-    /// @param etag of the group that the update was made from; 6.0.4 does not look at it
+    /// @param etag of the group that the update was made from; Incus 6.0.4 ignores it
     public void update(ClusterGroup group, String etag) {
         var content =
                 Map.of(

@@ -87,19 +87,18 @@ final class HttpClients implements AutoCloseable {
         };
     }
 
-    /// The next requests make new connections.
+    /// Closes the idle pooled connections, so that the next requests open new ones.
     void forgetIdleConnections() {
         network.connectionPool().evictAll();
     }
 
-    /// For what must not be sent twice. The server may have closed an idle connection unnoticed,
-    /// and then nobody could tell whether a change on it was made: each one gets a connection of
-    /// its own.
+    /// Returns a client that opens a new connection per request, for requests that must not be sent
+    /// twice. If a pooled connection had been closed unnoticed, the outcome would be unknown.
     OkHttpClient clientForChanges(Endpoint endpoint) {
         return client(endpoint).newBuilder().connectionPool(unpooled).build();
     }
 
-    /// To be closed with this.
+    /// Registers a stream to be closed together with this object.
     void opened(EventStream stream) {
         streams.add(stream);
     }
@@ -162,7 +161,7 @@ final class HttpClients implements AutoCloseable {
         readOnly = wanted;
     }
 
-    /// Refuses a change where this console is not to make any.
+    /// Rejects a modifying request with 403, before sending, if the connection is read-only.
     void check(Endpoint endpoint, ApiRequest request) {
         if (readOnly && !request.isReading()) {
             throw new ClientException(
@@ -175,7 +174,7 @@ final class HttpClients implements AutoCloseable {
         }
     }
 
-    /// What a host presented last when that was a good certificate for other names.
+    /// Returns the last certificate of a host that was trusted but failed host name verification.
     Optional<X509Certificate> misnamed(Endpoint endpoint) {
         return endpoint instanceof Endpoint.Https(String host, int port)
                 ? Optional.ofNullable(misnamed.get(host))
@@ -192,19 +191,18 @@ final class HttpClients implements AutoCloseable {
                 .proceed(request.newBuilder().header("User-Agent", UserAgent.TEXT).build());
     }
 
-    /// Made when the first name is checked: a client with default settings reads all authorities of
-    /// this machine.
+    /// Holder for lazy initialisation, since creating a default client loads all system CAs.
     private static final class HostNames {
         static final HostnameVerifier VERIFIER = new OkHttpClient().hostnameVerifier();
     }
 
-    /// As OkHttp takes it, where 0 would mean for ever.
+    /// Converts a timeout for OkHttp: at least 1 ms, since 0 would disable it.
     static int milliseconds(Duration limit) {
         return Math.clamp(limit.toMillis(), 1, Integer.MAX_VALUE);
     }
 
-    /// How this client introduces itself: `pileus/VERSION`. Servers take some other names for a
-    /// member of their own cluster.
+    /// The `User-Agent` header: `pileus/VERSION`. Servers treat certain other values as requests
+    /// from a member of their own cluster.
     static final class UserAgent {
         static final String TEXT = read();
 

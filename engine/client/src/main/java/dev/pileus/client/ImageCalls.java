@@ -35,8 +35,8 @@ public final class ImageCalls {
                 .listOf(Image.class);
     }
 
-    /// The same of all projects; of the default one alone where a server cannot tell them all (LXD
-    /// 5.0).
+    /// Lists the images of all projects; only those of the default project on servers without
+    /// `all-projects` support (LXD 5.0).
     public List<Image> listAll() {
         return calls.send(
                         ApiRequest.of("GET", "images")
@@ -45,31 +45,33 @@ public final class ImageCalls {
                 .listOf(Image.class);
     }
 
+    /// Lists the aliases of the default project.
     public List<ImageAlias> aliases() {
         return calls.send(ApiRequest.of("GET", "images", "aliases").query("recursion", "1"))
                 .listOf(ImageAlias.class);
     }
 
-    /// Brings an image into the default project; the operation's metadata tell its `fingerprint`.
+    /// Uploads a unified image to the default project. The operation's metadata holds its
+    /// `fingerprint`.
     ///
     /// @param tarball `metadata.yaml` and `rootfs` in one file
     public Accepted upload(Path tarball) {
         return upload(Project.DEFAULT, tarball, _ -> {});
     }
 
-    /// The same in any project.
+    /// Uploads a unified image to a project.
     ///
-    /// @param progress hears how many bytes have left
+    /// @param progress receives the number of bytes sent so far
     public Accepted upload(String project, Path tarball, LongConsumer progress) {
         return creation(project).put(Transfer.file(tarball, progress), Map.of()).accepted();
     }
 
-    /// The same for an image in two files.
+    /// Uploads a split image to a project.
     ///
     /// @param metadata an archive with `metadata.yaml`
     /// @param rootfs an archive or `squashfs`; the disk of a virtual machine ends in `.img` or
     ///   `.qcow2`
-    /// @param progress hears how many bytes of both have left
+    /// @param progress receives the number of bytes sent so far, of both files together
     public Accepted upload(String project, Path metadata, Path rootfs, LongConsumer progress) {
         long first = metadata.toFile().length();
         var name = String.valueOf(rootfs.getFileName());
@@ -93,9 +95,9 @@ public final class ImageCalls {
                 calls.patiently(UPLOAD), ApiRequest.of("POST", "images").query("project", project));
     }
 
-    /// Brings an image of another server, without keeping it on this computer.
+    /// Copies an image from another server, streaming it through this client without storing it.
     ///
-    /// @param progress hears how many bytes have passed
+    /// @param progress receives the number of bytes relayed so far
     public Accepted copy(ImageCalls from, Image image, String project, LongConsumer progress) {
         var source =
                 ApiRequest.of("GET", "images", image.fingerprint(), "export")
@@ -119,12 +121,12 @@ public final class ImageCalls {
 
     /// Replaces the writable part.
     ///
-    /// @param etag of what the update was made from; empty to overwrite whatever is there
+    /// @param etag from the preceding read; empty to overwrite unconditionally
     public void update(String project, String fingerprint, ImageUpdate update, String etag) {
         calls.change(image("PUT", project, fingerprint).body(update).ifMatch(etag));
     }
 
-    /// Deletes its files and its names; instances that were made from it stay.
+    /// Deletes an image and its aliases; instances created from it are unaffected.
     public void delete(String project, String fingerprint) {
         calls.change(image("DELETE", project, fingerprint));
     }
@@ -133,18 +135,18 @@ public final class ImageCalls {
         return ApiRequest.of(method, "images", fingerprint).query("project", project);
     }
 
-    /// Names an image of the default project.
+    /// Creates an image alias in the default project.
     public void name(ImageAlias alias) {
         name(Project.DEFAULT, alias);
     }
 
-    /// The same in any project.
+    /// Creates an image alias in a project.
     public void name(String project, ImageAlias alias) {
         calls.change(
                 ApiRequest.of("POST", "images", "aliases").query("project", project).body(alias));
     }
 
-    /// Takes a name away; the image stays.
+    /// Deletes an alias, but not its image.
     public void unname(String project, String alias) {
         calls.change(ApiRequest.of("DELETE", "images", "aliases", alias).query("project", project));
     }

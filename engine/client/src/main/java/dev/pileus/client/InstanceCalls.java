@@ -24,17 +24,18 @@ public final class InstanceCalls {
         this.calls = calls;
     }
 
-    /// `/1.0/instances/NAME`, with `?project=` unless that is `default`.
+    /// Lists the instance URLs: `/1.0/instances/NAME`, with `?project=` unless that is `default`.
     public List<String> urls() {
         return list("0", ListReader.of(String.class));
     }
 
-    /// Without states.
+    /// Lists the instances without their runtime state.
     public List<Instance> list() {
         return list(UnaryOperator.identity());
     }
 
-    /// The same for a caller that holds an earlier list, and has no room for two.
+    /// Lists the instances without their runtime state. Lets a caller reuse the objects of an
+    /// earlier list, so that two lists need not fit in memory.
     ///
     /// @param canonical gets each instance as it arrives, on another thread; returns it or an equal
     ///   one
@@ -42,7 +43,7 @@ public final class InstanceCalls {
         return list("1", new ListReader<>(Instance.class, canonical));
     }
 
-    /// With states, which members have to ask their instances for: slow where there are many.
+    /// Lists the instances with their runtime state. Slow for many, as each instance is queried.
     public List<Instance> listWithStates() {
         return list("2", ListReader.of(Instance.class));
     }
@@ -67,9 +68,9 @@ public final class InstanceCalls {
         return calls.send(request).accepted();
     }
 
-    /// Replaces the writable part, or goes back to a snapshot.
+    /// Replaces the writable part, or restores a snapshot.
     ///
-    /// @param etag of what the update was made from; empty to overwrite whatever is there
+    /// @param etag from the preceding read; empty to overwrite unconditionally
     public Accepted update(String project, String name, InstanceUpdate update, String etag) {
         return calls.send(instance("PUT", project, name).body(update).ifMatch(etag)).accepted();
     }
@@ -79,12 +80,13 @@ public final class InstanceCalls {
         return calls.send(instance("POST", project, name).body(Map.of("name", newName))).accepted();
     }
 
-    /// The newest one last.
+    /// Lists the snapshots of an instance, the newest last.
     public List<InstanceSnapshot> snapshots(String project, String name) {
         return calls.send(snapshots("GET", project, name).query("recursion", "1"))
                 .listOf(InstanceSnapshot.class);
     }
 
+    /// Creates a snapshot of an instance.
     public Accepted snapshot(String project, String name, NewSnapshot snapshot) {
         return calls.send(snapshots("POST", project, name).body(snapshot)).accepted();
     }
@@ -100,9 +102,9 @@ public final class InstanceCalls {
         return ApiRequest.of(method, "instances", name, "snapshots").query("project", project);
     }
 
-    /// Runs a command on a terminal of its own, until either side hangs up.
+    /// Runs a command in a new pseudo-terminal, until either side disconnects.
     ///
-    /// @param command interactive, and waiting for its websockets
+    /// @param command must be interactive and wait for its websockets
     public TerminalSession terminal(String project, String name, InstanceExec command) {
         var request =
                 ApiRequest.of("POST", "instances", name, "exec")
@@ -111,7 +113,7 @@ public final class InstanceCalls {
         return TerminalSession.open(calls, calls.send(request).as(Operation.class));
     }
 
-    /// What the console of an instance has said since its start.
+    /// Returns the console output of an instance since its start.
     public String consoleLog(String project, String name) {
         return text(ApiRequest.of("GET", "instances", name, "console").query("project", project));
     }
@@ -124,7 +126,7 @@ public final class InstanceCalls {
                 .toList();
     }
 
-    /// One of [#logs(String, String)].
+    /// Returns the content of a log file listed by [#logs(String, String)].
     public String log(String project, String name, String file) {
         return text(
                 ApiRequest.of("GET", "instances", name, "logs", file).query("project", project));
@@ -136,12 +138,12 @@ public final class InstanceCalls {
         return text.toString(StandardCharsets.UTF_8);
     }
 
-    /// What an instance has in its files.
+    /// Returns the calls for the file system of an instance.
     public FileCalls files(String project, String name) {
         return new FileCalls(calls, project, name);
     }
 
-    /// Starts, stops and the like.
+    /// Starts, stops, restarts, freezes or unfreezes an instance.
     public Accepted change(String project, String name, InstanceStateChange change) {
         return calls.send(state("PUT", project, name).body(change)).accepted();
     }
@@ -154,7 +156,7 @@ public final class InstanceCalls {
     /// Moves an instance to another member; it keeps its name.
     ///
     /// @param target a member, or `@GROUP` to let the server choose there
-    /// @param live while it runs; a running instance cannot be moved otherwise
+    /// @param live whether to use live migration, which a running instance requires
     public Accepted move(String project, String name, String target, boolean live) {
         var content = Map.of("name", name, "migration", true, "live", live);
         var request = instance("POST", project, name).query("target", target).body(content);

@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/// `/internal`: what members of a cluster of Pileus engines say to each other, and the admin tool
-/// to its member. Other servers do not know these paths, and the shapes are no promise to anybody.
+/// `/internal`: the API between Pileus cluster members, and between the admin tool and its member.
+/// Not a stable interface, and other servers do not implement most of it.
 public final class InternalCalls {
     private final Calls calls;
 
@@ -17,38 +17,38 @@ public final class InternalCalls {
         this.calls = calls;
     }
 
-    /// Ends the member's daemon, in order; it is still busy with that when this returns.
+    /// Starts an orderly shutdown of the member's daemon, and returns before it completes.
     public void shutdown() {
         calls.send(request("PUT", "shutdown"));
     }
 
-    /// Returns when the member's daemon has started.
+    /// Checks that the member's daemon has finished starting.
     ///
-    /// @throws ClientException while it has not
+    /// @throws ClientException if it has not
     public void ready() {
         calls.send(request("GET", "ready"));
     }
 
-    /// Sends a document and reads the answer.
+    /// Posts a JSON body to `/internal/PATH` and deserializes the response's metadata.
     public <T> T post(Object document, Class<T> shape, String... path) {
         return calls.send(request("POST", path).body(document)).as(shape);
     }
 
-    /// One of the member's databases, `global` or `local`, as the SQL that makes it.
+    /// Returns an SQL dump of one of the member's databases, `global` or `local`.
     ///
-    /// @param rows whether what is in the tables comes along
+    /// @param rows whether to include the rows, or only the schema
     public String sql(String database, boolean rows) {
         var request = request("GET", "sql").query("database", database);
         return calls.send(request.query("schema", rows ? "0" : "1")).as(SqlText.class).text();
     }
 
-    /// Reads from one of the databases.
+    /// Runs an SQL query on one of the databases.
     ///
-    /// @return the first column
-    /// @throws ClientException where only the unix socket gives access to them (Incus 6.0, LXD)
+    /// @return the first column of each row
+    /// @throws ClientException if the server allows this only over the unix socket (Incus 6.0, LXD)
     public List<String> select(String database, String query) {
         var body = Map.of("database", database, "query", query);
-        // the capital is the stock servers'
+        // Incus and LXD capitalise "Results"
         return calls.send(request("POST", "sql").body(body))
                 .as(JsonNode.class)
                 .path("Results")
@@ -58,7 +58,8 @@ public final class InternalCalls {
                 .toList();
     }
 
-    /// Members that hold a copy of each image, by its fingerprint: the API itself does not tell.
+    /// Returns the members that hold a copy of each image, by fingerprint. Queries the database,
+    /// since the public API does not report this.
     ///
     /// @throws ClientException where only the unix socket gives access to the database
     public Map<String, List<String>> imageHolders() {
@@ -79,14 +80,14 @@ public final class InternalCalls {
 
     private record SqlText(String text) {}
 
-    /// Takes something back.
+    /// Sends `DELETE /internal/PATH`.
     public void delete(String... path) {
         calls.send(request("DELETE", path));
     }
 
-    /// Follows what happens on one member.
+    /// Subscribes to the events of one member.
     ///
-    /// @param relayed also what that member hears from others
+    /// @param relayed whether to include the events that it receives from other members
     public EventStream events(boolean relayed, EventReceiver receiver) {
         return EventStream.start(
                 calls,

@@ -14,7 +14,7 @@ public final class JoinTokenCalls {
         this.calls = calls;
     }
 
-    /// Issues a token; an older one for the same name ends.
+    /// Issues a token, revoking an older one for the same name.
     ///
     /// @param memberName the name under which the server will join
     public JoinToken create(String memberName) {
@@ -28,19 +28,19 @@ public final class JoinTokenCalls {
                 .orElseThrow(() -> answer.failed(new Failure.Unreadable("no token in the answer")));
     }
 
-    /// The open ones.
+    /// Lists the join tokens that can still be used.
     public List<JoinToken> list() {
         return among(new OperationCalls(calls).list());
     }
 
-    /// The open ones among operations that were read already.
+    /// Extracts the join tokens that can still be used from a list of operations.
     public static List<JoinToken> among(List<Operation> operations) {
         return TokenReader.openJoins(operations).stream()
                 .flatMap(operation -> TokenReader.join(operation).stream())
                 .toList();
     }
 
-    /// Ends the open tokens for a member name.
+    /// Revokes the unused tokens for a member name.
     ///
     /// @return whether there was one
     public boolean revoke(String memberName) {

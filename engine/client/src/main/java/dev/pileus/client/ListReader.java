@@ -12,7 +12,7 @@ import tools.jackson.core.util.JsonParserDelegate;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.exc.MismatchedInputException;
 
-/// Binds a JSON array one element at a time.
+/// Deserializes a JSON array one element at a time.
 ///
 /// @param canonical returns an element, or an equal one that is already in memory
 record ListReader<T>(Class<T> shape, UnaryOperator<T> canonical) {
@@ -20,7 +20,8 @@ record ListReader<T>(Class<T> shape, UnaryOperator<T> canonical) {
         return new ListReader<>(shape, UnaryOperator.identity());
     }
 
-    /// Servers send `null`, or no metadata, for some empty lists.
+    /// Reads the list. Accepts `null` and missing metadata, which servers send for some empty
+    /// lists.
     ///
     /// @param source at the first token of the list, or at the end of an envelope without one
     List<T> read(JsonParser source) {

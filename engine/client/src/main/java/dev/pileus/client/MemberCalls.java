@@ -25,8 +25,8 @@ public final class MemberCalls {
         this.calls = calls;
     }
 
-    /// All members in the server's order. The client learns their addresses from it, to go on with
-    /// another one when the present one fails.
+    /// Lists all members in the server's order. A client with a pinned certificate also records
+    /// their addresses for failover.
     public List<ClusterMember> list() {
         var answer = calls.send(ApiRequest.of("GET", "cluster", "members").query("recursion", "1"));
         var members = answer.listOf(ClusterMember.class);
@@ -36,7 +36,8 @@ public final class MemberCalls {
         return members;
     }
 
-    /// Names where the members are from now on, before any of them can tell.
+    /// Replaces the discovered failover addresses, for when members change address and cannot be
+    /// listed yet.
     public void expectAt(List<Endpoint> endpoints) {
         calls.transport().addresses().learn(endpoints);
     }
@@ -47,14 +48,13 @@ public final class MemberCalls {
 
     /// Replaces the writable part, which must repeat the automatic roles as they are.
     ///
-    /// @param etag of the member that the update was made from; empty to overwrite whatever is
-    ///   there
+    /// @param etag from the preceding read; empty to overwrite unconditionally
     public void update(String name, MemberUpdate update, String etag) {
         calls.change(member("PUT", name).body(update).ifMatch(etag));
     }
 
-    /// Changes the writable part. Begins anew when it has changed meanwhile, as it does when the
-    /// cluster gives the member another role.
+    /// Reads, modifies and writes the writable part. Makes up to ten attempts on an ETag mismatch
+    /// (412), which occurs for example when the cluster changes the member's role.
     public void change(String name, UnaryOperator<MemberUpdate> change) {
         for (int attempt = 1; ; attempt++) {
             var present = get(name);
@@ -79,8 +79,8 @@ public final class MemberCalls {
 
     /// Takes the member out of the cluster; can take minutes.
     ///
-    /// @param force for a member that will not come back: nothing is checked, and what lies on it
-    ///   is forgotten
+    /// @param force for a member that is permanently lost: skips all checks and drops the records
+    ///   of everything stored on it
     public void remove(String name, boolean force) {
         calls.patiently(REMOVAL).change(member("DELETE", name).query("force", force ? "1" : ""));
     }
@@ -90,17 +90,17 @@ public final class MemberCalls {
         return calls.send(state("GET", name)).as(MemberState.class);
     }
 
-    /// Begins to move away or stop what runs there.
+    /// Starts an evacuation, which migrates or stops the member's instances.
     ///
-    /// @param mode as in [MemberStateChange]; empty: each instance decides
+    /// @param mode as in [MemberStateChange]; empty to use each instance's `cluster.evacuate`
     public Accepted evacuate(String name, String mode) {
         var change = MemberStateChange.evacuate(mode);
         return calls.send(state("POST", name).body(change)).accepted();
     }
 
-    /// Begins to bring everything back.
+    /// Starts to restore an evacuated member and its instances.
     ///
-    /// @param mode empty, or `skip` where the server knows it
+    /// @param mode empty, or `skip` where the server supports it
     public Accepted restore(String name, String mode) {
         var change = MemberStateChange.restore(mode);
         return calls.send(state("POST", name).body(change)).accepted();

@@ -15,13 +15,13 @@ public final class NetworkCalls {
         this.calls = calls;
     }
 
-    /// Those that the server manages, and the host's other interfaces.
+    /// Lists the managed networks and the host's unmanaged interfaces.
     public List<Network> list(String project) {
         return calls.send(networks("GET", project).query("recursion", "1")).listOf(Network.class);
     }
 
-    /// The same of all projects; of the default one alone where a server cannot tell them all (LXD
-    /// 5.0).
+    /// Lists the networks of all projects; only those of the default project on servers without
+    /// `all-projects` support (LXD 5.0).
     public List<Network> listAll() {
         return calls.send(
                         ApiRequest.of("GET", "networks")
@@ -34,12 +34,12 @@ public final class NetworkCalls {
         return calls.send(network("GET", project, name)).versioned(Network.class);
     }
 
-    /// What a network is on one member, or will be.
+    /// Returns a network, possibly still pending, with its member-specific config.
     public Network getAt(String project, String member, String name) {
         return calls.send(network("GET", project, name).query("target", member)).as(Network.class);
     }
 
-    /// What it does on one member at this moment.
+    /// Returns the current state of a network's interface on one member.
     public NetworkState state(String project, String name, String member) {
         return calls.send(
                         ApiRequest.of("GET", "networks", name, "state")
@@ -55,29 +55,29 @@ public final class NetworkCalls {
                 .listOf(NetworkLease.class);
     }
 
-    /// First step in a cluster: what a network will be on one member.
+    /// Defines a pending network on one member. In a cluster this precedes [#create].
     public void define(String project, String member, NewNetwork network) {
         calls.change(networks("POST", project).query("target", member).body(network));
     }
 
-    /// Last step in a cluster, the only one elsewhere.
+    /// Creates a network; in a cluster, after [#define] was called for each member.
     public void create(String project, NewNetwork network) {
         calls.changeOnHosts(networks("POST", project).body(network));
     }
 
     /// Replaces the writable part.
     ///
-    /// @param etag of what the update was made from; empty to overwrite whatever is there
+    /// @param etag from the preceding read; empty to overwrite unconditionally
     public void update(String project, String name, ConfigUpdate update, String etag) {
         calls.changeOnHosts(network("PUT", project, name).body(update).ifMatch(etag));
     }
 
-    /// Changes what is not empty in `changes`, also single keys, and leaves the rest.
+    /// Patches the non-empty fields and the config keys in `changes`, keeping all others.
     public void change(String project, String name, ConfigUpdate changes) {
         calls.changeOnHosts(network("PATCH", project, name).changes(changes));
     }
 
-    /// The same for what a network has on one member alone.
+    /// Patches the member-specific config of a network on one member.
     public void changeAt(String project, String member, String name, ConfigUpdate changes) {
         calls.changeOnHosts(
                 network("PATCH", project, name).query("target", member).changes(changes));

@@ -6,12 +6,12 @@ import java.util.List;
 
 /// `/1.0/operations`: the background work of all members.
 public final class OperationCalls {
-    /// Seconds that one request waits. Short enough to notice a dead server.
+    /// Maximum seconds that one `/wait` request blocks. Short enough to notice a dead server.
     private static final int SLICE = 20;
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
-    /// What Incus 6.0 says when the time to wait is over.
+    /// The error text of Incus 6.0 when a wait times out.
     private static final String TIMED_OUT = "context deadline exceeded";
 
     private static final Duration ANSWER = Duration.ofSeconds(SLICE + 10);
@@ -22,7 +22,7 @@ public final class OperationCalls {
         this.calls = calls;
     }
 
-    /// Running and just finished ones of all projects and all members that answer.
+    /// Lists the running and recently finished operations of all projects and reachable members.
     public List<Operation> list() {
         var request = operation("GET").query("recursion", "1").query("all-projects", "true");
         return calls.send(request).flattened(Operation.class);
@@ -32,14 +32,14 @@ public final class OperationCalls {
         return calls.send(operation("GET", id)).as(Operation.class);
     }
 
-    /// Refused with 400 when the operation cannot be cancelled.
+    /// Cancels an operation. Refused with 400 if it cannot be cancelled.
     public void cancel(String id) {
         calls.change(operation("DELETE", id));
     }
 
-    /// Waits for the end of background work, over the failure of single members.
+    /// Waits for an operation to finish, failing over to another member if an endpoint fails.
     ///
-    /// @param limit how long at most, to the second
+    /// @param limit the maximum wait, accurate to one second
     public OperationOutcome await(Operation operation, Duration limit) {
         var deadline = System.nanoTime() + limit.toNanos();
         var last = operation;
@@ -50,13 +50,12 @@ public final class OperationCalls {
                 return outcome;
             }
             last = running;
-            // a server that answers too early is not asked without end; an interrupt ends the next
-            // request
+            // avoids a busy loop if the server returns early; an interrupt fails the next request
             Pause.of(POLL_INTERVAL);
         }
     }
 
-    /// Waits for a change that nearly all servers make at once.
+    /// Waits for the operation of a normally synchronous change; throws if it fails or times out.
     void finish(Answer answer, Duration limit) {
         var operation = answer.as(Operation.class);
         switch (await(operation, limit)) {
@@ -68,8 +67,8 @@ public final class OperationCalls {
         }
     }
 
-    /// One `/wait`, in the three dialects of contract 5.4: servers answer with the operation, or,
-    /// as Incus 6.0 does for a failed one and for one that takes longer, with an error.
+    /// Sends one `/wait` request, handling the three variants of contract 5.4: servers respond with
+    /// the operation or, as Incus 6.0 does for a failure or a timeout, with an error.
     private OperationOutcome waitOnce(Operation operation, Duration left) {
         var seconds = Math.clamp(left.toSeconds() + 1, 1, SLICE);
         var request =
@@ -88,7 +87,7 @@ public final class OperationCalls {
         }
     }
 
-    /// The operation itself tells whether the error was its own.
+    /// Reads the operation to find out whether a `/wait` error was the operation's own failure.
     private OperationOutcome afterError(Operation operation, String text, ClientException error) {
         try {
             return outcome(get(operation.id()), text);
@@ -115,22 +114,22 @@ public final class OperationCalls {
         return ApiRequest.of(method, "operations", path);
     }
 
-    /// How background work ended, as far as the server still knows.
+    /// The result of waiting for an operation.
     public sealed interface OperationOutcome {
-        /// All done.
+        /// The operation succeeded.
         record Succeeded(Operation operation) implements OperationOutcome {}
 
         /// It failed or was cancelled.
         ///
         /// @param operation the last known state of it
-        /// @param error the server's own words
+        /// @param error the server's error message
         record Failed(Operation operation, String error) implements OperationOutcome {}
 
-        /// The time to wait is over.
+        /// The wait timed out before the operation finished.
         record StillRunning(Operation operation) implements OperationOutcome {}
 
-        /// The server has forgotten it: it ended more than a few seconds ago, or the daemon that
-        /// ran it was restarted. Look at the object itself.
+        /// The server no longer has the operation: it ended more than a few seconds ago, or its
+        /// daemon was restarted. Read the affected object to learn the result.
         record Forgotten() implements OperationOutcome {}
     }
 }

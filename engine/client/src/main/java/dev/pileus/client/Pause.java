@@ -2,14 +2,14 @@ package dev.pileus.client;
 
 import java.time.Duration;
 
-/// Time between two tries at a server that has answered too early or not at all: no event tells
-/// when to try again. Whoever interrupts the thread ends it.
+/// An interruptible delay between retries, for a server that responded too early or not at all,
+/// where no event signals when to try again.
 public final class Pause {
     private Pause() {}
 
-    /// Waits.
+    /// Sleeps for the given time.
     ///
-    /// @return false when the thread was interrupted; it stays marked as such
+    /// @return false if the thread was interrupted; its interrupt flag remains set
     public static boolean of(Duration length) {
         try {
             Thread.sleep(length);

@@ -17,7 +17,8 @@ public final class ProfileCalls {
         return calls.send(profiles("GET", project).query("recursion", "1")).listOf(Profile.class);
     }
 
-    /// Of all projects; of the default one alone where a server cannot tell them all (LXD 5.0).
+    /// Lists the profiles of all projects; only those of the default project on servers without
+    /// `all-projects` support (LXD 5.0).
     public List<Profile> listAll() {
         return calls.send(
                         ApiRequest.of("GET", "profiles")
@@ -36,12 +37,12 @@ public final class ProfileCalls {
 
     /// Replaces the writable part.
     ///
-    /// @param etag of what the update was made from; empty to overwrite whatever is there
+    /// @param etag from the preceding read; empty to overwrite unconditionally
     public void update(String project, String name, ProfileUpdate update, String etag) {
         calls.changeOnHosts(profile("PUT", project, name).body(update).ifMatch(etag));
     }
 
-    /// Changes what is not empty in `changes`, also single keys, and leaves the rest.
+    /// Patches the non-empty fields and the config keys in `changes`, keeping all others.
     public void change(String project, String name, ProfileUpdate changes) {
         calls.changeOnHosts(profile("PATCH", project, name).changes(changes));
     }

@@ -23,7 +23,7 @@ public final class ProjectCalls {
 
     /// Replaces the writable part.
     ///
-    /// @param etag of what the update was made from; empty to overwrite whatever is there
+    /// @param etag from the preceding read; empty to overwrite unconditionally
     public void update(String name, ConfigUpdate update, String etag) {
         calls.change(ApiRequest.of("PUT", "projects", name).body(update).ifMatch(etag));
     }
@@ -32,7 +32,7 @@ public final class ProjectCalls {
         calls.change(projects("POST").body(project));
     }
 
-    /// Changes what is not empty in `changes`, also single keys, and leaves the rest.
+    /// Patches the non-empty fields and the config keys in `changes`, keeping all others.
     public void change(String name, ConfigUpdate changes) {
         calls.change(ApiRequest.of("PATCH", "projects", name).changes(changes));
     }

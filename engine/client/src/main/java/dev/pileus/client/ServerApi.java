@@ -14,17 +14,17 @@ public sealed class ServerApi permits ServerClient {
         this.calls = calls;
     }
 
-    /// The same server with other time limits.
+    /// Returns a view of this API with other timeouts.
     public final ServerApi within(Timeouts timeouts) {
         return new ServerApi(new Calls(calls.transport(), timeouts));
     }
 
-    /// The same server, asked at one endpoint only: what one member says, or whether it answers.
+    /// Returns a view that uses one endpoint without failover, to query or probe a single member.
     public final ServerApi only(Endpoint endpoint) {
         return new ServerApi(calls.only(endpoint));
     }
 
-    /// Where the next request goes first, then the others in order.
+    /// Returns the endpoints in the order in which the next request tries them.
     public final List<Endpoint> endpoints() {
         return calls.transport().addresses().inOrder();
     }

@@ -7,7 +7,7 @@ import dev.pileus.api.Server;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// `/1.0`: what a server is and how it is configured.
+/// `/1.0`: server information and configuration.
 public final class ServerCalls {
     private final Calls calls;
 
@@ -15,9 +15,10 @@ public final class ServerCalls {
         this.calls = calls;
     }
 
-    /// The server document; works for untrusted clients as well and then says so.
+    /// Returns the server information. Also works for untrusted clients, and reports that status.
     ///
-    /// @throws ClientException [Failure.NotAServer] if it names no API
+    /// @throws ClientException with [Failure.NotAServer] if the response has neither an API version
+    ///   nor an authentication status
     public Server get() {
         var answer = calls.send(ApiRequest.root("GET"));
         var server = answer.as(Server.class);
@@ -27,30 +28,32 @@ public final class ServerCalls {
         return server;
     }
 
-    /// Where storage pools and networks can live on a member.
+    /// Returns the disks and network cards of a member.
     public HostDevices devices(String member) {
         return calls.send(ApiRequest.of("GET", "resources").query("target", member))
                 .as(HostDevices.class);
     }
 
-    /// What the server tells of all configuration keys; empty where it does not (LXD 5.0).
+    /// Returns the documentation of all configuration keys; empty if the server has none (LXD 5.0).
     public ConfigKeys configKeys(Server server) {
         return server.has("metadata_configuration")
                 ? calls.send(ApiRequest.of("GET", "metadata", "configuration")).as(ConfigKeys.class)
                 : ConfigKeys.NONE;
     }
 
-    /// What one member says, its local configuration included; the member must be alive. Empty for
-    /// the answering one.
+    /// Returns the server information of one member, including its local configuration.
+    ///
+    /// @param member must be online; empty for the member that handles the request
     public Versioned<Server> get(String member) {
         return calls.send(ApiRequest.root("GET").query("target", member)).versioned(Server.class);
     }
 
     /// Changes some settings, and leaves the others; an empty value unsets.
     ///
-    /// @param before what the change was made from; somebody else's change since then is a 412
-    /// @param member whose local settings are meant; empty for the answering one
-    /// @throws IllegalArgumentException if [SettingRules] finds fault with a change
+    /// @param before the state that the change is based on; a concurrent change fails with 412
+    /// @param member the target for member-specific settings; empty for the one handling the
+    ///   request
+    /// @throws IllegalArgumentException if [SettingRules] rejects a change
     public void change(Versioned<Server> before, Map<String, String> changes, String member) {
         var faults = SettingRules.check(changes);
         if (!faults.isEmpty()) {
@@ -65,9 +68,8 @@ public final class ServerCalls {
         }
     }
 
-    /// Makes the settings what `config` says: changes those that differ and unsets those that it
-    /// lacks. Sends only the difference, as a server would take the hidden form of a password for a
-    /// new one.
+    /// Replaces the settings by `config`, unsetting those that it lacks. Sends only the difference,
+    /// since a server would store a masked password as a new one.
     ///
     /// @throws IllegalArgumentException as [#change]
     public void replace(Versioned<Server> before, Map<String, String> config, String member) {
@@ -84,15 +86,17 @@ public final class ServerCalls {
         change(before, changes, member);
     }
 
-    /// Changes any settings of a server that checks everything before it writes: our engine does,
-    /// Incus 6.0 does not. An empty value unsets.
+    /// Changes settings without client-side validation; an empty value unsets. Safe only on servers
+    /// that validate everything before writing: our engine does, Incus 6.0 does not.
     public void set(Map<String, String> changes) {
         if (!changes.isEmpty()) {
             calls.change(ApiRequest.root("PATCH").body(Map.of("config", changes)));
         }
     }
 
-    /// The hardware of a member; empty for the answering one.
+    /// Returns the CPU, memory and load of a member.
+    ///
+    /// @param member empty for the one that handles the request
     public Resources resources(String member) {
         return calls.send(ApiRequest.of("GET", "resources").query("target", member))
                 .as(Resources.class);

@@ -16,7 +16,7 @@ public final class ServerClient extends ServerApi implements AutoCloseable {
         return new ServerClient(new HttpClients(settings.trust(), settings.identity()), settings);
     }
 
-    /// Whether it refuses to send anything that would change the server.
+    /// Sets read-only mode, in which modifying requests fail locally with 403 and are not sent.
     public void protect(boolean readOnly) {
         wire.protect(readOnly);
     }
@@ -26,7 +26,8 @@ public final class ServerClient extends ServerApi implements AutoCloseable {
         wire.close();
     }
 
-    /// With a pin every member proves itself like the first one. Over a unix socket there is none.
+    /// Enables failover to discovered members only with a pinned certificate, which authenticates
+    /// all members alike. A unix socket has no pin.
     private static ClusterEndpoints addresses(ClientSettings settings) {
         boolean pinned =
                 settings.trust() instanceof ServerTrust.Pinned

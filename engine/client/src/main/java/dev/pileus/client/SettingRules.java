@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/// Which server settings can be changed without harm. A change that Incus 6.0 refuses makes it
-/// forget its own addresses and drop out of the cluster, so nothing is sent that it might refuse:
-/// keys whose values cannot be checked here are left to the stock client (contract 4.2, 12).
+/// Validates server settings before they are sent. When Incus 6.0 rejects a change, it loses its
+/// own addresses and drops out of the cluster, so nothing is sent that it might reject. Keys whose
+/// values cannot be checked here are left to the stock client (contract 4.2, 12).
 public final class SettingRules {
     private static final Pattern EXPIRY = Pattern.compile("\\d+[MHdwmy]( \\d+[MHdwmy])*");
     private static final int LONGEST_NUMBER = 9;

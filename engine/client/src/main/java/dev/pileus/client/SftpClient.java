@@ -9,8 +9,8 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/// One use of the SFTP endpoint of an instance. Only that can rename, and only it reports all bits
-/// of a mode. SFTP libraries need an SSH transport, so the few packets are written here: see
+/// A single-use client of an instance's SFTP endpoint, the only API that renames files and reports
+/// all mode bits. SFTP libraries need an SSH transport, so the few packets are written here: see
 /// draft-ietf-secsh-filexfer-02, and `posix-rename@openssh.com` in OpenSSH's `PROTOCOL`.
 final class SftpClient {
     private static final int VERSION = 3;
@@ -34,7 +34,7 @@ final class SftpClient {
         this.socket = socket;
     }
 
-    /// The server has refused a step; the message has its words.
+    /// Thrown when the server or a file mode check rejects a step; the message gives the reason.
     static final class RefusedException extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -96,7 +96,7 @@ final class SftpClient {
         return (present & ATTR_PERMISSIONS) == 0 ? 0 : attributes.getInt();
     }
 
-    /// Returns the reply from behind its request id.
+    /// Sends a request and returns the reply, positioned after its request ID or success status.
     private ByteBuffer request(int type, String... fields) throws IOException {
         var reply = exchange(type, 0, fields);
         boolean isStatus = reply.get() == FXP_STATUS;

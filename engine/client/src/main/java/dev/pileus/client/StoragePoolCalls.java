@@ -22,7 +22,7 @@ public final class StoragePoolCalls {
         return calls.send(pool("GET", name)).versioned(StoragePool.class);
     }
 
-    /// What a pool is on one member, or will be.
+    /// Returns a pool, possibly still pending, with its member-specific config.
     public StoragePool getAt(String member, String name) {
         return calls.send(pool("GET", name).query("target", member)).as(StoragePool.class);
     }
@@ -35,29 +35,29 @@ public final class StoragePoolCalls {
                 .as(PoolUsage.class);
     }
 
-    /// First step in a cluster: what a pool will be on one member.
+    /// Defines a pending pool on one member. In a cluster this precedes [#create].
     public void define(String member, NewStoragePool pool) {
         calls.change(pools("POST").query("target", member).body(pool));
     }
 
-    /// Last step in a cluster, the only one elsewhere.
+    /// Creates a pool; in a cluster, after [#define] was called for each member.
     public void create(NewStoragePool pool) {
         calls.changeOnHosts(pools("POST").body(pool));
     }
 
     /// Replaces the writable part.
     ///
-    /// @param etag of what the update was made from; empty to overwrite whatever is there
+    /// @param etag from the preceding read; empty to overwrite unconditionally
     public void update(String name, ConfigUpdate update, String etag) {
         calls.changeOnHosts(pool("PUT", name).body(update).ifMatch(etag));
     }
 
-    /// Changes what is not empty in `changes`, also single keys, and leaves the rest.
+    /// Patches the non-empty fields and the config keys in `changes`, keeping all others.
     public void change(String name, ConfigUpdate changes) {
         calls.changeOnHosts(pool("PATCH", name).changes(changes));
     }
 
-    /// The same for what a pool has on one member alone.
+    /// Patches the member-specific config of a pool on one member.
     public void changeAt(String member, String name, ConfigUpdate changes) {
         calls.changeOnHosts(pool("PATCH", name).query("target", member).changes(changes));
     }

@@ -12,8 +12,8 @@ import okhttp3.WebSocketListener;
 import okio.ByteString;
 import org.jspecify.annotations.Nullable;
 
-/// A terminal in an instance: what is typed goes there, what appears on it is read here. What is
-/// not read holds up the command, not this computer's memory. Thread-safe.
+/// The input and output of an interactive command in an instance. Output is buffered within a
+/// bound, so a slow reader blocks the command instead of filling memory. Thread-safe.
 public final class TerminalSession implements AutoCloseable {
     private static final int NORMAL_END = 1000;
 
@@ -30,7 +30,7 @@ public final class TerminalSession implements AutoCloseable {
         control = calls.open(endpoint, line(operation, "control"), new WebSocketListener() {});
     }
 
-    /// The command begins when both websockets are connected; any member passes them on.
+    /// Connects the data and control websockets, which starts the command. Any member proxies them.
     static TerminalSession open(Calls calls, Operation operation) {
         var endpoint = calls.transport().addresses().inOrder().getFirst();
         return new TerminalSession(calls, endpoint, operation);
@@ -42,33 +42,34 @@ public final class TerminalSession implements AutoCloseable {
                 .query("secret", secrets == null ? "" : secrets.path(name).asString(""));
     }
 
-    /// What appears on the terminal, in its own encoding; ends with the command.
+    /// Returns the raw terminal output, which ends when the command does.
     public InputStream output() {
         return new Output();
     }
 
+    /// Queues input for the command, without blocking.
     public void write(byte[] typed) {
         screen.send(ByteString.of(typed));
     }
 
-    /// Tells the command that its window has another size.
+    /// Resizes the terminal.
     public void resize(int columns, int rows) {
         var size = Map.of("width", Integer.toString(columns), "height", Integer.toString(rows));
         control.send(
                 Json.mapper().writeValueAsString(Map.of("command", "window-resize", "args", size)));
     }
 
-    /// Whether the command still runs.
+    /// Returns false once the session is closed or its output has been read to the end.
     public boolean isOpen() {
         return !over;
     }
 
-    /// Hangs up, which ends most commands.
+    /// Disconnects, which ends most commands.
     @Override
     public void close() {
         over = true;
         shown.clear();
-        // whoever reads has to hear of it
+        // the empty marker wakes a blocked reader
         shown.offer(ByteString.EMPTY);
         screen.close(NORMAL_END, null);
         control.close(NORMAL_END, null);
@@ -80,7 +81,8 @@ public final class TerminalSession implements AutoCloseable {
             take(bytes);
         }
 
-        /// An empty one says that the command has ended. Its operation goes on until we hang up.
+        /// Handles the empty text message that marks the end of the command. Its operation runs
+        /// until the client disconnects.
         @Override
         public void onMessage(WebSocket socket, String text) {
             end();

@@ -9,15 +9,16 @@ import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
-/// Reads tokens out of the operations that servers keep them as. Their metadata is in camel case,
-/// the tokens themselves in snake case.
+/// Extracts tokens from the operations that represent them on the server. The metadata is in camel
+/// case, the tokens themselves in snake case.
 final class TokenReader {
     /// Metadata key that only join tokens have.
     static final String MEMBER = "serverName";
 
     private TokenReader() {}
 
-    /// Join tokens that can still be used. The description of such an operation says nothing.
+    /// Returns the operations of unused join tokens. Identifies them by metadata, since their
+    /// description does not.
     static List<Operation> openJoins(List<Operation> operations) {
         return operations.stream()
                 .filter(operation -> operation.operationClass().equals(Operation.CLASS_TOKEN))

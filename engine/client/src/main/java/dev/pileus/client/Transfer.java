@@ -21,8 +21,8 @@ import okhttp3.Response;
 import okio.BufferedSink;
 import org.jspecify.annotations.Nullable;
 
-/// Requests whose bodies are files rather than JSON. They go through in pieces, whatever their size
-/// and however long that takes.
+/// A request whose body or response is a file rather than JSON. Streams it without a limit on size
+/// or total time.
 final class Transfer {
     static final MediaType OCTETS = MediaType.get("application/octet-stream");
     private static final int SWITCHING_PROTOCOLS = 101;
@@ -38,7 +38,7 @@ final class Transfer {
         this.endpoint = calls.transport().addresses().inOrder().getFirst();
     }
 
-    /// Sends it; whatever the server answers is the caller's, who closes it.
+    /// Sends the request and returns the response, whatever its status. The caller must close it.
     ///
     /// @param content null for none
     Response send(@Nullable RequestBody content, Map<String, String> headers) {
@@ -57,8 +57,9 @@ final class Transfer {
         }
     }
 
-    /// Switches a connection of its own to another protocol, talks on it, and closes it. OkHttp
-    /// hands over the socket only after `Connection: Upgrade`, which not all servers send.
+    /// Upgrades a dedicated connection to another protocol, runs the conversation, and closes it.
+    /// Uses an interceptor: OkHttp hands over the socket only after `Connection: Upgrade`, which
+    /// not all servers send.
     ///
     /// @return the result of the conversation
     /// @throws ClientException also if the server does not switch
@@ -101,13 +102,13 @@ final class Transfer {
         }
     }
 
-    /// What is said after [#upgrade].
+    /// The protocol exchange that runs on the socket after [#upgrade].
     @FunctionalInterface
     interface Conversation {
         boolean run(Socket socket) throws IOException;
     }
 
-    /// Sends something, and reads the answer, which is JSON.
+    /// Posts the content and reads the JSON response.
     Answer put(RequestBody content, Map<String, String> headers) {
         try (var response = send(content, headers)) {
             return new AnswerReader(endpoint, request).read(response);
@@ -116,9 +117,9 @@ final class Transfer {
         }
     }
 
-    /// Asks for something that is no JSON.
+    /// Returns a successful response with a raw body. The caller must close it.
     ///
-    /// @throws ClientException where the server has an error instead
+    /// @throws ClientException if the server responds with an error
     Response get() {
         var response = send(null, Map.of());
         if (response.isSuccessful()) {
@@ -131,16 +132,16 @@ final class Transfer {
         }
     }
 
-    /// Reading the answer throws the server's own error, where it is one.
+    /// Throws the server's error if the response holds one; else returns a "not a server" failure.
     private ClientException unexpected(Response response) throws IOException {
         var answer = new AnswerReader(endpoint, request).read(response);
         return answer.failed(new Failure.NotAServer("HTTP " + response.code()));
     }
 
-    /// Copies what the server has.
+    /// Copies the response body to a stream.
     ///
-    /// @param progress hears how many bytes have arrived
-    /// @throws UncheckedIOException when it cannot be written
+    /// @param progress receives the number of bytes downloaded so far
+    /// @throws UncheckedIOException if the stream cannot be written
     void fetch(OutputStream to, LongConsumer progress) {
         try (var response = get()) {
             copy(
@@ -168,10 +169,10 @@ final class Transfer {
                 cause);
     }
 
-    /// A file of this computer.
+    /// Returns a request body that streams a local file.
     ///
-    /// @param progress hears how many bytes have left
-    /// @throws UncheckedIOException where it cannot be read
+    /// @param progress receives the number of bytes sent so far
+    /// @throws UncheckedIOException if the file cannot be read
     static RequestBody file(Path source, LongConsumer progress) {
         try {
             return new Content(OCTETS, Files.size(source), () -> open(source), progress);
@@ -188,7 +189,7 @@ final class Transfer {
         }
     }
 
-    /// This computer's disk is at fault, not the connection.
+    /// Wraps a local file error, to distinguish it from a connection failure.
     static UncheckedIOException disk(Path file, IOException fault) {
         var reason =
                 switch (fault) {
@@ -199,7 +200,7 @@ final class Transfer {
         return new UncheckedIOException("%s: %s".formatted(file, reason), fault);
     }
 
-    /// What another server is sending.
+    /// Returns a request body that relays another server's response body.
     static RequestBody passedOn(Response response, LongConsumer progress) {
         var body = response.body();
         var type = body.contentType();
@@ -225,13 +226,13 @@ final class Transfer {
         void write(byte[] bytes, int offset, int count) throws IOException;
     }
 
-    /// Opened when it is sent.
+    /// Opens the content lazily, when the request is sent.
     @FunctionalInterface
     private interface Source {
         InputStream open() throws IOException;
     }
 
-    /// Can be sent once.
+    /// A streaming request body that can be sent only once.
     private static final class Content extends RequestBody {
         private final MediaType type;
         private final long length;

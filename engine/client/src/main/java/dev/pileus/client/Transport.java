@@ -8,8 +8,8 @@ import java.util.List;
 
 /// Sends requests to the first endpoint that answers. Thread-safe.
 ///
-/// A read goes on to the next endpoint when one does not answer or has no database (503); anything
-/// else only while nothing was sent.
+/// A read fails over to the next endpoint when one does not answer or has no database (503). Any
+/// other request fails over only if it has not been sent yet.
 final class Transport {
     private static final int HTTP_UNAVAILABLE = 503;
 
@@ -57,7 +57,7 @@ final class Transport {
         throw mostTelling(failures);
     }
 
-    /// Whether another member may well answer the same request.
+    /// Returns whether a failure is specific to the endpoint, so that another member may succeed.
     private static boolean concernsEndpoint(Failure failure) {
         return switch (failure) {
             case Failure.Unreachable u -> true;
@@ -72,7 +72,8 @@ final class Transport {
         };
     }
 
-    /// What somebody said, or an odd certificate, explains more than a host that is down.
+    /// Returns the most informative failure, with the others suppressed: an error response or an
+    /// untrusted certificate explains more than an unreachable host.
     static ClientException mostTelling(List<ClientException> failures) {
         var chosen = failures.stream().min(Comparator.comparingInt(Transport::rank)).orElseThrow();
         failures.stream().filter(other -> other != chosen).forEach(chosen::addSuppressed);

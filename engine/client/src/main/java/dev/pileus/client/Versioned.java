@@ -1,5 +1,5 @@
 package dev.pileus.client;
 
-/// An object together with the ETag of its writable part. Giving the ETag back with a change makes
-/// the server refuse (412) when somebody else was faster.
+/// An object together with the ETag of its writable part. Sending the ETag with an update makes the
+/// server refuse it (412) after a concurrent change.
 public record Versioned<T>(T value, String etag) {}

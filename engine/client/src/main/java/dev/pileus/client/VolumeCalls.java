@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// `/1.0/storage-pools/POOL/volumes/custom`: what users keep on pools.
+/// `/1.0/storage-pools/POOL/volumes/custom`: custom storage volumes.
 public final class VolumeCalls {
     private final Calls calls;
 
@@ -27,8 +27,8 @@ public final class VolumeCalls {
         return read(volumes("GET", project, pool).query("recursion", "1"));
     }
 
-    /// The same of all projects; of the default one alone where a server cannot tell them all (LXD
-    /// 5.0).
+    /// Lists a pool's custom volumes of all projects; only those of the default project on servers
+    /// without `all-projects` support (LXD 5.0).
     public List<StorageVolume> listAll(String pool) {
         return read(
                 ApiRequest.of("GET", "storage-pools", pool, "volumes", StorageVolume.CUSTOM)
@@ -36,7 +36,7 @@ public final class VolumeCalls {
                         .query("all-projects", "true"));
     }
 
-    /// What S3 clients keep in a pool. A local one lies on one member, like a volume.
+    /// Lists the S3 buckets of a pool. On a local pool a bucket is on one member, like a volume.
     public List<StorageVolume> buckets(String project, String pool) {
         var request =
                 ApiRequest.of("GET", "storage-pools", pool, "buckets")
@@ -57,8 +57,8 @@ public final class VolumeCalls {
                 .toList();
     }
 
-    /// Incus and LXD list the snapshots as well, as `VOLUME/SNAPSHOT`. The location `none` of a
-    /// standalone server becomes empty, like that of a volume which all members share.
+    /// Reads a volume list, dropping the snapshots that Incus and LXD include as `VOLUME/SNAPSHOT`.
+    /// The location `none` of a standalone server becomes empty, like that of a shared volume.
     private List<StorageVolume> read(ApiRequest request) {
         return calls.send(request).listOf(StorageVolume.class).stream()
                 .filter(volume -> !volume.name().contains("/"))
@@ -66,19 +66,19 @@ public final class VolumeCalls {
                 .toList();
     }
 
-    /// Makes an empty one, on the member that is asked.
+    /// Creates an empty volume on the member that handles the request.
     public void create(String project, String pool, NewVolume volume) {
         calls.changeOnHosts(volumes("POST", project, pool).body(volume));
     }
 
-    /// Makes an empty one.
+    /// Creates an empty volume.
     ///
-    /// @param member empty: the one that is asked
+    /// @param member empty for the one that handles the request
     public void create(String project, String pool, String member, NewVolume volume) {
         calls.changeOnHosts(volumes("POST", project, pool).query("target", member).body(volume));
     }
 
-    /// Keeps what is in a volume at this moment.
+    /// Creates a snapshot of a volume.
     public Accepted snapshot(String pool, StorageVolume volume, String name) {
         return calls.send(
                         snapshots("POST", pool, volume).body(new NewVolumeSnapshot(name, "", null)))
@@ -95,8 +95,8 @@ public final class VolumeCalls {
                 .toList();
     }
 
-    /// Takes it back to what it was at a snapshot. Its settings stay: servers would replace them by
-    /// any others that are sent along.
+    /// Restores a snapshot. Sends no config, since servers would replace the volume's config with
+    /// it.
     public void restore(String pool, StorageVolume volume, String snapshot) {
         calls.changeOnHosts(
                 volume("PUT", volume.project(), pool, volume.name())
@@ -154,8 +154,8 @@ public final class VolumeCalls {
                 .query("target", volume.location());
     }
 
-    /// Copies a volume with its snapshots, as the stock clients do. Its settings are read anew:
-    /// those of an old list would undo a change of its size.
+    /// Copies a volume with its snapshots, as the stock clients do. Rereads its config first, since
+    /// a stale one would undo a resize.
     ///
     /// @param volume as listed, with the member that holds it
     /// @param place the pool of the copy
@@ -236,16 +236,16 @@ public final class VolumeCalls {
         return calls.send(creation.body(copy)).accepted();
     }
 
-    /// Deletes it on the member that holds it.
+    /// Deletes a volume on the member that holds it.
     public void delete(String pool, StorageVolume volume) {
         calls.changeOnHosts(
                 volume("DELETE", volume.project(), pool, volume.name())
                         .query("target", volume.location()));
     }
 
-    /// Changes what is not empty in `changes`, also single keys, and leaves the rest.
+    /// Patches the non-empty fields and the config keys in `changes`, keeping all others.
     ///
-    /// @param member that holds it; may be empty where there is one of that name only
+    /// @param member that holds the volume; may be empty if only one volume has that name
     public void change(
             String project, String pool, String member, String name, ConfigUpdate changes) {
         calls.changeOnHosts(

@@ -4,7 +4,7 @@ import dev.pileus.api.Warning;
 import java.util.List;
 import java.util.Map;
 
-/// `/1.0/warnings`: what the servers want an admin to know.
+/// `/1.0/warnings`: problems that the servers have recorded for the administrator.
 public final class WarningCalls {
     private final Calls calls;
 

@@ -33,22 +33,23 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.json.JsonFactory;
 
-/// Reads documents and files of a server of images.
+/// Downloads JSON documents and files from an image server.
 public final class ImageDownloads {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration LONGEST_DOWNLOAD = Duration.ofHours(6);
 
-    /// Bytes. Catalogs of public servers have some megabytes.
+    /// Maximum size of a JSON document in bytes. Catalogs of public servers have some megabytes.
     private static final long LONGEST_DOCUMENT = 24L << 20;
 
-    /// What is short may still have many parts.
+    /// Limits the number of JSON tokens, since a document within the size limit may still have
+    /// many.
     private static final JsonFactory LIMITED =
             JsonFactory.builder()
                     .streamReadConstraints(
                             StreamReadConstraints.builder().maxTokenCount(1_500_000).build())
                     .build();
 
-    /// A catalog takes much more memory than its text has bytes: one is read at a time.
+    /// Allows one parse at a time, since a parsed catalog takes much more memory than its text.
     private static final Lock READING = new ReentrantLock(true);
 
     private static final int PIECE = 1 << 16;
@@ -56,12 +57,12 @@ public final class ImageDownloads {
     private final HttpUrl server;
     private final OkHttpClient client;
 
-    /// How servers are reached.
+    /// The proxy settings and address restrictions for reaching image servers.
     ///
-    /// @param proxy URL of a proxy; empty: directly
+    /// @param proxy URL of a proxy; empty to connect directly
     /// @param direct hosts and domains that need no proxy, separated by commas; `*` for all
-    /// @param toThisHost whether this host itself may be asked: what listens only here may trust
-    ///   whoever connects
+    /// @param toThisHost whether connections to this host are allowed; services that listen only
+    ///   locally may trust every client
     public record Route(String proxy, String direct, boolean toThisHost) {
         boolean needsProxy(String host) {
             return !proxy.isEmpty()
@@ -107,7 +108,7 @@ public final class ImageDownloads {
         this.client = builder.build();
     }
 
-    /// Sends through a proxy what needs it; redirections may lead to other hosts.
+    /// Selects the proxy per host, since redirects may lead to other hosts.
     private static final class ByHost extends ProxySelector {
         private final Route route;
         private final Proxy proxy;
@@ -119,14 +120,15 @@ public final class ImageDownloads {
 
         @Override
         public List<Proxy> select(URI uri) {
-            // a proxy may be on this host, too, and reach what is refused without it
+            // bypass the proxy for a forbidden address, so that the socket rejects it: a proxy on
+            // this host could reach it
             var isRefused = !route.toThisHost() && OutsideSockets.isThisHost(uri.getHost());
             return List.of(route.needsProxy(uri.getHost()) && !isRefused ? proxy : Proxy.NO_PROXY);
         }
 
         @Override
         public void connectFailed(URI uri, SocketAddress address, IOException failure) {
-            // whoever asked is told
+            // the caller receives the exception
         }
     }
 
@@ -150,9 +152,9 @@ public final class ImageDownloads {
                 Proxy.Type.HTTP, InetSocketAddress.createUnresolved(url.host(), url.port()));
     }
 
-    /// An address on the server.
+    /// Returns a builder for a URL on the server.
     ///
-    /// @param path relative to what the server was given as
+    /// @param path relative to the server's base URL
     HttpUrl.Builder at(String path) {
         return server.newBuilder().addPathSegments(path);
     }
@@ -183,9 +185,9 @@ public final class ImageDownloads {
         }
     }
 
-    /// To be closed.
+    /// Sends a GET request. The caller must close the response.
     ///
-    /// @throws IOException also when the server refuses
+    /// @throws IOException also if the status is not 2xx
     Response get(HttpUrl url) throws IOException {
         var response = client.newCall(new Request.Builder().url(url).build()).execute();
         if (!response.isSuccessful()) {
@@ -195,15 +197,15 @@ public final class ImageDownloads {
         return response;
     }
 
-    /// Without a secret.
+    /// Strips the query, which may hold a secret, for use in messages.
     private static HttpUrl shown(HttpUrl url) {
         return url.newBuilder().query(null).build();
     }
 
-    /// Writes what arrives to a file.
+    /// Copies a stream to a file, reporting cumulative progress.
     ///
-    /// @param before bytes that have arrived before
-    /// @return bytes that have arrived until now
+    /// @param before bytes downloaded for earlier files
+    /// @return `before` plus the bytes written
     static long write(InputStream from, Path to, long before, LongConsumer progress)
             throws IOException {
         long done = before;

@@ -11,27 +11,27 @@ import okhttp3.HttpUrl;
 import okhttp3.MultipartReader;
 import org.jspecify.annotations.Nullable;
 
-/// An image that another server gives away.
+/// An image that can be downloaded from a remote server.
 public interface OfferedImage {
-    /// In full.
+    /// Returns the complete fingerprint: 64 hexadecimal digits.
     String fingerprint();
 
-    /// Bytes of all its files; 0 if the server does not tell.
+    /// Returns the total size of its files in bytes; 0 if the server does not report it.
     long size();
 
-    /// Fetches its files.
+    /// Downloads the image's files. Does not verify the fingerprint.
     ///
-    /// @param metadata gets the metadata, or all of it
-    /// @param rootfs gets the root file system where that is in a file of its own
-    /// @param progress hears how many bytes have arrived
-    /// @return whether it is
-    /// @throws IOException when it does not arrive, or is another one; the message is for people
+    /// @param metadata target for the metadata of a split image, or for a unified image
+    /// @param rootfs target for the root file system of a split image
+    /// @param progress receives the number of bytes downloaded so far
+    /// @return whether it is a split image
+    /// @throws IOException if the download fails, with a user-facing message
     boolean fetch(Path metadata, Path rootfs, LongConsumer progress) throws IOException;
 
-    /// Asks a server for an image.
+    /// Looks up an image on a remote server.
     ///
-    /// @param source a server, how it is spoken to, and the image's name or fingerprint
-    /// @param architecture as the REST API names it; servers of simplestreams have several
+    /// @param source the server, its protocol, and the image's alias or fingerprint
+    /// @param architecture as the REST API names it; simplestreams servers offer several
     /// @throws IOException when the server has no such image, or does not answer
     static OfferedImage find(
             NewImage.Source source, String architecture, ImageDownloads.Route route)
@@ -54,8 +54,8 @@ public interface OfferedImage {
 
     /// An image of a server that speaks our REST API: a public one, or one whose secret is known.
     ///
-    /// @param fingerprint in full
-    /// @param export where its files are
+    /// @param fingerprint complete, not a prefix
+    /// @param export the download URL
     record ServedImage(ImageDownloads downloads, String fingerprint, long size, HttpUrl export)
             implements OfferedImage {
         private static final String IMAGES = "1.0/images";
@@ -75,7 +75,8 @@ public interface OfferedImage {
                     url.newBuilder().addPathSegment("export").build());
         }
 
-        /// The stock client puts names of public images in the place of the fingerprint.
+        /// Resolves an alias to a fingerprint. Tries the fingerprint field as an alias too, since
+        /// the stock client puts aliases of public images there.
         private static String fingerprint(ImageDownloads downloads, NewImage.Source source)
                 throws IOException {
             var name = source.alias().isEmpty() ? source.fingerprint() : source.alias();
@@ -87,7 +88,7 @@ public interface OfferedImage {
                 return present(downloads.document(alias, AliasAnswer.class).metadata()).target();
             } catch (IOException unknown) {
                 if (source.alias().isEmpty()) {
-                    // the beginning of a fingerprint
+                    // not an alias, so treat it as a fingerprint prefix
                     return name;
                 }
                 throw unknown;

@@ -11,11 +11,10 @@ import java.net.UnknownHostException;
 import java.util.regex.Pattern;
 import javax.net.SocketFactory;
 
-/// Sockets that do not connect to this host itself: what listens only here may trust whoever
-/// connects. The address is looked at when it is used, so that names that change their meaning do
-/// not help.
+/// Creates sockets that refuse to connect to this host, since services that listen only locally may
+/// trust every client. Checks the resolved address on connect, which defeats DNS rebinding.
 final class OutsideSockets extends SocketFactory {
-    /// The last part of a host that is no name.
+    /// Matches a numeric last label, which marks an IP literal.
     private static final Pattern NUMBER = Pattern.compile("(^|\\.)(\\d+|0[xX]\\p{XDigit}*)\\.?$");
 
     private final InetSocketAddress exception;
@@ -25,18 +24,20 @@ final class OutsideSockets extends SocketFactory {
         this.exception = exception;
     }
 
-    /// Whether a name or an address means this host, as far as it is known.
+    /// Returns whether a host name or address is known to refer to this host, or is an ambiguous IP
+    /// literal.
     static boolean isThisHost(String host) {
         try {
             var address = InetAddress.getByName(host);
             return isThisHost(address) || isOddNumber(host, address.getHostAddress());
         } catch (UnknownHostException e) {
-            // only a proxy may know the name
+            // the name may be resolvable only by the proxy
             return isOddNumber(host, "");
         }
     }
 
-    /// Others read 0177.0.0.1 and 0x7f000001 in another way than Java.
+    /// Detects non-canonical IP literals such as 0177.0.0.1 and 0x7f000001, which other programs
+    /// parse differently from Java.
     private static boolean isOddNumber(String host, String address) {
         return NUMBER.matcher(host).find() && !host.equals(address);
     }

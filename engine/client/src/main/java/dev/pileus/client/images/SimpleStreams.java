@@ -14,11 +14,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// An image of a server of simplestreams, such as `images.linuxcontainers.org`: an index names
-/// documents, these name products, each product has versions, and each version has files.
+/// An image on a simplestreams server, such as `images.linuxcontainers.org`. An index lists
+/// catalogs, these list products, each product has versions, and each version has files.
 ///
-/// @param metadata or all of the image
-/// @param rootfs null where there is only one file
+/// @param metadata the metadata of a split image, or the whole unified image
+/// @param rootfs null for a unified image
 record SimpleStreams(
         ImageDownloads downloads, String fingerprint, File metadata, @Nullable File rootfs)
         implements OfferedImage {
@@ -43,9 +43,9 @@ record SimpleStreams(
         }
     }
 
-    /// Servers have more than images of containers: what is missing is empty.
+    /// A catalog entry. Missing fields become empty, since servers list more than container images.
     ///
-    /// @param aliases with commas between them
+    /// @param aliases comma-separated
     /// @param versions by their date
     record Product(String aliases, String arch, Map<String, Version> versions) {
         Product {
@@ -61,7 +61,8 @@ record SimpleStreams(
                             && hasAlias(name.substring(0, name.length() - suffix.length())));
         }
 
-        /// Without taking the list apart: whoever has written it may have made it long.
+        /// Searches the aliases without splitting them, since an untrusted server may send a huge
+        /// list.
         private boolean hasAlias(String alias) {
             if (alias.isEmpty() || alias.contains(",")) {
                 return false;
@@ -85,8 +86,8 @@ record SimpleStreams(
         private static final Pattern METADATA = Pattern.compile("(incus|lxd)\\.tar\\.xz");
         private static final Pattern UNIFIED = Pattern.compile("(incus|lxd)_combined\\.tar\\.gz");
 
-        /// What a container can be made from. Tar archives first: they need no further program
-        /// here.
+        /// Returns the container images of this version. Tar archives come first, since unpacking
+        /// them needs no additional program.
         Stream<Choice> choices() {
             return Stream.of(
                             files(METADATA)
@@ -115,8 +116,8 @@ record SimpleStreams(
         }
     }
 
-    /// @param ftype what it holds
-    /// @param path from the server's address
+    /// @param ftype the file type, such as `root.tar.xz`
+    /// @param path relative to the server's base URL
     /// @param combinedRootxzSha256 of this file and the one of type `root.tar.xz`
     /// @param combinedSquashfsSha256 of this file and the one of type `squashfs`
     record File(
@@ -183,7 +184,7 @@ record SimpleStreams(
                 .map(Map.Entry::getValue);
     }
 
-    /// What Debian calls an architecture, and what the kernel does.
+    /// Returns the Debian name and the kernel name of an architecture.
     private static List<String> names(String architecture) {
         return switch (architecture) {
             case "x86_64" -> List.of("amd64", architecture);

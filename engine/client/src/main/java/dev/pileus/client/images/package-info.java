@@ -1,4 +1,4 @@
-/// Images that other servers give away.
+/// Finds and downloads images on remote servers, over simplestreams or the REST API.
 @NullMarked
 package dev.pileus.client.images;
 

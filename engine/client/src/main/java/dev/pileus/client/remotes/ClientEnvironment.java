@@ -5,11 +5,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/// What decides where the stock clients keep their files.
+/// The inputs that determine where the stock clients keep their files.
 ///
 /// @param environment variables of the process
 /// @param home the user's home directory
-/// @param root below it lie `etc`, `run` and `var`: `/` except in tests
+/// @param root the parent of `etc`, `run` and `var`: `/` except in tests
 public record ClientEnvironment(
         Map<String, String> environment, Path home, Path root, OperatingSystem system) {
     public ClientEnvironment {
@@ -22,13 +22,13 @@ public record ClientEnvironment(
         WINDOWS
     }
 
-    /// Those of this process.
+    /// Returns the environment of this process.
     public static ClientEnvironment real() {
         var home = home(System.getenv(), System.getProperty("user.home"));
         return new ClientEnvironment(System.getenv(), home, home.getRoot(), thisSystem());
     }
 
-    /// The stock clients go by `HOME`, which Java does not look at.
+    /// Returns the home directory. Prefers `HOME`, which the stock clients use and Java ignores.
     static Path home(Map<String, String> environment, String otherwise) {
         var named = Path.of(environment.getOrDefault("HOME", ""));
         return named.isAbsolute() ? named : Path.of(otherwise).toAbsolutePath();

@@ -21,16 +21,17 @@ import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 import org.yaml.snakeyaml.error.YAMLException;
 
-/// What one `config.yml` says, as far as it concerns us.
+/// The remotes and the default remote of one `config.yml`.
 ///
 /// @param remotes name to its keys; values that are lists or maps are left out
 record ConfigFile(Path file, String defaultRemote, Map<String, Map<String, String>> remotes) {
-    /// Bytes; a remote needs about 100.
+    /// Maximum file size in bytes; a remote needs about 100.
     private static final int LIMIT = 1 << 20;
 
     private static final int DEPTH = 20;
 
-    /// Empty when there is no such file, or when it cannot be used, which `problems` is told.
+    /// Reads a file. Returns empty if it is missing or unusable, reporting the latter to
+    /// `problems`.
     static Optional<ConfigFile> read(Path file, Consumer<ConfigProblem> problems) {
         try {
             return Optional.of(parse(file, text(file)));
@@ -46,7 +47,7 @@ record ConfigFile(Path file, String defaultRemote, Map<String, Map<String, Strin
         return Optional.empty();
     }
 
-    /// Where the certificates that belong to it lie.
+    /// Returns the file's directory, which also holds its certificates.
     Path directory() {
         return Objects.requireNonNull(file.getParent());
     }

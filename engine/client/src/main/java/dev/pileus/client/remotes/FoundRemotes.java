@@ -12,7 +12,7 @@ public record FoundRemotes(List<Remote> remotes, List<ConfigProblem> problems) {
         problems = List.copyOf(problems);
     }
 
-    /// Looks in all places. Reads only; takes a moment, as it touches files.
+    /// Searches all configuration locations of both clients. Blocks on file I/O; writes nothing.
     public static FoundRemotes in(ClientEnvironment surroundings) {
         var found =
                 Stream.of(StockClient.values())
@@ -23,7 +23,7 @@ public record FoundRemotes(List<Remote> remotes, List<ConfigProblem> problems) {
                 found.stream().flatMap(part -> part.problems().stream()).toList());
     }
 
-    /// A remote by its name; of several the one of `incus`.
+    /// Returns the remote with this name, preferring that of `incus` if there are several.
     public Optional<Remote> named(String name) {
         return remotes.stream().filter(remote -> remote.name().equals(name)).findFirst();
     }
@@ -36,10 +36,10 @@ public record FoundRemotes(List<Remote> remotes, List<ConfigProblem> problems) {
         /// The operating system refuses to read it.
         record Unreadable(Path file, String detail) implements ConfigProblem {}
 
-        /// It is not what it should be: no YAML, no remotes in it, no certificate.
+        /// The content is invalid: not YAML, not a mapping of remotes, or not a certificate.
         record Malformed(Path file, String detail) implements ConfigProblem {}
 
-        /// One remote in it makes no sense.
+        /// One remote in the file is invalid.
         record BadRemote(Path file, String remote, String detail) implements ConfigProblem {}
     }
 }

@@ -18,8 +18,8 @@ final class Locations {
         this.surroundings = surroundings;
     }
 
-    /// Configuration directories of the user: the one of today's client first, then those of older
-    /// ones and of the snap. `INCUS_CONF` or `LXD_CONF` replaces them all.
+    /// Returns the user's configuration directories: that of the current client first, then those
+    /// of older versions and of the snap. `INCUS_CONF` or `LXD_CONF` replaces them all.
     List<Path> userDirectories() {
         var own = surroundings.variable(client.variable("CONF"));
         if (own.isPresent()) {
@@ -37,7 +37,7 @@ final class Locations {
         };
     }
 
-    /// What the machine's admin set up for everybody.
+    /// Returns the system-wide configuration directory.
     Path globalDirectory() {
         var stock = client == StockClient.INCUS ? "etc/incus" : "etc/lxd";
         return surroundings
@@ -78,7 +78,7 @@ final class Locations {
         };
     }
 
-    /// As Incus has it since 7.2.
+    /// Returns the platform-specific configuration directory, which Incus uses since 7.2.
     private Path platformDirectory() {
         var home = surroundings.home();
         var base =

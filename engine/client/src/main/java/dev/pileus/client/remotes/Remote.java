@@ -20,11 +20,11 @@ import java.util.Optional;
 ///
 /// @param endpoints where to try, in this order; never empty
 /// @param project the one that the stock client uses there; empty for its default
-/// @param pinned what the server must present; empty when only an authority can vouch for it
-/// @param identity the key pair that the stock client shows there, not read yet; empty for sockets
-///   and when there is none
+/// @param pinned the expected server certificate; empty to validate against the system's CAs
+/// @param identity the files of the client certificate and key, not read yet; empty for sockets and
+///   when there are none
 /// @param isDefault whether the stock client uses it when no remote is named
-/// @param source the file that says so; for a found socket the socket itself
+/// @param source the file that defines the remote; for a discovered socket, the socket itself
 public record Remote(
         String name,
         StockClient client,
@@ -39,7 +39,7 @@ public record Remote(
         endpoints = List.copyOf(endpoints);
     }
 
-    /// How the stock client proves who it is.
+    /// How the stock client authenticates.
     public enum Authentication {
         /// By a client certificate, or by being allowed to open the socket.
         CERTIFICATE,
@@ -47,7 +47,7 @@ public record Remote(
         SINGLE_SIGN_ON
     }
 
-    /// How to connect as the stock client does.
+    /// Returns the settings for connecting as the stock client does, loading its key pair.
     ///
     /// @throws IdentityException when the key pair cannot be used, e.g. for want of a passphrase
     public ClientSettings settings() throws IdentityException {
@@ -59,10 +59,11 @@ public record Remote(
                 endpoints, trust, identity.isPresent() ? identity.get().load() : null);
     }
 
-    /// Has the stock client expect another certificate of this remote from now on: the only file of
-    /// its own that is ever written. What it expected before is kept beside it.
+    /// Replaces the server certificate that the stock client pins for this remote, keeping the old
+    /// one as `NAME.crt.before`. This is the only write to a stock client's configuration.
     ///
     /// @return the copy of the old file
+    /// @throws IOException also if the remote has no pinned certificate beside its `config.yml`
     public Path repin(X509Certificate certificate) throws IOException {
         var directory = source.toAbsolutePath().resolveSibling("servercerts");
         var file = directory.resolve(name + ".crt").normalize();

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 final class RemoteFinder {
     private static final String LOCAL = "local";
 
-    /// The protocols of servers; the others are those of image servers.
+    /// The protocols of Incus and LXD servers; any other marks an image server.
     private static final Set<String> PROTOCOLS = Set.of("", "incus", "lxd");
 
     private final StockClient client;
@@ -126,7 +126,7 @@ final class RemoteFinder {
         return rotated.stream().flatMap(address -> endpoint(address).stream()).distinct().toList();
     }
 
-    /// Empty for the local server on a machine that has none.
+    /// Parses an address; empty for the default unix socket if this machine has none.
     private Optional<Endpoint> endpoint(String address) {
         return address.equals("unix://") || address.equals("unix:")
                 ? locations.socket().map(Endpoint.Unix::new)
@@ -150,15 +150,15 @@ final class RemoteFinder {
         }
     }
 
-    /// The same remote in several files, e.g. of an older version of the client.
+    /// Detects a remote already found in another file, e.g. of an older version of the client.
     private boolean isKnown(String name, List<Endpoint> endpoints) {
         return remotes.stream()
                 .anyMatch(remote ->
                         remote.name().equals(name) && remote.endpoints().equals(endpoints));
     }
 
-    /// The certificates and keys beside a `config.yml`; for one that everybody uses, the user's own
-    /// ones count as well.
+    /// Finds the certificates and keys beside a `config.yml`. For the system-wide one, the user's
+    /// directories are searched as well.
     static final class RemoteCertificates {
         private final StockClient client;
         private final List<Path> directories;
@@ -172,7 +172,7 @@ final class RemoteFinder {
                                     .toList();
         }
 
-        /// What the server must present, if the stock client remembers that.
+        /// Returns the server certificate that the stock client has pinned, if any.
         Optional<X509Certificate> pin(String remote, Consumer<ConfigProblem> problems) {
             return directories.stream()
                     .flatMap(dir -> fileFor(remote, dir.resolve("servercerts"), ".crt").stream())
@@ -181,7 +181,8 @@ final class RemoteFinder {
                     .flatMap(file -> read(file, problems));
         }
 
-        /// A pair of its own (only `incus` knows those) wins over the common one.
+        /// Returns the client key pair, preferring a per-remote one (`incus` only) over the common
+        /// one.
         Optional<IdentityFiles> identity(String remote) {
             var own =
                     client == StockClient.INCUS
@@ -198,7 +199,7 @@ final class RemoteFinder {
                     .map(file -> IdentityFiles.named(certificates, remote));
         }
 
-        /// Empty for names that would lead out of the directory.
+        /// Returns the file for a remote; empty if its name would escape the directory.
         private static Optional<Path> fileFor(String remote, Path directory, String suffix) {
             var file = directory.resolve(remote + suffix).normalize();
             return directory.normalize().equals(file.getParent())

@@ -1,6 +1,6 @@
 package dev.pileus.client.remotes;
 
-/// Whose remotes they are.
+/// The command-line clients of Incus and LXD, whose remotes are read.
 public enum StockClient {
     INCUS("incus", "INCUS", "INCUS_REMOTE"),
     LXC("lxc", "LXD", "LXC_REMOTE");

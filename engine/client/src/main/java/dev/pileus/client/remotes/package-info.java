@@ -1,5 +1,5 @@
-/// Reads the remotes of the stock clients `incus` and `lxc`: where servers are, as whom to connect,
-/// what they should present. Never writes.
+/// Reads the remotes of the stock clients `incus` and `lxc`: server addresses, client identities
+/// and pinned certificates. Writes only in `Remote.repin`.
 @NullMarked
 package dev.pileus.client.remotes;
 
