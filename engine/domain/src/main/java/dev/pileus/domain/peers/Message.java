@@ -4,24 +4,26 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 
-/// What one member asks of another: a record beside the feature that answers it, carried as JSON.
+/// A request from one cluster member to another, sent as JSON. Each message is a record declared
+/// next to the feature that handles it.
 ///
-/// @param <A> the answer: [Done] where there is nothing to tell, [Content] for a stream
+/// @param <A> the response type: [Done] for an empty response, [Content] for a stream
 public interface Message<A> {
-    /// For what people wait for: better without some members than late.
+    /// The timeout for queries that a user waits for, where a partial result is better than a late
+    /// one.
     Duration GLANCE = Duration.ofSeconds(5);
 
     Class<A> answer();
 
-    /// How long the other member may need for the answer.
+    /// Returns how long the sender waits for the response; 30 seconds by default.
     default Duration timeout() {
         return Duration.ofSeconds(30);
     }
 
-    /// It is done.
+    /// An empty response that reports success.
     record Done() {}
 
-    /// Writes a stream.
+    /// A response that is streamed as raw bytes.
     @FunctionalInterface
     interface Content {
         void writeTo(OutputStream output) throws IOException;

@@ -7,17 +7,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// What this member does when others ask: one handler for each kind of [Message]. Safe for use by
-/// many threads.
+/// Dispatches messages from other members to one handler per [Message] type. Safe for use by many
+/// threads.
 public final class MessageHandlers {
     private final Map<String, Entry<?>> entries = new ConcurrentHashMap<>();
 
-    /// Answers one kind of message. Refusals are [ApiException]s.
+    /// Handles one message type. Errors for the sender are thrown as [ApiException]s.
     @FunctionalInterface
     public interface Handler<M, A> {
-        /// Does what was asked.
+        /// Handles the message and returns the response.
         ///
-        /// @param stream what was sent along; may be empty
+        /// @param stream the data sent with the message; may be empty
         A answer(M message, InputStream stream) throws IOException, InterruptedException;
     }
 
@@ -27,25 +27,26 @@ public final class MessageHandlers {
         }
     }
 
-    /// What a kind of message is called on its way, such as `IncomingCopies.Receive`.
+    /// Returns the wire name of a message type, such as `IncomingCopies.Receive`.
     public static String name(Class<?> type) {
         return type.getName().substring(type.getPackageName().length() + 1).replace('$', '.');
     }
 
-    /// Adds a handler.
+    /// Registers the handler for a message type, replacing any earlier one.
     public <A, M extends Message<A>> MessageHandlers on(Class<M> type, Handler<M, A> handler) {
         entries.put(name(type), new Entry<>(type, handler));
         return this;
     }
 
-    /// How a message of that name is read; empty when nobody answers such messages.
+    /// Returns the message type with this wire name; empty if no handler is registered for it.
     public Optional<Class<?>> type(String name) {
         return Optional.ofNullable(entries.get(name)).map(Entry::type);
     }
 
-    /// Answers a message.
+    /// Passes a message to its handler and returns the response.
     ///
-    /// @param stream what was sent along; may be empty
+    /// @param stream the data sent with the message; may be empty
+    /// @throws ApiException 404 if no handler is registered for the message's type
     public Object answer(Object message, InputStream stream)
             throws IOException, InterruptedException {
         var entry = entries.get(name(message.getClass()));

@@ -13,22 +13,22 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.slf4j.LoggerFactory;
 
-/// The other members of the cluster. Whatever one of them refuses, or cannot do because it is not
-/// reached, is a [dev.pileus.api.ApiException]. Safe for use by many threads.
+/// Sends messages to the other cluster members. Error responses and unreachable members are
+/// reported as [dev.pileus.api.ApiException]. Safe for use by many threads.
 public interface Peers {
-    /// Those that are online, in the order in which they came.
+    /// Returns the other online members in join order.
     List<Member> online();
 
-    /// Whether somebody listens at a member's address, perhaps without giving heartbeats.
+    /// Returns whether a server responds at the member's address, regardless of its heartbeats.
     boolean answers(RemoteMember member);
 
-    /// Asks, and waits for the answer.
+    /// Sends a message and waits for the response.
     <A> A ask(RemoteMember member, Message<A> message);
 
-    /// Asks several members at once. Whoever hangs delays the others for no longer than the
-    /// message's time limit.
+    /// Sends a message to several members in parallel. A member that hangs delays the result by at
+    /// most the message's timeout.
     ///
-    /// @return the answers by member id; those that refuse or are not reached are left out
+    /// @return the responses by member id, omitting members that fail or are unreachable
     default <A> Map<Long, A> askAll(
             Collection<? extends RemoteMember> members, Message<A> message) {
         return Parallel.map(members, member -> tryToAsk(member, message)).stream()
@@ -46,10 +46,10 @@ public interface Peers {
         }
     }
 
-    /// Asks for a stream.
+    /// Sends a message whose response is a stream.
     ///
-    /// @param reader reads it to its end
-    /// @return false when that member has no such thing
+    /// @param reader consumes the whole stream
+    /// @return false if the member responds with 404
     boolean fetch(RemoteMember member, Message<Message.Content> message, Reader reader);
 
     /// Sends a stream along with a message.
@@ -58,18 +58,18 @@ public interface Peers {
     <A> A send(RemoteMember member, Message<A> message, InputStream stream)
             throws IOException, InterruptedException;
 
-    /// Who reads a stream.
+    /// Consumes a streamed response.
     @FunctionalInterface
     interface Reader {
         void read(InputStream stream) throws IOException;
     }
 
-    /// A server without other members.
+    /// Returns the implementation for a standalone server.
     static Peers none() {
         return new NoPeers();
     }
 
-    /// There is nobody to ask.
+    /// Reports no members, and throws `IllegalStateException` on any attempt to send.
     static final class NoPeers implements Peers {
         @Override
         public List<Member> online() {

@@ -1,4 +1,4 @@
-/// How members ask each other: one door for all features.
+/// Messaging between cluster members: one interface that all features use.
 @NullMarked
 package dev.pileus.domain.peers;
 
