@@ -41,9 +41,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Empties this member (contract 11.2). If something fails, what was stopped in vain goes on here,
-/// what has moved stays where it is, and the member is available again: a second evacuation goes on
-/// with the rest, a restore takes back what has moved.
+/// Evacuates this member (contract 11.2). On failure, instances that were stopped but not migrated
+/// are restarted, migrated ones stay on their targets, and the member becomes available again. A
+/// second evacuation then handles the rest, and a restore migrates the others back.
 public final class Evacuation {
     private static final Logger LOG = LoggerFactory.getLogger(Evacuation.class);
 
@@ -60,7 +60,8 @@ public final class Evacuation {
     private final EventHub events;
     private final InstantSource time;
 
-    /// Those that were up when an evacuation took them, and do not run yet, here or elsewhere.
+    /// The ids of instances that an evacuation stopped and that have not been restarted on any
+    /// member.
     private final Set<Long> asleep = ConcurrentHashMap.newKeySet();
 
     public Evacuation(
@@ -89,7 +90,7 @@ public final class Evacuation {
         this.time = time;
     }
 
-    /// @param asked of the whole evacuation
+    /// @param asked the mode requested for the whole evacuation
     void run(InstanceEvacuationMode asked, Progress progress) throws InterruptedException {
         var mode = possible(asked);
         maintenance.beginEvacuation(here.name());
@@ -105,7 +106,7 @@ public final class Evacuation {
                         "cluster-member-evacuated", Urls.of("cluster", "members", here.name())));
     }
 
-    /// Without a majority [#settle] does this later.
+    /// Makes the member available after a failure. Without a quorum, [#settle] does so later.
     private void breakOff(Exception why) {
         try {
             maintenance.available(here.name());
@@ -114,8 +115,8 @@ public final class Evacuation {
         }
     }
 
-    /// Notes what an earlier daemon of this member was in the midst of: it may have carried
-    /// instances away that are to be up, and not have come to say so.
+    /// Recovers from an evacuation interrupted by a daemon restart, which may have migrated running
+    /// instances without starting them on their targets. Queues those for starting.
     void recover() {
         settle();
         database.readLatest(Instances::all).stream()
@@ -125,13 +126,13 @@ public final class Evacuation {
                 .forEach(asleep::add);
     }
 
-    /// The member is in the midst of no evacuation and no restore. To be called while none runs.
+    /// Resets an EVACUATING or RESTORING phase. Must not be called during an evacuation or restore.
     void settle() {
         maintenance.settle(here.name());
     }
 
-    /// Starts those that are to be up. To be called now and then: members that did not answer come
-    /// back, and so does a majority.
+    /// Starts the instances that an evacuation stopped and that should be running. Called
+    /// periodically, to retry once unreachable members or the quorum are back.
     void startPending() throws InterruptedException {
         var silent = new HashSet<Long>();
         for (var id : List.copyOf(asleep)) {
@@ -162,8 +163,8 @@ public final class Evacuation {
                         || instance.ownSetting(Instance.EVACUATE_ORIGIN).equals(here.name()));
     }
 
-    /// What an evacuation has stopped stays so until the member is restored; one that was broken
-    /// off has stopped it in vain.
+    /// Restarts a local instance if the evacuation was aborted; on an evacuated member it stays
+    /// stopped until the restore. Returns false while an evacuation or restore is in progress.
     private boolean startedHere(StoredInstance instance) throws InterruptedException {
         var phase = database.readLatest(reader -> MembersReader.known(reader, here.id()).phase());
         if (phase == MemberPhase.CREATED) {
@@ -182,13 +183,14 @@ public final class Evacuation {
             peers.ask(member(instance.member()), new InstanceStart(instance.id()));
             return true;
         } catch (ApiException e) {
-            // tried again every few seconds, for as long as that member is down
+            // debug level, as this is retried every few seconds while that member is down
             LOG.debug("Has {} started later: {}", instance.url(), e.text());
             return false;
         }
     }
 
-    /// Who is alone cannot move anything.
+    /// Returns the effective mode. A single-member cluster cannot migrate: AUTO becomes STOP, and
+    /// the migrating modes fail with 400.
     private InstanceEvacuationMode possible(InstanceEvacuationMode asked) {
         if (database.read(MembersReader::accepted).size() > 1) {
             return asked;
@@ -202,7 +204,7 @@ public final class Evacuation {
         return asked == InstanceEvacuationMode.AUTO ? InstanceEvacuationMode.STOP : asked;
     }
 
-    /// Looks again until nobody is found: somebody may have been on the way here.
+    /// Plans again until no instance is left, since one may arrive during the evacuation.
     private void empty(InstanceEvacuationMode mode, EvacuationReport report)
             throws InterruptedException {
         var handled = new HashSet<Long>();
@@ -247,13 +249,14 @@ public final class Evacuation {
                         report.failed(now.get(), whereabouts(now.get()), e);
                     }
                 });
-        // not held any more: its new member may be sending it back, and wait for this one
+        // outside the instance lock: the target may be migrating it back and need that lock
         if (carried.get() && step.decision() instanceof EvacuationDecision.Moved(var target)) {
             startThere(instance, target, report);
         }
     }
 
-    /// The answer to the last change may have been lost.
+    /// Describes the instance's location for the report. Reads it from the database, since a failed
+    /// migration may have been committed with only its response lost.
     private String whereabouts(StoredInstance instance) {
         try {
             var now = database.readLatest(reader -> Instances.find(reader, instance.id()));
@@ -270,7 +273,7 @@ public final class Evacuation {
         return Instances.find(reader, instance.id()).filter(now -> now.member() == here.id());
     }
 
-    /// @return whether it is to be started where it has moved to
+    /// @return whether the instance was migrated and must be started on its target
     private boolean take(
             Held held,
             StoredInstance instance,
@@ -312,14 +315,14 @@ public final class Evacuation {
     private boolean move(
             Held held, StoredInstance instance, PlacementCandidate target, EvacuationReport report)
             throws InterruptedException {
-        // an earlier evacuation may have stopped it, and broken off
+        // also true if an earlier, aborted evacuation stopped it
         var shallBeUp = power.shallBeUp(instance);
         stop(held, instance, false, report);
         try {
             carry(held, instance, target.id(), report);
         } catch (RuntimeException | InterruptedException e) {
             if (shallBeUp) {
-                // it may have moved all the same
+                // the migration may have been committed despite the error
                 asleep.add(instance.id());
             }
             resume(held, shallBeUp, e);
@@ -331,7 +334,7 @@ public final class Evacuation {
     private void startThere(
             StoredInstance instance, PlacementCandidate target, EvacuationReport report) {
         report.starting(instance);
-        // whoever reads the report decides about one that does not start
+        // a failed start is reported to the user, not retried
         asleep.remove(instance.id());
         try {
             peers.ask(member(target.id()), new InstanceStart(instance.id()));

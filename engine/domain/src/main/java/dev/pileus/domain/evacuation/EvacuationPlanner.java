@@ -22,15 +22,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Decides what becomes of the instances of a member, all at once, so that each knows of the places
-/// which the others take: [InstanceEvacuationMode] says what is done, this where to.
+/// Plans the evacuation of all instances of a member at once, so that each placement counts the
+/// earlier ones. [InstanceEvacuationMode] selects the action; this class selects the target.
 final class EvacuationPlanner {
     private EvacuationPlanner() {}
 
-    /// Plans.
+    /// Returns one step per instance.
     ///
-    /// @param candidates all members, in the order that decides between equals
-    /// @param asked of the whole evacuation
+    /// @param candidates all members, in tie-breaking order
+    /// @param asked the mode requested for the whole evacuation
     static List<EvacuationStep> of(
             List<EvacuatedInstance> evacuated,
             List<PlacementCandidate> candidates,
@@ -64,23 +64,23 @@ final class EvacuationPlanner {
         return new EvacuationDecision.Moved(target.get());
     }
 
-    /// A piece of an evacuation.
+    /// The planned action for one instance.
     record EvacuationStep(StoredInstance instance, EvacuationDecision decision) {}
 
-    /// What becomes of an instance whose member is evacuated.
+    /// The action to take on an instance whose member is evacuated.
     sealed interface EvacuationDecision {
-        /// It is down, and stays where it is.
+        /// The instance is already stopped and stays on its member.
         record LeftAlone() implements EvacuationDecision {}
 
-        /// It is stopped, and stays where it is.
+        /// The instance is stopped and stays on its member.
         ///
-        /// @param forced without asking its init
+        /// @param forced whether it is killed instead of shut down cleanly
         record Stopped(boolean forced) implements EvacuationDecision {}
 
-        /// It goes to another member, and runs there if it runs now.
+        /// The instance is migrated, and started on the target if it was running.
         record Moved(PlacementCandidate target) implements EvacuationDecision {}
 
-        /// It should go, and no other member can take it: it is stopped, and stays.
+        /// The instance should migrate but has no eligible target, so it is stopped in place.
         record Stranded() implements EvacuationDecision {}
     }
 
@@ -89,10 +89,10 @@ final class EvacuationPlanner {
     enum InstanceEvacuationMode {
         AUTO("auto"),
         MIGRATE("migrate"),
-        /// Containers cannot move while they run: they are stopped for it, as with [#MIGRATE].
+        /// Behaves as [#MIGRATE], since running containers cannot be migrated.
         LIVE_MIGRATE("live-migrate"),
         STOP("stop"),
-        /// Containers have no state to be kept: as [#STOP].
+        /// Behaves as [#STOP], since the runtime state of containers cannot be saved.
         STATEFUL_STOP("stateful-stop"),
         FORCE_STOP("force-stop");
 
@@ -110,9 +110,9 @@ final class EvacuationPlanner {
             return this == MIGRATE || this == LIVE_MIGRATE;
         }
 
-        /// Nothing said is [#AUTO].
+        /// Parses a mode; the empty string means [#AUTO].
         ///
-        /// @throws ApiException 400
+        /// @throws ApiException 400 if the mode is unknown
         static InstanceEvacuationMode of(String word) {
             return Arrays.stream(values())
                     .filter(mode -> mode.word.equals(word) || (word.isEmpty() && mode == AUTO))
@@ -130,10 +130,11 @@ final class EvacuationPlanner {
                     .collect(Collectors.joining(" "));
         }
 
-        /// What happens to an instance that can move or not.
+        /// Resolves the mode for one instance. The requested mode overrides the instance's; if both
+        /// are AUTO, a movable instance is migrated and any other is stopped.
         ///
-        /// @param asked of the whole evacuation
-        /// @param own of the instance
+        /// @param asked the mode requested for the whole evacuation
+        /// @param own the instance's `cluster.evacuate`
         static InstanceEvacuationMode of(
                 InstanceEvacuationMode asked, InstanceEvacuationMode own, boolean movable) {
             var wanted = asked == AUTO ? own : asked;
@@ -144,9 +145,9 @@ final class EvacuationPlanner {
         }
     }
 
-    /// Finds the instances of this member, with what an evacuation has to know of them.
+    /// Loads this member's instances with their power state, mobility and placement constraints.
     record EvacuatedInstances(ThisMember here, InstanceRunner power) {
-        /// @param handled those that are left out, by id
+        /// @param handled the ids of instances to skip
         List<EvacuatedInstance> of(Reader reader, Set<Long> handled) {
             var networks = ProjectNetworks.names(reader);
             return Instances.on(reader, here.id()).stream()
@@ -178,18 +179,18 @@ final class EvacuationPlanner {
 
         /// An instance of a member that is to be evacuated.
         ///
-        /// @param up whether there is anything to stop
-        /// @param movable whether its devices are there on other members as well
-        /// @param need of the member that takes it
+        /// @param up whether it is up and needs stopping
+        /// @param movable whether its devices are also available on other members
+        /// @param need the constraints on its target member
         record EvacuatedInstance(
                 StoredInstance instance, boolean up, boolean movable, PlacementNeeds need) {}
 
-        /// Tells whether the devices of an instance are on other members as well.
+        /// Determines whether all devices of an instance are also available on other members.
         static final class DeviceMobility {
             private DeviceMobility() {}
 
-            /// @param devices name to keys
-            /// @param networks that all members have
+            /// @param devices the configuration of each device, by device name
+            /// @param networks the names of the networks that exist on all members
             static boolean of(Map<String, Map<String, String>> devices, Set<String> networks) {
                 return devices.values().stream().allMatch(device -> isEverywhere(device, networks));
             }
@@ -197,9 +198,8 @@ final class EvacuationPlanner {
             private static boolean isEverywhere(Map<String, String> device, Set<String> networks) {
                 return switch (device.getOrDefault("type", "")) {
                     case "none", "tpm" -> true;
-                    // the files of the root move along; other disks are on this host's pools or in
-                    // its
-                    // folders
+                    // the root disk migrates with the instance; a disk with a source is a local
+                    // volume or host path
                     case "disk" -> device.getOrDefault("source", "").isEmpty();
                     case "nic" -> isEverywhereNic(device, networks);
                     default -> false;

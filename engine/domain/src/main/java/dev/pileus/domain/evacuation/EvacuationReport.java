@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/// Tells how an evacuation or a restore goes, in the stock servers' words, and what came of it.
-/// Safe for use by many threads.
+/// Reports the progress of an evacuation or restore with the same texts as LXD and Incus, and
+/// collects its failures. Safe for use by many threads.
 final class EvacuationReport {
-    /// The key of restores, too.
+    /// The key in the operation's metadata, also used for restores.
     private static final String STEP = "evacuation_progress";
 
     private final Progress progress;
@@ -24,12 +24,12 @@ final class EvacuationReport {
         this.progress = progress;
     }
 
-    /// So many more instances are to be handled.
+    /// Adds to the total number of instances to handle.
     synchronized void expect(int instances) {
         all += instances;
     }
 
-    /// One has been handled, whatever came of it.
+    /// Counts one instance as handled, successfully or not, and updates the percentage.
     synchronized void done() {
         done++;
         var percent = all == 0 ? 100 : done * 100 / all;
@@ -58,7 +58,7 @@ final class EvacuationReport {
         return "\"%s\" in project \"%s\"".formatted(instance.name(), instance.project());
     }
 
-    /// It went otherwise than one may have expected, but is no failure.
+    /// Records an outcome that may be unexpected but is not a failure.
     ///
     /// @param what such as `stays on "m1"`
     void note(StoredInstance instance, String what) {
@@ -71,7 +71,7 @@ final class EvacuationReport {
         failures.add(line(instance, where, why));
     }
 
-    /// It is where it belongs, but does not run.
+    /// Records an instance that is on the right member but failed to start.
     void notStarted(StoredInstance instance, String where, RuntimeException why) {
         notStarted.add(line(instance, where, why));
     }
@@ -81,12 +81,12 @@ final class EvacuationReport {
         return "%s %s: %s".formatted(words(instance), where, reason);
     }
 
-    /// @throws ApiException 500 saying which instance is where, if something has failed
+    /// @throws ApiException 500 listing each failed instance and its location, if there are any
     void demandSuccess(String what) {
         demandNone(failures, what);
     }
 
-    /// @throws ApiException 500 saying which instance does not run
+    /// @throws ApiException 500 listing the instances that failed to start, if there are any
     void demandStarted(String what) {
         demandNone(notStarted, what);
     }

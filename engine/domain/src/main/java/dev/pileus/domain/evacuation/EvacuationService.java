@@ -14,8 +14,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Evacuates and restores this member, when people ask for it (contract 11.1). Refusals are
-/// [ApiException]s. Safe for use by many threads.
+/// Evacuates and restores this member on request (contract 11.1). Invalid requests fail with
+/// [ApiException]. Safe for use by many threads.
 public final class EvacuationService {
     private static final Logger LOG = LoggerFactory.getLogger(EvacuationService.class);
 
@@ -34,16 +34,16 @@ public final class EvacuationService {
         this.restoration = restoration;
     }
 
-    /// Ends what an earlier daemon of this member was in the midst of; nothing begins before. To be
-    /// called at the start, until it does not throw.
+    /// Recovers from an evacuation or restore interrupted by a daemon restart; new ones wait for
+    /// this. Must be called at startup, and retried until it succeeds.
     public void recover() {
         evacuation.recover();
         recovered.countDown();
         goOn();
     }
 
-    /// Goes on with what could not be ended: by a majority that was lost, or by members that did
-    /// not answer. To be called now and then; returns at once, since they may hang.
+    /// Retries work left unfinished by a lost quorum or unreachable members. Called periodically;
+    /// runs in the background, since those members may hang.
     public void goOn() {
         if (starting.compareAndSet(false, true)) {
             Thread.ofVirtual().name("broken-off-evacuations").start(this::goOnHere);
@@ -69,7 +69,9 @@ public final class EvacuationService {
         }
     }
 
-    /// Begins what is asked for, in the background.
+    /// Starts an evacuation or restore as a background operation.
+    ///
+    /// @throws ApiException 400 if the action or mode is unknown
     public Operation begin(MemberStateChange change) {
         return switch (change.action()) {
             case "evacuate" -> evacuate(InstanceEvacuationMode.of(change.mode()));

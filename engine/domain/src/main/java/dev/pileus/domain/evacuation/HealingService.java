@@ -26,9 +26,9 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Puts members into maintenance that have been silent for longer than `cluster.healing_threshold`
-/// (contract 11.4). Only instances on storage that members share could go on elsewhere; this server
-/// has no such storage, so all of them stay, files and rows, and come back with their member.
+/// Marks members as evacuated that have been offline for longer than `cluster.healing_threshold`
+/// (contract 11.4). Only instances on shared storage could restart elsewhere, and this server has
+/// none, so all instances keep their files and database rows and return with their member.
 public final class HealingService {
     private static final Logger LOG = LoggerFactory.getLogger(HealingService.class);
     private static final Duration PAUSE = Duration.ofMinutes(1);
@@ -69,8 +69,8 @@ public final class HealingService {
         this.looked = time.instant();
     }
 
-    /// Looks for members to be healed, once a minute. For the leader, in each of its rounds; by one
-    /// thread.
+    /// Checks for members to heal, at most once a minute. Called by the leader in each heartbeat
+    /// round, from a single thread.
     public void heal() {
         var threshold = threshold();
         var now = time.instant();
@@ -85,7 +85,8 @@ public final class HealingService {
                 .forEach(this::heal);
     }
 
-    /// Never before the member counts as offline; zero: never at all.
+    /// Returns the healing threshold, raised to the offline threshold if lower; zero disables
+    /// healing.
     private Duration threshold() {
         var seconds = settings.number("cluster.healing_threshold");
         return seconds <= 0

@@ -20,8 +20,8 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/// What a member does for others that are evacuated or restored: it starts what it has taken in,
-/// and sends it home.
+/// Handles the target's side of an evacuation: starts the instances that were migrated to this
+/// member, and migrates them back on restore.
 public final class ReceivingMember {
     private final Database database;
     private final ThisMember here;
@@ -45,7 +45,9 @@ public final class ReceivingMember {
         this.time = time;
     }
 
-    /// Starts an instance that lives here, unless it is up.
+    /// Starts a local instance unless it is already up.
+    ///
+    /// @throws ApiException 404 if the instance is not on this member
     public void start(long instance) throws InterruptedException {
         work.alone(
                 instance,
@@ -57,9 +59,10 @@ public final class ReceivingMember {
                 });
     }
 
-    /// Stops an instance and carries it to the member that it was evacuated from.
+    /// Stops an instance and migrates it back to the member that it was evacuated from.
     ///
-    /// @return whether it shall be up at home
+    /// @return whether the instance must be started there
+    /// @throws ApiException 404 if the instance is not on this member
     public boolean sendHome(long instance) throws InterruptedException {
         var shallBeUp = new AtomicBoolean();
         work.alone(
@@ -86,7 +89,7 @@ public final class ReceivingMember {
         return shallBeUp.get();
     }
 
-    /// Asks a member to send an instance home that it took in.
+    /// Requests that a member migrate an evacuated instance back to its original member.
     public record Return(long instance) implements Message<Returned> {
         @Override
         public Class<Returned> answer() {
@@ -99,12 +102,13 @@ public final class ReceivingMember {
         }
     }
 
-    /// It lives at home again.
+    /// Confirms that the instance is back on its original member.
     ///
-    /// @param shallBeUp there
+    /// @param shallBeUp whether it must be started there
     public record Returned(boolean shallBeUp) {}
 
-    /// Stops an instance for a while; one that is down is left alone.
+    /// Shuts an instance down and records that it should be restarted; does nothing if it is
+    /// stopped.
     void stop(Held held, StoredInstance instance) throws InterruptedException {
         if (power.power(instance).isUp()) {
             power.end(held, instance, InstanceSupervisor.timeout(instance));
@@ -112,20 +116,21 @@ public final class ReceivingMember {
         }
     }
 
-    /// Ends it without asking.
+    /// Kills an instance and records that it should be restarted.
     void kill(Held held, StoredInstance instance) {
         power.kill(held, instance);
         power.stoppedForAWhile(held, instance);
     }
 
-    /// Lets an instance go on that was stopped in vain, as long as it lives here.
+    /// Restarts an instance that was stopped for a failed migration; 404 if it has left this
+    /// member.
     void resume(Held held, boolean shallBeUp) {
         if (shallBeUp) {
             power.start(held, here(held.row()));
         }
     }
 
-    /// @throws ApiException 404 unless it lives here
+    /// @throws ApiException 404 if the instance is not on this member or is still being created
     StoredInstance here(long instance) {
         return database.readLatest(reader -> Instances.find(reader, instance))
                 .filter(found -> found.member() == here.id() && found.whole())

@@ -18,9 +18,9 @@ import dev.pileus.domain.operations.Progress;
 import dev.pileus.domain.peers.Peers;
 import java.util.List;
 
-/// Fills this member again after its evacuation (contract 11.3). If an instance does not come back,
-/// the member stays evacuated, and what was done is done: a second restore goes on with the rest.
-/// One that is here and does not start keeps nobody else from working.
+/// Restores this member after an evacuation (contract 11.3). If an instance cannot be migrated
+/// back, the member stays evacuated and nothing is rolled back: a second restore handles the rest.
+/// An instance that fails to start fails the operation, but the member still becomes available.
 public final class Restoration {
     private final Database database;
     private final ThisMember here;
@@ -47,7 +47,8 @@ public final class Restoration {
         this.events = events;
     }
 
-    /// @param skip whether instances stay as they are and where they are
+    /// @param skip whether to change only the member's state, without starting or migrating
+    ///   instances
     void run(boolean skip, Progress progress) throws InterruptedException {
         maintenance.beginRestore(here.name(), !displaced().isEmpty());
         var report = new EvacuationReport(progress);
@@ -107,7 +108,7 @@ public final class Restoration {
         }
     }
 
-    /// It may have arrived although nobody could say so.
+    /// Rereads the instance's location, since it may have arrived although the request failed.
     private String place(StoredInstance instance) {
         return database.read(reader -> Instances.find(reader, instance.id()))
                 .map(StoredInstance::location)
@@ -124,7 +125,7 @@ public final class Restoration {
         }
     }
 
-    /// Those that live elsewhere because this member was evacuated.
+    /// Returns the instances that were evacuated from this member and are still on other members.
     private List<StoredInstance> displaced() {
         return database.readLatest(Instances::all).stream()
                 .filter(instance -> instance.member() != here.id())

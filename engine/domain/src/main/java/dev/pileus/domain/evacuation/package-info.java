@@ -1,5 +1,4 @@
-/// Maintenance: members are emptied and filled again, and what to do about those that are lost
-/// (contract 11).
+/// Evacuation and restore of cluster members, and healing of offline ones (contract 11).
 @NullMarked
 package dev.pileus.domain.evacuation;
 
