@@ -25,7 +25,7 @@ final class CopiesRepository {
                 .list(CopiesRepository::copy);
     }
 
-    /// What moves from a member bring to others.
+    /// Returns the copies that migrations from this member are still sending to other members.
     static List<InstanceCopy> sentBy(Reader reader, long member) {
         return reader.select(
                         COPIES
@@ -45,7 +45,7 @@ final class CopiesRepository {
                 row.flag("arriving"));
     }
 
-    /// A new one, in the place of any earlier one.
+    /// Inserts a copy, replacing any earlier one of that instance on that member.
     static Batch insert(InstanceCopy copy) {
         return Batch.builder()
                 .run(
@@ -67,7 +67,8 @@ final class CopiesRepository {
                 .build();
     }
 
-    /// It is the instance from now on; nothing happens unless it is still expected.
+    /// Deletes the row of a copy that becomes the instance; the batch fails unless it is still
+    /// arriving.
     static Batch accept(InstanceCopy copy) {
         return Batch.builder()
                 .one(
@@ -77,7 +78,7 @@ final class CopiesRepository {
                 .build();
     }
 
-    /// It will never be the instance.
+    /// Marks a copy as stale, so that it can never become the instance.
     static Batch condemn(InstanceCopy copy) {
         return Batch.builder()
                 .run(
@@ -87,7 +88,7 @@ final class CopiesRepository {
                 .build();
     }
 
-    /// Its files are gone.
+    /// Deletes the row of a stale copy once its files are deleted.
     static Batch forget(InstanceCopy copy) {
         return Batch.builder()
                 .run(
@@ -97,14 +98,14 @@ final class CopiesRepository {
                 .build();
     }
 
-    /// The files of an instance on a member where it does not live: not yet, or no longer.
+    /// The files of an instance on a member other than its location, before or after a migration.
     ///
-    /// @param instance its row in `instances`, which may be gone
-    /// @param member where the files are
-    /// @param attempt the move that it comes from
-    /// @param handle what the files are called there
-    /// @param arriving whether the instance is about to live there; otherwise they are to be taken
-    ///   away
+    /// @param instance the id of its row in `instances`, which may have been deleted
+    /// @param member the id of the member that stores the files
+    /// @param attempt the id of the migration that created the copy
+    /// @param handle the name under which the files are stored
+    /// @param arriving true while the copy is being received; false if it is stale and to be
+    ///   deleted
     record InstanceCopy(
             long instance,
             long member,
@@ -112,7 +113,8 @@ final class CopiesRepository {
             String pool,
             String handle,
             boolean arriving) {
-        /// What is left where the instance was, once it lives where this copy is.
+        /// Returns the stale copy that remains on the source member once this migration is
+        /// committed.
         InstanceCopy leftOn(long home) {
             return new InstanceCopy(instance, home, attempt, pool, handle, false);
         }

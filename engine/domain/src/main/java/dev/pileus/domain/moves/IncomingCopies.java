@@ -21,7 +21,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Takes in what other members send: copies that are not instances yet.
+/// Receives the files of instances that other members are migrating to this one.
 public final class IncomingCopies {
     private static final Pattern SNAPSHOT = Pattern.compile("[^/\\s.][^/\\s]*");
 
@@ -49,17 +49,17 @@ public final class IncomingCopies {
         this.streams = streams;
     }
 
-    /// Receives a folder. When this returns, all of it lies safely on the disk.
+    /// Receives the directory of an instance or snapshot, and returns once it is durable on disk.
     ///
-    /// @param snapshot empty for the instance itself, which comes first
-    /// @throws ApiException 404 when no such move is under way, or no longer
+    /// @param snapshot the snapshot's name; empty for the instance itself, which is sent first
+    /// @throws ApiException 404 if the migration is unknown or was aborted
     public void receive(String attempt, String snapshot, InputStream stream)
             throws InterruptedException {
         var expected = expected(attempt);
         work.alone(
                 expected.instance(),
                 _ -> {
-                    // it may have been given up in the meantime
+                    // the migration may have been aborted while this waited for the lock
                     var copy = expected(attempt);
                     unpack(stream, place(copy, snapshot));
                 });
@@ -74,18 +74,18 @@ public final class IncomingCopies {
         }
     }
 
-    /// The other member reads the answer only when it could send everything.
+    /// Drains the stream, since the sender reads the response only after sending the whole body.
     private static void readOn(InputStream stream) {
         try {
             stream.transferTo(OutputStream.nullOutputStream());
         } catch (IOException gone) {
-            // it sends nothing more, and hears nothing
+            // the sender has disconnected and cannot receive the error
         }
     }
 
-    /// Sends a folder of an instance to where it will live.
+    /// Sends the directory of an instance or snapshot to the migration's target.
     ///
-    /// @param snapshot empty for the instance itself, which comes first
+    /// @param snapshot the snapshot's name; empty for the instance itself, which is sent first
     public record Receive(String attempt, String snapshot) implements Message<Done> {
         @Override
         public Class<Done> answer() {
@@ -93,7 +93,7 @@ public final class IncomingCopies {
         }
     }
 
-    /// Puts the files of an instance in their place that lives here now.
+    /// Moves the received files to their final paths, if the instance is located on this member.
     public void settle(long instance) throws InterruptedException {
         work.alone(
                 instance,
@@ -111,7 +111,7 @@ public final class IncomingCopies {
                                                 List.of())));
     }
 
-    /// Tells a member that an instance lives there now, whose files it has received.
+    /// Notifies the target that the migration is committed, so that it moves the files into place.
     public record Settled(long instance) implements Message<Done> {
         @Override
         public Class<Done> answer() {
@@ -129,7 +129,8 @@ public final class IncomingCopies {
                 .orElseThrow(() -> new ApiException(404, "No such move is under way"));
     }
 
-    /// Until it lives here it is aside: another instance may have its name on this member.
+    /// Clears and returns a staging path. The final path cannot be used before the commit, since
+    /// another instance on this member may have the same name.
     private Path place(InstanceCopy copy, String snapshot) {
         var volume = volume(copy.pool(), copy.handle());
         if (snapshot.isEmpty()) {

@@ -33,7 +33,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Carries instances of this member that are down to other members. Safe for use by many threads.
+/// Migrates stopped instances from this member to others. Safe for use by many threads.
 public final class InstanceMigration {
     private static final Logger LOG = LoggerFactory.getLogger(InstanceMigration.class);
 
@@ -74,11 +74,15 @@ public final class InstanceMigration {
         this.ids = ids;
     }
 
-    /// Carries an instance. When this returns, it lives there; when it throws, it lives here,
-    /// unless the database could not be asked any more.
+    /// Migrates an instance. On return it is located on the target. After an exception it is still
+    /// on this member, unless the database became unreachable, which leaves the outcome unknown.
     ///
-    /// @param phase that the target has to be in when the instance changes over
-    /// @param keys of its own that change with its home; an empty value removes one
+    /// @param phase the phase that the target must be in at the commit
+    /// @param keys instance configuration keys to set in the same commit; an empty value removes
+    ///   one
+    /// @throws ApiException 400 if the instance is up or the target lacks its storage pool, 403 if
+    ///   the target is in another phase, 404 if the instance is gone or still being created, 500 if
+    ///   the transfer fails
     public void carry(
             Held held,
             StoredInstance instance,
@@ -93,7 +97,7 @@ public final class InstanceMigration {
         carryAsItIs(held, instance, target, phase, keys, progress);
     }
 
-    /// The same with one that is still being made: it becomes whole when it lives there.
+    /// Migrates an instance that may still be being created; the commit completes its creation.
     void carryAsItIs(
             Held held,
             StoredInstance instance,
@@ -110,7 +114,7 @@ public final class InstanceMigration {
         try {
             announce(instance, copy);
             deliver(instance, copy, target, progress);
-            // its name may soon be that of another instance here
+            // frees the paths: after the commit another instance may take its name here
             moves.setAside(held, volumes.of(instance).folders());
             commit(instance, copy, target, phase, keys);
         } catch (RuntimeException | InterruptedException e) {
@@ -129,8 +133,8 @@ public final class InstanceMigration {
                         .with("location", target.name()));
     }
 
-    /// As long as nobody knows where the instance lives, its files stay aside, for
-    /// [dev.pileus.domain.instances.InstanceRecovery].
+    /// Moves the staged files back if the instance is still on this member. If the database is
+    /// unreachable, they stay staged for [dev.pileus.domain.instances.InstanceRecovery].
     private void putBack(Held held, StoredInstance instance) {
         try {
             if (database.readLatest(reader -> Instances.find(reader, instance.id()))
@@ -143,7 +147,8 @@ public final class InstanceMigration {
         }
     }
 
-    /// If it does not hear that now, it finds out by itself.
+    /// Notifies the target of the commit. If that fails, the target detects the commit itself
+    /// later.
     private void tellSettled(StoredInstance instance, Member target) {
         try {
             peers.ask(target, new IncomingCopies.Settled(instance.id()));
@@ -170,7 +175,7 @@ public final class InstanceMigration {
         });
     }
 
-    /// Still here, and as whole as it was.
+    /// Reloads the instance; 404 if it moved, was deleted, or its creation state changed.
     private StoredInstance present(Reader reader, StoredInstance instance) {
         return Instances.find(reader, instance.id())
                 .filter(now -> now.member() == here.id() && now.whole() == instance.whole())
@@ -217,7 +222,7 @@ public final class InstanceMigration {
         }
     }
 
-    /// The one write that changes where the instance lives.
+    /// Changes the instance's location in a single write.
     private void commit(
             StoredInstance instance,
             InstanceCopy copy,
@@ -238,7 +243,7 @@ public final class InstanceMigration {
                 return batch.build();
             });
         } catch (DatabaseException e) {
-            // it may have been written all the same
+            // the write may have been applied despite the error
             if (!livesOn(copy, target)) {
                 throw e;
             }
@@ -266,7 +271,7 @@ public final class InstanceMigration {
         }
     }
 
-    /// What has come there is nobody's; if that cannot be written now, [StaleCopies] will.
+    /// Marks the target's copy as stale; if that write fails, [StaleCopies] retries it later.
     private void giveUp(InstanceCopy copy) {
         try {
             staleCopies.giveUp(copy);

@@ -42,8 +42,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// Moves instances of this member to others, when people ask for it (contract 15.4). Refusals are
-/// [ApiException]s. Safe for use by many threads.
+/// Moves instances from this member to others on request (contract 15.4). Invalid requests fail
+/// with [ApiException]. Safe for use by many threads.
 public final class MoveService implements InstanceDelivery {
     private final Database database;
     private final ThisMember here;
@@ -82,9 +82,11 @@ public final class MoveService implements InstanceDelivery {
         this.time = time;
     }
 
-    /// Moves an instance, in the background: to another pool, to another member, or both.
+    /// Starts an operation that moves an instance to another storage pool, another member, or both.
     ///
-    /// @param target a member, `@GROUP`, or empty: it stays on its member
+    /// @param target a member name, `@GROUP`, or empty to stay on this member
+    /// @throws ApiException 400 if the instance is up or the move is not supported; also any
+    ///   placement error
     public Operation moving(StoredInstance instance, InstancePost wanted, String target) {
         demandPossible(instance, wanted, target);
         demandDown(instance, wanted.live());
@@ -203,7 +205,7 @@ public final class MoveService implements InstanceDelivery {
             Progress progress)
             throws InterruptedException {
         var before = latest(instance);
-        // somebody may have started it while this waited
+        // it may have been started while this waited for the lock
         demandDown(before, wanted.live());
         if (changes(before.own(), wanted)) {
             instances.update(before, present -> changed(present, wanted));
@@ -253,7 +255,7 @@ public final class MoveService implements InstanceDelivery {
                 .orElseThrow(() -> new ApiException(404, "Instance not found"));
     }
 
-    /// Asks a member to start an instance that lives there, unless it is up already.
+    /// Requests that a member start one of its instances, unless it is already up.
     public record InstanceStart(long instance) implements Message<Done> {
         @Override
         public Class<Done> answer() {
@@ -266,13 +268,13 @@ public final class MoveService implements InstanceDelivery {
         }
     }
 
-    /// Custom volumes lie on one member, and do not move with the instances that use them.
+    /// Checks custom volumes, which are local to one member and do not migrate with an instance.
     private static final class LocalVolumes {
         private LocalVolumes() {}
 
-        /// Refuses a member on which a volume is missing that an instance needs.
+        /// Checks that the target member has every custom volume that the instance requires.
         ///
-        /// @throws ApiException 400
+        /// @throws ApiException 400 if one is missing
         static void demandOn(Reader reader, StoredInstance instance, Member home) {
             var owner = Projects.owner(reader, instance.project(), Feature.STORAGE_VOLUMES).name();
             new TreeMap<>(instance.expandedDevices())

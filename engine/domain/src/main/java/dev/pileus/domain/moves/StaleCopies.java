@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Takes away copies of instances that live elsewhere: what moves leave behind when they are done,
-/// and when they break off. Safe for use by many threads.
+/// Deletes the instance files that migrations leave behind: on the source after success, and on the
+/// target after failure. Safe for use by many threads.
 public final class StaleCopies {
     private static final Logger LOG = LoggerFactory.getLogger(StaleCopies.class);
 
@@ -41,7 +41,7 @@ public final class StaleCopies {
     private final Containers containers;
     private final Peers peers;
 
-    /// The moves from this member that are under way.
+    /// The attempt ids of the migrations in progress from this member.
     private final Set<String> underWay = ConcurrentHashMap.newKeySet();
 
     public StaleCopies(
@@ -62,15 +62,15 @@ public final class StaleCopies {
         this.peers = peers;
     }
 
-    /// Gives up what an earlier daemon of this member was receiving: to be called at the start,
-    /// until it does not throw, and never again.
+    /// Marks the copies that were being received before the daemon restarted as stale. Must be
+    /// called only at startup, and retried until it succeeds.
     public void begin() {
         var own = database.readLatest(reader -> CopiesRepository.on(reader, here.id()));
         own.stream().filter(InstanceCopy::arriving).forEach(this::condemn);
     }
 
-    /// Takes away what can be taken away now. To be called now and then: members that did not
-    /// answer come back, folders that were busy are not any more.
+    /// Deletes stale copies where currently possible. Called periodically, to retry after
+    /// unreachable members and busy directories.
     public void deleteStale() throws InterruptedException {
         database.read(reader -> CopiesRepository.sentBy(reader, here.id())).stream()
                 .filter(copy -> !underWay.contains(copy.attempt()))
@@ -83,7 +83,7 @@ public final class StaleCopies {
         deleteNobodys();
     }
 
-    /// What is aside and belongs to no instance any more.
+    /// Deletes staged directories that belong to no instance or copy on this member.
     private void deleteNobodys() {
         var asides =
                 database.read(reader -> Instances.pools(reader, here.id())).stream()
@@ -107,7 +107,7 @@ public final class StaleCopies {
                 .collect(Collectors.toSet());
     }
 
-    /// A move from this member begins.
+    /// Registers an outgoing migration, so that its copy is not taken for abandoned.
     void begins(InstanceCopy copy) {
         underWay.add(copy.attempt());
     }
@@ -116,7 +116,7 @@ public final class StaleCopies {
         underWay.remove(copy.attempt());
     }
 
-    /// What has come to another member is nobody's, and is taken away there.
+    /// Marks a copy on another member as stale and requests its deletion there.
     void giveUp(InstanceCopy copy) {
         condemn(copy);
         database.read(MembersReader::all).stream()
@@ -124,7 +124,7 @@ public final class StaleCopies {
                 .forEach(this::haveCleared);
     }
 
-    /// A member that does not answer will do so later by itself.
+    /// Triggers a cleanup on the member; an unreachable one runs it periodically anyway.
     private void haveCleared(Member member) {
         try {
             peers.ask(member, new Clear());
@@ -133,7 +133,7 @@ public final class StaleCopies {
         }
     }
 
-    /// Asks a member to look for copies that it can take away.
+    /// Requests that a member delete its stale copies.
     public record Clear() implements Message<Done> {
         @Override
         public Class<Done> answer() {
@@ -141,12 +141,12 @@ public final class StaleCopies {
         }
     }
 
-    /// From now on it will never become the instance.
+    /// Marks a copy as stale, so that it can never become the instance.
     private void condemn(InstanceCopy copy) {
         database.change(reader -> CopiesRepository.condemn(copy));
     }
 
-    /// Takes a copy away at once or, if that fails or the instance is busy, later.
+    /// Tries to delete a copy. If that fails or the instance is busy, the next cleanup retries.
     void attempt(InstanceCopy copy) throws InterruptedException {
         try {
             work.unlessBusy(copy.instance(), _ -> clear(copy));
@@ -185,7 +185,7 @@ public final class StaleCopies {
         return instances.stream().map(StoredInstance::handle).toList();
     }
 
-    /// Empty when the pool is gone, and everything on it.
+    /// Returns the copy's volume; empty if its storage pool has been deleted.
     private Optional<InstanceVolume> place(InstanceCopy copy) {
         try {
             return Optional.of(new InstanceVolume(pools.place(copy.pool()), copy.handle()));
@@ -202,11 +202,11 @@ public final class StaleCopies {
     }
 
     private enum State {
-        /// Not for us to take away.
+        /// The copy is still arriving or has no row, so nothing is deleted.
         WANTED,
-        /// The instance has come back.
+        /// The instance has migrated back to this member.
         LIVES_HERE,
-        /// Another instance is called so by now.
+        /// Another instance on this member has the same handle.
         NAME_TAKEN,
         NOBODYS
     }

@@ -10,8 +10,8 @@ import java.time.InstantSource;
 import java.util.Locale;
 import java.util.Map;
 
-/// Tells how far the files of an instance have come, at most once a second: `fs_progress` in the
-/// stock clients' words, and the numbers in `progress`. Belongs to one thread.
+/// Reports the progress of an instance transfer at most once a second: as text in `fs_progress`, in
+/// the format that LXD and Incus clients display, and as numbers in `progress`. Not thread-safe.
 public final class TransferProgress {
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final double UNIT = 1000;
@@ -32,12 +32,12 @@ public final class TransferProgress {
         this.told = begin.minus(PAUSE);
     }
 
-    /// For who tells of it in another way.
+    /// Returns an instance that reports nothing, for callers that report progress themselves.
     public static TransferProgress silent(InstantSource time) {
         return new TransferProgress(Progress.NONE, "", time);
     }
 
-    /// @param bytes that will have to be moved, about
+    /// @param bytes the estimated total size of the transfer
     void expect(long bytes) {
         total = bytes;
     }
@@ -50,7 +50,7 @@ public final class TransferProgress {
         }
     }
 
-    /// The same stream; what is read from it counts as moved.
+    /// Wraps a stream so that the bytes read from it count as transferred.
     InputStream watch(InputStream stream) {
         return new FilterInputStream(stream) {
             @Override
@@ -94,7 +94,7 @@ public final class TransferProgress {
                                 Long.toString(rate))));
     }
 
-    /// Such as `12.50MB`.
+    /// Formats a size in decimal units, such as `12.50MB`.
     static String words(long bytes) {
         if (bytes < UNIT) {
             return bytes + "B";

@@ -1,10 +1,10 @@
-/// Moves: an instance changes its member, and is whole on exactly one of them at any moment
-/// (contract 15.4).
+/// Migration of instances between members. An instance is complete on exactly one member at any
+/// moment (contract 15.4).
 ///
-/// The home of an instance is its row in `instances`. What a move brings to another member is a row
-/// in `instances_copies` before its first byte is sent; one decided write makes that copy the
-/// instance and its former home the copy. Whatever breaks off in between, that table says on every
-/// member which files are nobody's ([StaleCopies]).
+/// An instance's location is stored in its row in `instances`. A migration inserts a row into
+/// `instances_copies` before it sends the first byte; a single write then makes that copy the
+/// instance and the source's files the copy. After a failure at any point, that table shows each
+/// member which files to delete ([StaleCopies]).
 @NullMarked
 package dev.pileus.domain.moves;
 
