@@ -7,16 +7,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// The rule by which members are chosen: whoever is asked for by name, else the member with the
-/// fewest instances of those that may be chosen. Knows nothing but what it is given.
+/// Selects the member for an instance: the named target, or else the eligible member with the
+/// fewest instances. Depends only on its arguments.
 public final class Placement {
     private Placement() {}
 
-    /// Chooses.
+    /// Returns the member on which to place an instance.
     ///
-    /// @param candidates in the order that decides between equals
-    /// @param groups that exist
-    /// @throws ApiException when nobody can be chosen, saying why
+    /// @param candidates all members, in tie-breaking order
+    /// @param groups the names of the existing cluster groups
+    /// @throws ApiException 400, 403 or 404 if the requested member or group cannot be used, 500 if
+    ///   no member is eligible
     public static PlacementCandidate choose(
             List<PlacementCandidate> candidates, Set<String> groups, PlacementNeeds need) {
         if (need.wish() instanceof PlacementTarget.OnMember(var name)) {
@@ -30,7 +31,8 @@ public final class Placement {
                         new ApiException(500, "Couldn't find a cluster member for the instance"));
     }
 
-    /// The same where having no member to go to is no fault; a group that is gone has no members.
+    /// Returns the eligible member with the fewest instances, or empty if there is none. A deleted
+    /// group counts as having no members.
     public static Optional<PlacementCandidate> best(
             List<PlacementCandidate> candidates, PlacementNeeds need) {
         return candidates.stream()
@@ -78,11 +80,11 @@ public final class Placement {
         };
     }
 
-    /// What an instance needs of a member.
+    /// The constraints on an instance's placement.
     ///
-    /// @param architecture empty: any
-    /// @param allowedGroups that its project is restricted to; empty: all
-    /// @param excluded members that it must not go to, by id
+    /// @param architecture the instance's architecture; empty for any
+    /// @param allowedGroups the cluster groups that its project is restricted to; empty for all
+    /// @param excluded the ids of members that must not be chosen
     public record PlacementNeeds(
             PlacementTarget wish,
             String architecture,
@@ -93,6 +95,7 @@ public final class Placement {
             excluded = Set.copyOf(excluded);
         }
 
+        /// Returns constraints without group restrictions or excluded members.
         public static PlacementNeeds of(PlacementTarget wish, String architecture) {
             return new PlacementNeeds(wish, architecture, Set.of(), Set.of());
         }
@@ -105,18 +108,18 @@ public final class Placement {
         }
     }
 
-    /// Where somebody wants an instance to live: `?target=`.
+    /// The requested location of an instance: the `?target=` parameter.
     public sealed interface PlacementTarget {
-        /// Wherever there is room.
+        /// Any eligible member.
         record Anywhere() implements PlacementTarget {}
 
-        /// On this member.
+        /// The named member.
         record OnMember(String name) implements PlacementTarget {}
 
-        /// On any member of this group.
+        /// Any eligible member of the named cluster group.
         record InGroup(String name) implements PlacementTarget {}
 
-        /// Takes `NAME`, `@GROUP`, or nothing.
+        /// Parses `NAME`, `@GROUP`, or the empty string.
         static PlacementTarget of(String target) {
             if (target.isEmpty()) {
                 return new Anywhere();
@@ -125,13 +128,13 @@ public final class Placement {
         }
     }
 
-    /// A member as placement sees it.
+    /// The properties of a member that affect placement.
     ///
-    /// @param groups by name
-    /// @param architectures that it can run; empty: it has not told yet
-    /// @param available neither in maintenance nor joining
-    /// @param online heard of lately
-    /// @param instances how many live there, those being made included
+    /// @param groups the names of its cluster groups
+    /// @param architectures the architectures that it can run; empty if not yet announced
+    /// @param available whether it is neither in maintenance nor joining
+    /// @param online whether it responded within the offline threshold
+    /// @param instances its number of instances, including those being created
     public record PlacementCandidate(
             long id,
             String name,
@@ -149,13 +152,13 @@ public final class Placement {
         /// `scheduler.instance` of a member.
         public enum Scheduling {
             ALL,
-            /// Only for who asks for one of its groups.
+            /// Chosen only if the target names the member or one of its groups.
             GROUP,
-            /// Only for who asks for the member itself.
+            /// Chosen only if the target names the member.
             MANUAL
         }
 
-        /// The same with another instance on it.
+        /// Returns a copy with the instance count increased by one.
         public PlacementCandidate withOneMore() {
             return new PlacementCandidate(
                     id, name, groups, scheduling, architectures, available, online, instances + 1);

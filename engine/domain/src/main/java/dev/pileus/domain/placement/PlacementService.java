@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Chooses members for instances, inside of the decisions that put them there. Safe for use by many
-/// threads.
+/// Chooses members for instances, within the database transaction that records the placement. Safe
+/// for use by many threads.
 public final class PlacementService {
     private final MembersService members;
     private final InstanceCounts counts;
@@ -30,7 +30,7 @@ public final class PlacementService {
         this.counts = counts;
     }
 
-    /// Who is online: to be asked before a decision, which must not wait for anybody.
+    /// Returns the ids of the online members. Call it before the transaction, which must not block.
     public Set<Long> online() {
         return members.members().stream()
                 .filter(members::isOnline)
@@ -38,15 +38,16 @@ public final class PlacementService {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /// Chooses.
+    /// Returns the member on which to place an instance.
     ///
-    /// @param online what [#online] has said
-    /// @throws ApiException when nobody can be chosen, saying why
+    /// @param online the result of [#online]
+    /// @throws ApiException 400, 403 or 404 if the requested member or group cannot be used, 500 if
+    ///   no member is eligible
     public PlacementCandidate choose(Reader reader, Set<Long> online, PlacementNeeds need) {
         return Placement.choose(candidates(reader, online), GroupMembership.names(reader), need);
     }
 
-    /// The groups that a project may use; empty: all.
+    /// Returns the cluster groups that a project is restricted to; empty if it may use all.
     public static Set<String> allowedGroups(StoredProject project) {
         if (!Flags.isOn(project.config().getOrDefault("restricted", ""))) {
             return Set.of();
@@ -60,9 +61,9 @@ public final class PlacementService {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /// All members, in the order that decides between equals.
+    /// Returns all joined members in join order, which breaks ties.
     ///
-    /// @param online what [#online] has said
+    /// @param online the result of [#online]
     public List<PlacementCandidate> candidates(Reader reader, Set<Long> online) {
         var instances = counts.byMember(reader);
         return MembersReader.accepted(reader).stream()
@@ -87,7 +88,8 @@ public final class PlacementService {
         };
     }
 
-    /// 64-bit processors run what was made for their elders.
+    /// Returns the architectures that a member can run: x86_64 and aarch64 also run their 32-bit
+    /// predecessors.
     private static Set<String> architectures(Architecture architecture) {
         return switch (architecture) {
             case UNKNOWN -> Set.of();
@@ -97,10 +99,10 @@ public final class PlacementService {
         };
     }
 
-    /// Tells how many instances live on each member.
+    /// Counts the instances on each member.
     @FunctionalInterface
     public interface InstanceCounts {
-        /// By the member's id; members without any may be left out.
+        /// Returns the counts by member id; members without instances may be omitted.
         Map<Long, Integer> byMember(Reader reader);
     }
 }

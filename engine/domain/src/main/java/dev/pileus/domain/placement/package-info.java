@@ -1,4 +1,4 @@
-/// Placement: which member a new or moving instance lives on (contract 11.2, 15.2).
+/// Placement: selects the member for a new or migrating instance (contract 11.2, 15.2).
 @NullMarked
 package dev.pileus.domain.placement;
 
