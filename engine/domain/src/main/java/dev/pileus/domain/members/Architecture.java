@@ -5,7 +5,7 @@ import java.util.Locale;
 
 /// Processor architectures; `nodes.arch` stores their numbers.
 public enum Architecture {
-    /// Before the member has told.
+    /// Not yet announced by the member, or not recognized.
     UNKNOWN(0, ""),
     I686(1, "i686"),
     X86_64(2, "x86_64"),
@@ -24,6 +24,7 @@ public enum Architecture {
         this.word = word;
     }
 
+    /// Returns the architecture with this number in `nodes.arch`, or `UNKNOWN`.
     public static Architecture of(long number) {
         return Arrays.stream(values())
                 .filter(architecture -> architecture.number == number)
@@ -31,7 +32,7 @@ public enum Architecture {
                 .orElse(UNKNOWN);
     }
 
-    /// By the name that this Java runtime gives its machine (`os.arch`) or the kernel does.
+    /// Returns the architecture for a Java (`os.arch`) or kernel machine name, or `UNKNOWN`.
     public static Architecture named(String name) {
         var word = name.toLowerCase(Locale.ROOT);
         return switch (word) {
@@ -51,7 +52,7 @@ public enum Architecture {
         return number;
     }
 
-    /// As the REST API names it.
+    /// Returns the name used in the REST API.
     public String word() {
         return word;
     }

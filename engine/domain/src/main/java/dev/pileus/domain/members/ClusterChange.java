@@ -6,18 +6,18 @@ import dev.pileus.api.MemberConfigKey;
 import dev.pileus.domain.config.ListenAddress;
 import java.util.List;
 
-/// What `PUT /1.0/cluster` asks for, checked as far as that is possible without looking around
-/// (contract 8.2).
+/// A `PUT /1.0/cluster` request, validated as far as possible without the server's state (contract
+/// 8.2).
 public sealed interface ClusterChange {
     /// The server becomes the first member of a new cluster.
     record Bootstrap(String name) implements ClusterChange {}
 
     /// The server joins a cluster.
     ///
-    /// @param target `host:port` of a member of it
-    /// @param certificate PEM of what that member presents
-    /// @param address under which others will reach this server
-    /// @param secret join token or password; empty when the cluster trusts this server already;
+    /// @param target the `host:port` of an existing member
+    /// @param certificate the certificate that this existing member presents, in PEM
+    /// @param address the address at which the other members will reach this server
+    /// @param secret the join token or password; empty if the cluster already trusts this server;
     ///   never log it
     record Join(
             String name,
@@ -37,10 +37,12 @@ public sealed interface ClusterChange {
         }
     }
 
-    /// The server leaves its cluster and forgets it.
+    /// The server leaves its cluster and deletes its cluster state.
     record Disable() implements ClusterChange {}
 
-    /// Reads the request.
+    /// Parses and validates the request.
+    ///
+    /// @throws ApiException 400 if a field is missing or invalid
     static ClusterChange of(ClusterPut wanted) {
         var enabled = wanted.enabled();
         if (enabled == null) {

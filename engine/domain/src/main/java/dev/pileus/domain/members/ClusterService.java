@@ -12,7 +12,7 @@ import java.security.cert.X509Certificate;
 import java.util.Comparator;
 import java.util.List;
 
-/// Whether this server is clustered, and how it becomes so (contract 8.1, 8.2).
+/// Reports whether this server is clustered, and bootstraps a new cluster (contract 8.1, 8.2).
 public final class ClusterService {
     private static final Comparator<MemberConfigKey> ORDER =
             Comparator.comparing(MemberConfigKey::entity)
@@ -29,19 +29,20 @@ public final class ClusterService {
         this.hooks = List.copyOf(hooks);
     }
 
-    /// This member's view.
+    /// Returns the cluster information for `GET /1.0/cluster`.
     ///
-    /// @param own its id
+    /// @param own this member's id
     public Cluster get(long own) {
         return database.read(reader ->
                 new Cluster(
                         name(reader, own), MembersRepository.isClustered(reader), keys(reader)));
     }
 
-    /// The only member of a server on its own becomes the first member of a cluster.
+    /// Makes a standalone server the first member of a cluster.
     ///
-    /// @param address `host:port` under which members and clients reach it
-    /// @param certificate with which this member meets others
+    /// @param address the `host:port` at which members and clients reach it
+    /// @param certificate the client certificate that it presents to other members
+    /// @throws ApiException 400 if the name is invalid or the server is already clustered
     public void bootstrap(
             long own, String name, ListenAddress address, X509Certificate certificate) {
         MemberNames.check(name);

@@ -6,7 +6,7 @@ import dev.pileus.domain.members.roles.RoleAssignment.RoleLimits;
 import java.time.Duration;
 import java.time.Instant;
 
-/// The cluster's configuration, as far as members depend on it (contract 12.1).
+/// The cluster configuration keys that affect membership (contract 12.1).
 public interface ClusterSettings {
     /// `cluster.max_voters` and `cluster.max_standby`.
     RoleLimits roleLimits();
@@ -14,12 +14,12 @@ public interface ClusterSettings {
     /// `cluster.offline_threshold`.
     Duration offlineThreshold();
 
-    /// `cluster.join_token_expiry`, counted from a moment.
+    /// Returns when a token issued at the given instant expires, per `cluster.join_token_expiry`.
     Instant joinTokenExpiry(Instant from);
 
-    /// What admins have set.
+    /// Reads the values from the server configuration.
     ///
-    /// @param settings of the cluster
+    /// @param settings the cluster-wide configuration
     record ConfiguredCluster(ConfigValues settings) implements ClusterSettings {
         @Override
         public RoleLimits roleLimits() {

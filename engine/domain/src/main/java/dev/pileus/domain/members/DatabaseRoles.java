@@ -4,10 +4,10 @@ import dev.pileus.domain.members.roles.DatabaseRole;
 import java.util.Map;
 import java.util.OptionalLong;
 
-/// Who holds which part of the database, as this member knows it; not stored with the members.
+/// The database leader and roles as known to this member; not stored in the members' table.
 ///
-/// @param leader empty while nobody leads, or nobody told this member
-/// @param roles by member id; whoever is missing is a spare
+/// @param leader the leader's id; empty if there is none or this member does not know it
+/// @param roles the roles by member id; members not listed are spares
 public record DatabaseRoles(OptionalLong leader, Map<Long, DatabaseRole> roles) {
     public static final DatabaseRoles UNKNOWN = new DatabaseRoles(OptionalLong.empty(), Map.of());
 
@@ -15,6 +15,7 @@ public record DatabaseRoles(OptionalLong leader, Map<Long, DatabaseRole> roles) 
         roles = Map.copyOf(roles);
     }
 
+    /// Returns the member's role; `SPARE` if it is not listed.
     public DatabaseRole of(long member) {
         return roles.getOrDefault(member, DatabaseRole.SPARE);
     }

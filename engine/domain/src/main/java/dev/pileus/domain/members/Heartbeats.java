@@ -16,13 +16,13 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The leader's rounds: asks every member whether it is there, and tells everybody who is not.
+/// Runs the leader's heartbeat rounds: probes every member and distributes the list of those that
+/// do not respond.
 ///
-/// Nothing is written as long as nothing changes. When a member falls silent for longer than the
-/// threshold, the moment when it was last heard is written once, and when it comes back, that
-/// moment: `nodes.heartbeat` holds the newest turn of events, and a log entry a second for each
-/// hundred members is saved. Everything newer travels with the heartbeats ([Liveness]) and survives
-/// a change of leader, because every member has it. Not for use by several threads.
+/// `nodes.heartbeat` is written only on a transition: the time of the last response when a member
+/// exceeds the offline threshold, and the time of its return. This saves about one log entry a
+/// second per hundred members. More recent state is sent with the heartbeats ([Liveness]) and
+/// survives a change of leader, because every member has it. Not thread-safe.
 public final class Heartbeats {
     private static final Logger LOG = LoggerFactory.getLogger(Heartbeats.class);
     private static final Duration LONGEST_INTERVAL = Duration.ofSeconds(10);
@@ -55,22 +55,22 @@ public final class Heartbeats {
         this.time = time;
     }
 
-    /// Time between two rounds: three fit into the threshold, so that one lost heartbeat turns
-    /// nobody offline.
+    /// Returns the time between rounds: a third of the offline threshold, so that one lost
+    /// heartbeat does not mark a member offline, and at most 10 seconds.
     public Duration interval() {
         var third = settings.offlineThreshold().dividedBy(3);
         return third.compareTo(LONGEST_INTERVAL) < 0 ? third : LONGEST_INTERVAL;
     }
 
-    /// Forgets what was heard: somebody else leads. The next round begins with what that leader has
-    /// told.
+    /// Clears the leader's state while another member leads. The next round starts from the state
+    /// last received from that leader.
     public void standDown() {
         heard.clear();
         missing = List.of();
         offline = Optional.empty();
     }
 
-    /// One round.
+    /// Sends a heartbeat to all other members and records those that went offline or came back.
     ///
     /// @param own the leader's id
     public void round(long own) {
@@ -85,8 +85,8 @@ public final class Heartbeats {
         note(others, now);
     }
 
-    /// Members that left are forgotten; those that are new to this leader were heard when the last
-    /// one said so, or when they joined.
+    /// Drops members that left. A member new to this leader starts with the later of the time
+    /// reported by the previous leader and its stored heartbeat, initially its join time.
     private void remember(List<Member> others) {
         var ids = others.stream().map(Member::id).toList();
         heard.keySet().retainAll(ids);
@@ -124,7 +124,7 @@ public final class Heartbeats {
         return Duration.between(heard.getOrDefault(member, now), now);
     }
 
-    /// Writes and tells what has turned.
+    /// Stores transitions between online and offline, and updates the warnings.
     private void note(List<Member> others, Instant now) {
         var threshold = settings.offlineThreshold();
         var gone =
@@ -157,46 +157,46 @@ public final class Heartbeats {
         return heard.getOrDefault(member.id(), member.heartbeat());
     }
 
-    /// Tells admins of members that are offline (`Offline cluster member`).
+    /// Maintains the `Offline cluster member` warnings.
     @FunctionalInterface
     public interface OfflineWarnings {
-        /// Exactly these are offline now: theirs are raised, all others resolved.
+        /// Raises a warning for each given member and resolves those of all others.
         ///
-        /// @param members and when each was last heard
+        /// @param members the offline members, each with the time of its last response
         void offline(Map<Member, Instant> members);
     }
 
-    /// Carries heartbeats to other members.
+    /// Sends heartbeats to other members.
     @FunctionalInterface
     public interface HeartbeatSender {
-        /// Sends to all of them at once.
+        /// Sends the heartbeat to all given members in parallel.
         ///
-        /// @return the ids of those that answered in time
+        /// @return the ids of those that responded in time
         Set<Long> send(List<Member> members, Heartbeat beat);
     }
 
-    /// What the leader tells every member in each round. Its size depends on the members that hold
-    /// the database or are silent, not on how many there are.
+    /// The message that the leader sends to every member in each round. Its size depends on the
+    /// number of database members and unresponsive members, not on the size of the cluster.
     ///
-    /// @param leader its id
-    /// @param database who holds the database and where to reach it: members without a copy ask
-    ///   them
-    /// @param silent members that did not answer, by id, and for how long; all others were heard
+    /// @param leader the leader's id
+    /// @param database the members with a database replica, which members without one query
+    /// @param silent the time since each unresponsive member last responded, by id; all others
+    ///   responded
     public record Heartbeat(long leader, List<Holder> database, Map<Long, Duration> silent) {
         public Heartbeat {
             database = List.copyOf(database);
             silent = Map.copyOf(silent);
         }
 
-        /// Who is silent in the eyes of a member that hears this heartbeat: not that member, even
-        /// if the leader has not heard it yet.
+        /// Returns the unresponsive members without the recipient, which is evidently reachable
+        /// even if the leader has no response from it yet.
         public Map<Long, Duration> silentTo(long hearer) {
             var others = new HashMap<>(silent);
             others.remove(hearer);
             return others;
         }
 
-        /// A member that holds the database.
+        /// A member with a database replica: a voter or stand-by.
         public record Holder(long id, String name, String address, DatabaseRole role)
                 implements RemoteMember {}
     }

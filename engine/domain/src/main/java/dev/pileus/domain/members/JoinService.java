@@ -20,22 +20,23 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
-/// The cluster's side of a join.
+/// Handles the cluster's side of a join.
 ///
-/// 1. The newcomer's certificate is trusted (by a token, see [JoinTokensService], or by the
-///    password).
-/// 2. [#reserve]: everything is checked; the newcomer gets a row that no list shows.
-/// 3. The newcomer prepares its part; the leader takes it into the database's membership.
-/// 4. [#confirm]: one write makes it a member, with its group, pools and networks, and ends its
-///    token.
+/// 1. The joining server's certificate is trusted, by a token (see [JoinTokensService]) or by the
+///    password.
+/// 2. [#reserve] validates the request and inserts a pending row that member lists omit.
+/// 3. The joining server prepares its host; the leader adds it to the database's membership.
+/// 4. [#confirm] makes it a member in one write, which also adds its group, pools and networks and
+///    ends its token.
 ///
-/// Until then [#undo] takes everything back, the trust included, after which the token can be used
-/// again; a newcomer that vanished without a word is forgotten after a while by the leader.
+/// Until then [#undo] reverts everything, including the trust, after which the token can be used
+/// again. If the joining server disappears instead, the leader cleans up after a timeout.
 public final class JoinService {
-    /// Longer than any join takes; a slow disk makes a snapshot take minutes.
+    /// The time after which a join counts as abandoned. A database snapshot can take minutes on a
+    /// slow disk.
     public static final Duration TIMEOUT = Duration.ofMinutes(15);
 
-    /// As long as it takes from the trust to the place.
+    /// The time allowed between trust and reservation for a server that holds no token.
     private static final Duration WITHOUT_TOKEN = Duration.ofMinutes(1);
 
     private final Database database;
@@ -45,7 +46,7 @@ public final class JoinService {
     private final EngineRelease release;
     private final InstantSource time;
 
-    /// Since when this member knows of certificates of nobody.
+    /// When this member first saw each server certificate without a member, by fingerprint.
     private final Map<String, Instant> seen = new ConcurrentHashMap<>();
 
     public JoinService(
@@ -63,10 +64,12 @@ public final class JoinService {
         this.time = time;
     }
 
-    /// Keeps a place for the newcomer; a place that an earlier try under its name has left is given
-    /// up, and the trust with it.
+    /// Validates a join request and inserts a pending member. Removes the reservation and the
+    /// certificate left by an earlier attempt under the same name.
     ///
-    /// @param fingerprint of the certificate with which the newcomer asks
+    /// @param fingerprint the fingerprint of the joining server's certificate
+    /// @throws ApiException 400 if this server is not clustered, the name is invalid or not that of
+    ///   the certificate, or the versions differ; 409 if the name or address is taken
     public JoinReservation reserve(JoinRequest request, String fingerprint) {
         return database.decide(reader -> {
             check(reader, request, fingerprint);
@@ -84,7 +87,10 @@ public final class JoinService {
         });
     }
 
-    /// The newcomer is ready: from now on it is a member.
+    /// Makes a pending member a full member and ends its join token; does nothing if it is one
+    /// already.
+    ///
+    /// @throws ApiException 404 if the reservation no longer exists
     public void confirm(long id, JoinRequest request) {
         var used =
                 database.decide(reader -> {
@@ -104,9 +110,9 @@ public final class JoinService {
         tokens.tellEnded(used);
     }
 
-    /// Forgets a newcomer that gives up; somebody who is a member already stays one.
+    /// Removes the reservation and trust of an aborted join. A confirmed member is not affected.
     ///
-    /// @param fingerprint of the certificate with which it asked
+    /// @param fingerprint the fingerprint of the joining server's certificate
     public void undo(String name, String fingerprint) {
         database.change(reader -> {
             var batch = Batch.builder();
@@ -118,7 +124,7 @@ public final class JoinService {
         });
     }
 
-    /// The ids of newcomers that have vanished; they hold no place any more.
+    /// Removes reservations older than [#TIMEOUT] with their trust, and returns their ids.
     public List<Long> forgetVanished() {
         if (database.read(this::vanished).isEmpty()) {
             return List.of();
@@ -134,7 +140,7 @@ public final class JoinService {
         });
     }
 
-    /// Takes the trust back from those that vanished before they had a place.
+    /// Removes the certificates of servers that were trusted but made no reservation in time.
     public void forgetStrangers() {
         var strangers = database.read(this::strangers);
         var now = time.instant();
@@ -159,8 +165,8 @@ public final class JoinService {
         });
     }
 
-    /// Certificates of servers that are no members and have no place, and how long they may be:
-    /// whose token is still good can try again.
+    /// Returns the fingerprints of server certificates without a member or reservation, each with
+    /// its grace period. A token's holder gets longer, since it may retry.
     private Map<String, Duration> strangers(Reader reader) {
         var names =
                 MembersRepository.all(reader).stream()
@@ -251,43 +257,44 @@ public final class JoinService {
                 .toList();
     }
 
-    /// A place that is kept for a newcomer until it confirms, or gives up.
+    /// A pending membership, kept until the join is confirmed or aborted.
     ///
-    /// @param id the newcomer's own, in the members' table and in the database's membership
+    /// @param id the joining server's id in the members' table and in the database's membership
     public record JoinReservation(long id, String name, String address) {}
 
-    /// Who wants to be a member.
+    /// A server that presents a join token.
     ///
-    /// @param address where it will live; may be empty
-    /// @param fingerprint of the certificate by which it is going to be trusted
+    /// @param address its future cluster address; may be empty
+    /// @param fingerprint the fingerprint of the certificate to be trusted
     public record Newcomer(String name, String address, String fingerprint) {}
 
     /// Trust entries of type `server`: each member has one under its name.
     public interface NewcomerTrust {
-        /// The name under which a server's certificate is trusted.
+        /// Returns the name under which a server certificate is trusted.
         Optional<String> nameOf(Reader reader, String fingerprint);
 
-        /// All that are trusted: names by fingerprint.
+        /// Returns the names of all trusted server certificates, by fingerprint.
         Map<String, String> names(Reader reader);
 
-        /// Takes the trust back from one certificate.
+        /// Returns the batch that removes one certificate from the trust store.
         Batch forgetCertificate(String fingerprint);
 
-        /// Trusts a server under a name; who had the name before is trusted no more.
+        /// Returns the batch that trusts a certificate under a name, replacing any other of that
+        /// name.
         Batch trust(Reader reader, String name, X509Certificate certificate);
 
-        /// Takes the trust back from whoever has this name.
+        /// Returns the batch that removes the certificate with this name from the trust store.
         Batch forget(Reader reader, String name);
     }
 
-    /// What a server tells of itself when it wants to become a member.
+    /// The description that a joining server sends of itself.
     ///
-    /// @param address `host:port` under which members and clients will reach it
-    /// @param release of the program, such as `0.1.0`
-    /// @param schema newest version of the cluster's tables that it knows
-    /// @param apiExtensions how many it announces
-    /// @param architecture as the REST API names it
-    /// @param memberConfig its own values of the keys that differ per member
+    /// @param address the `host:port` at which members and clients will reach it
+    /// @param release its program version, such as `0.1.0`
+    /// @param schema the newest database schema version that it supports
+    /// @param apiExtensions its number of API extensions
+    /// @param architecture its architecture, as named in the REST API
+    /// @param memberConfig its values for the member-specific configuration keys
     public record JoinRequest(
             String name,
             String address,
@@ -300,7 +307,7 @@ public final class JoinService {
             memberConfig = List.copyOf(memberConfig);
         }
 
-        /// The same with other values.
+        /// Returns a copy with other member-specific configuration.
         public JoinRequest with(List<MemberConfigKey> values) {
             return new JoinRequest(
                     name, address, release, schema, apiExtensions, architecture, values);

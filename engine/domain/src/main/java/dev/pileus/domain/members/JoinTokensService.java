@@ -25,13 +25,13 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/// Issues and redeems join tokens (contract 8.4): one for each name, for one use, for a while. They
-/// are operations of class `token`, kept in the cluster's database: they outlive a restart of the
-/// member that issued them, and any member redeems them. Cancelling the operation revokes the
-/// token.
+/// Issues and redeems join tokens (contract 8.4), which are single-use, expire, and are limited to
+/// one per member name. They are operations of class `token`, stored in the cluster's database, so
+/// they survive a restart of the issuing member and any member can redeem them. Cancelling the
+/// operation revokes the token.
 ///
-/// Whoever redeems a token holds it from then on, and ends it by becoming a member. A join that
-/// fails takes the newcomer's trust back, and with it the hold: the token can be used once more.
+/// Redeeming binds a token to the joining server's certificate, and completing the join ends it. A
+/// failed join removes that certificate from the trust store, which makes the token usable again.
 ///
 /// Safe for use by many threads.
 public final class JoinTokensService {
@@ -74,9 +74,12 @@ public final class JoinTokensService {
         this.random = random;
     }
 
-    /// A new token; an open one for the same name ends.
+    /// Issues a token, revoking any open one for the same name.
     ///
-    /// @param fingerprint of the cluster certificate
+    /// @param fingerprint the fingerprint of the cluster certificate
+    /// @throws ApiException 400 if the server is not clustered or the name is invalid, 409 if a
+    ///   member has that name, 500 if no member can accept the join, 503 if the database has no
+    ///   leader
     public Operation create(String name, String fingerprint) {
         if (!database.read(MembersRepository::isClustered)) {
             throw new ApiException(400, "This server is not clustered");
@@ -96,7 +99,11 @@ public final class JoinTokensService {
         return token.running();
     }
 
-    /// Binds a token to the newcomer: part of the decision that trusts its certificate.
+    /// Returns the batch that binds a token to the joining server, to be written together with the
+    /// trust of its certificate.
+    ///
+    /// @throws ApiException 403 if no token matches, or it has expired or is for another name; 409
+    ///   if the name or address is taken
     public Batch redeem(Reader reader, Newcomer newcomer, String secret) {
         var open =
                 open(reader).stream()
@@ -121,7 +128,8 @@ public final class JoinTokensService {
         return tokens.update(open.with(HOLDER, newcomer.fingerprint()));
     }
 
-    /// Nobody holds it, or the newcomer itself does, or somebody whose join has failed.
+    /// Returns whether the token is unbound, bound to this server, or bound to one whose join
+    /// failed.
     private boolean isFor(Reader reader, Token token, Newcomer newcomer) {
         var holder = token.text(HOLDER);
         return holder.isEmpty()
@@ -142,19 +150,19 @@ public final class JoinTokensService {
                 .collect(Collectors.toSet());
     }
 
-    /// Ends them: part of the decision that makes somebody a member.
+    /// Returns the batch that ends the tokens, such as for the write that completes a join.
     Batch end(List<Token> ended) {
         var batch = Batch.builder();
         ended.forEach(token -> batch.add(tokens.end(token)));
         return batch.build();
     }
 
-    /// To be called when the write that ends them is done.
+    /// Publishes the end of the tokens. Call it after the write that ended them.
     void tellEnded(List<Token> ended) {
         ended.forEach(tokens::tellEnded);
     }
 
-    /// Ends tokens that nobody has used in time.
+    /// Removes expired tokens.
     public void removeExpired() {
         if (database.read(this::expired).isEmpty()) {
             return;
@@ -183,7 +191,8 @@ public final class JoinTokensService {
         return tokens.draft("Issuing join token", Map.of("cluster", List.of()), metadata);
     }
 
-    /// Members that can accept a newcomer: those that have the database, are online and stay.
+    /// Returns the addresses of the members that can accept a join: online voters and stand-bys
+    /// that are not in maintenance.
     private List<String> addresses() {
         var roles = databaseRoles.get();
         if (roles.leader().isEmpty()) {
@@ -228,7 +237,7 @@ public final class JoinTokensService {
         }
     }
 
-    /// In constant time: an answer's delay must not tell how much of a guess was right.
+    /// Compares in constant time, so that timing does not reveal how much of a guess was right.
     private static boolean same(String one, String other) {
         return MessageDigest.isEqual(
                 one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));

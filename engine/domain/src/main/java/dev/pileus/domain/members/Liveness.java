@@ -7,38 +7,39 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// How long each member has been silent, as this member was told by the leader's last heartbeat.
+/// Tracks when each member last responded, as reported by the leader's latest heartbeat.
 ///
-/// Heartbeats are not written to the database: a thousand members would mean a hundred writes a
-/// second that say "as before". The leader tells everybody instead who is silent and for how long;
-/// whoever is not named was heard in the same round. A member that hears no heartbeats itself sees
-/// everybody grow silent, itself included: it cannot know. Safe for use by many threads.
+/// Heartbeats are not written to the database, since a thousand members would cause a hundred
+/// redundant writes a second. Instead the leader distributes which members are unresponsive and for
+/// how long; all others responded in that round. A member that receives no heartbeats eventually
+/// considers every member offline, including itself. Safe for use by many threads.
 public final class Liveness {
     private final InstantSource time;
     private volatile News news;
 
-    /// When members answered this one, by id.
+    /// When each member last responded directly to this one, by id.
     private final Map<Long, Instant> contacts = new ConcurrentHashMap<>();
 
-    /// Begins with everybody heard just now: a member that has just started knows nothing bad.
+    /// Creates a tracker in which all members initially count as online.
     public Liveness(InstantSource time) {
         this.time = time;
         this.news = new News(time.instant(), Map.of());
     }
 
-    /// Takes the leader's word.
+    /// Replaces the state with the leader's report.
     ///
-    /// @param silent members that did not answer, by id, and for how long
+    /// @param silent the time since each unresponsive member last responded, by id
     public void told(Map<Long, Duration> silent) {
         news = new News(time.instant(), Map.copyOf(silent));
     }
 
-    /// Notes that a member has answered this one: one that comes back is in use before the leader's
+    /// Records a direct response, so that a returning member counts as online before the leader's
     /// next heartbeat.
     public void heard(long member) {
         contacts.put(member, time.instant());
     }
 
+    /// Returns the later of the member's last responses to the leader and to this member.
     public Instant lastHeard(long member) {
         var known = news;
         var told = known.at().minus(known.silent().getOrDefault(member, Duration.ZERO));
@@ -46,6 +47,7 @@ public final class Liveness {
         return contact.isAfter(told) ? contact : told;
     }
 
+    /// Returns the time since the member last responded.
     public Duration silence(long member) {
         return Duration.between(lastHeard(member), time.instant());
     }
@@ -54,7 +56,7 @@ public final class Liveness {
         return silence(member).compareTo(threshold) <= 0;
     }
 
-    /// The members that the leader called silent.
+    /// Returns the ids of the members that the leader reported as unresponsive.
     Set<Long> silent() {
         return news.silent().keySet();
     }

@@ -5,8 +5,8 @@ import dev.pileus.database.Batch;
 import dev.pileus.database.Database;
 import java.util.function.Consumer;
 
-/// A member's way into maintenance and back (contract 11). Its instances are the concern of
-/// `evacuation`; two evacuations of one member do not run at a time.
+/// Changes a member's phase during evacuation and restore (contract 11). The `evacuation` package
+/// handles the instances, and runs only one evacuation of a member at a time.
 public final class MaintenanceService {
     private final Database database;
 
@@ -14,7 +14,10 @@ public final class MaintenanceService {
         this.database = database;
     }
 
-    /// From now on nothing new is placed on the member. What broke off before goes on.
+    /// Sets the phase to EVACUATING, which excludes the member from placement. Also resumes an
+    /// interrupted evacuation.
+    ///
+    /// @throws ApiException 400 if the member is already evacuated, joining or being removed
     public void beginEvacuation(String name) {
         change(
                 name,
@@ -26,14 +29,16 @@ public final class MaintenanceService {
                 });
     }
 
+    /// Sets the phase to EVACUATED.
     public void evacuated(String name) {
         change(name, MemberPhase.EVACUATED, now -> {});
     }
 
-    /// Also goes on with what broke off before.
+    /// Sets the phase to RESTORING. Also resumes an interrupted restore.
     ///
-    /// @param displaced whether instances of the member are elsewhere, although it is available:
-    ///   its evacuation has failed
+    /// @param displaced whether instances evacuated from the member are on other members, which
+    ///   allows restoring an available member after a failed evacuation
+    /// @throws ApiException 400 if the member is already restored, joining or being removed
     public void beginRestore(String name, boolean displaced) {
         change(
                 name,
@@ -45,12 +50,13 @@ public final class MaintenanceService {
                 });
     }
 
-    /// The member is a member like any other: after a restore, or an evacuation that failed.
+    /// Returns the member to normal operation, after a restore or a failed evacuation.
     public void available(String name) {
         change(name, MemberPhase.CREATED, now -> {});
     }
 
-    /// Nothing is under way any more on a member that has just started.
+    /// Resets a phase left by interrupted work, as after a restart: EVACUATING becomes CREATED, and
+    /// RESTORING becomes EVACUATED.
     public void settle(String name) {
         database.change(reader -> {
             var member = MembersReader.known(MembersRepository.all(reader), name);

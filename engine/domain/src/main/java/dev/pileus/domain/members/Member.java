@@ -5,14 +5,15 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-/// A member as the cluster's database knows it.
+/// A member as stored in the cluster's database.
 ///
-/// @param id never given to another member
+/// @param id unique and never reused
 /// @param address `host:port` for clients and members
-/// @param version what it runs
-/// @param heartbeat when it was last heard before its condition changed; [Liveness] knows newer
-/// @param roles the ones that admins give: `event-hub`, `ovn-chassis`
-/// @param groups by name, at least one
+/// @param version the schema version and API extension count of its program
+/// @param heartbeat its last response as of its last transition between online and offline;
+///   [Liveness] has the current value
+/// @param roles the roles that administrators assign: `event-hub`, `ovn-chassis`
+/// @param groups the names of its cluster groups, at least one
 public record Member(
         long id,
         String name,
@@ -27,10 +28,10 @@ public record Member(
         Map<String, String> config,
         List<String> groups)
         implements RemoteMember {
-    /// The failure domain of whoever has no other.
+    /// The failure domain of members that have none assigned.
     public static final String DEFAULT_DOMAIN = "default";
 
-    /// A server on its own is one member with this name and no address.
+    /// The name of the only member of a standalone server, which has no address.
     static final String STANDALONE = "none";
 
     public Member {
@@ -39,9 +40,9 @@ public record Member(
         groups = List.copyOf(groups);
     }
 
-    /// A newcomer must be somebody else, somewhere else.
+    /// Checks that a joining server differs from this member in both name and address.
     ///
-    /// @throws ApiException 409
+    /// @throws ApiException 409 if either is the same
     void demandOther(String newName, String newAddress) {
         if (name.equals(newName)) {
             throw new ApiException(409, "The cluster already has a member with name: " + newName);

@@ -7,51 +7,54 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// What another feature does when a member joins or leaves: pools, networks, instances, images,
-/// certificates. Everything runs within a decision about the member.
+/// Lets other features (pools, networks, instances, images, certificates) take part when a member
+/// joins, leaves or is renamed. Methods that take a reader run within the transaction that reads or
+/// changes the member.
 public interface MemberHooks {
-    /// Keys whose value differs per member, with empty values (contract 8.1).
+    /// Returns the member-specific configuration keys, with empty values (contract 8.1).
     default List<MemberConfigKey> keys(Reader reader) {
         return List.of();
     }
 
-    /// Refuses a newcomer that cannot take its part, before anything has been changed.
+    /// Throws if a joining server's configuration is unusable. Runs before anything is changed.
     default void check(Reader reader, List<MemberConfigKey> values) {}
 
-    /// Makes the newcomer's part on its own host; the cluster's database can be asked already, but
-    /// the newcomer is no member yet.
+    /// Creates the feature's local resources on the joining server, which can already query the
+    /// cluster's database but is not yet a member.
     ///
-    /// @param undo takes what has to be done if the join fails after all
-    /// @return the values to be noted with the member
+    /// @param undo registers an action to run if the join fails later
+    /// @return the values to store for the member
     default List<MemberConfigKey> prepare(List<MemberConfigKey> values, Consumer<Runnable> undo) {
         return List.of();
     }
 
-    /// Removes this member's part from its host: it is about to leave.
+    /// Removes the feature's local resources from this host before it leaves the cluster.
     default void leave() {}
 
-    /// What gives a newcomer its part.
+    /// Returns the batch that adds the feature's rows for a joining member.
     ///
-    /// @param values the newcomer's own values; unknown ones are ignored, missing ones are empty
+    /// @param values its member-specific configuration; unknown keys are ignored, missing ones
+    ///   count as empty
     default Batch arrive(Reader reader, long member, List<MemberConfigKey> values) {
         return Batch.empty();
     }
 
-    /// Gives away what others can take over from a member that is about to be removed in order;
-    /// outside of any decision.
+    /// Transfers what other members can take over, before a removal without force. Runs outside any
+    /// transaction.
     default void rescue(Member member) {}
 
-    /// What forbids an orderly removal, such as `instances: i1, i2`.
+    /// Returns what prevents a removal without force, such as `instances: i1, i2`.
     default Optional<String> remains(Reader reader, long member) {
         return Optional.empty();
     }
 
-    /// What goes with a member besides rows that refer to it: those the tables drop themselves.
+    /// Returns the cleanup for a removed member, other than rows that foreign keys delete by
+    /// cascade.
     default Batch depart(Reader reader, Member member) {
         return Batch.empty();
     }
 
-    /// What follows a new name.
+    /// Returns the batch that updates the feature's rows when a member is renamed.
     default Batch renamed(Reader reader, Member member, String newName) {
         return Batch.empty();
     }

@@ -2,14 +2,17 @@ package dev.pileus.domain.members;
 
 import dev.pileus.api.ApiException;
 
-/// What a member may be called: `?target=NAME`, `/1.0/cluster/members/NAME` and tokens must be able
-/// to say it (contract 9.4).
+/// Validates member names, which must be usable in `?target=NAME`, `/1.0/cluster/members/NAME` and
+/// join tokens (contract 9.4).
 public final class MemberNames {
     private static final int LONGEST = 255;
 
     private MemberNames() {}
 
-    /// Refuses what cannot be a member's name.
+    /// Checks a member name.
+    ///
+    /// @throws ApiException 400 if it is empty, too long or reserved, starts with `@`, or contains
+    ///   a slash, whitespace or a control character
     public static void check(String name) {
         if (name.isEmpty()
                 || name.length() > LONGEST

@@ -2,10 +2,10 @@ package dev.pileus.domain.members;
 
 import java.util.Arrays;
 
-/// `nodes.state`.
+/// The lifecycle state of a member, stored in `nodes.state`.
 public enum MemberPhase {
     CREATED(0),
-    /// Still joining: in no list, and gone if the join fails.
+    /// Still joining: omitted from member lists, and deleted if the join fails.
     PENDING(1),
     EVACUATED(2),
     EVACUATING(3),
@@ -28,7 +28,8 @@ public enum MemberPhase {
         return number;
     }
 
-    /// Automatic placement leaves such members out.
+    /// Returns whether the member is evacuating, evacuated or restoring; placement skips such
+    /// members.
     public boolean inMaintenance() {
         return this == EVACUATED || this == EVACUATING || this == RESTORING;
     }

@@ -1,9 +1,8 @@
 package dev.pileus.domain.members;
 
-/// What a member can do: the version of the cluster's tables it knows, and how many API extensions
-/// it announces.
+/// A member's version: the newest database schema it supports and its number of API extensions.
 public record MemberVersion(int schema, int apiExtensions) {
-    /// Whether the member waits for an update: somebody runs something newer.
+    /// Returns whether the other version has a newer schema or more API extensions.
     boolean isBehind(MemberVersion other) {
         return schema < other.schema || apiExtensions < other.apiExtensions;
     }
@@ -14,7 +13,7 @@ public record MemberVersion(int schema, int apiExtensions) {
                 Math.max(one.apiExtensions, other.apiExtensions));
     }
 
-    /// What this program is.
+    /// The release name and version of this program.
     ///
     /// @param name such as `0.1.0`
     public record EngineRelease(String name, MemberVersion version) {}

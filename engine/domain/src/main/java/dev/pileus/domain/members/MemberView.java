@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/// Members as the REST API shows them: what is stored, together with what is known only now.
+/// Builds the REST representation of members from their rows, liveness and database roles.
 record MemberView(
         MemberVersion newest, DatabaseRoles roles, Liveness liveness, Duration offlineThreshold) {
     ClusterMember shown(Member member) {
@@ -45,14 +45,14 @@ record MemberView(
         return shown;
     }
 
-    /// A member's status and what is said about it (contract 9.2).
+    /// A member's status and status message (contract 9.2).
     record MemberCondition(String status, String message) {
         private static final String MAINTENANCE = "Unavailable due to maintenance";
         private static final DateTimeFormatter MOMENT =
                 DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss xx", Locale.ROOT)
                         .withZone(ZoneOffset.UTC);
 
-        /// Maintenance wins over silence, silence over age.
+        /// Derives the status. Maintenance takes precedence over Offline, and Offline over Blocked.
         static MemberCondition of(
                 Member member, MemberVersion newest, Liveness liveness, Duration offlineThreshold) {
             return switch (member.phase()) {
@@ -80,7 +80,7 @@ record MemberView(
                             spoken(silence), MOMENT.format(since.truncatedTo(ChronoUnit.SECONDS)));
         }
 
-        /// `43s`, `2m31s`, `1h0m5s`.
+        /// Formats a duration as `43s`, `2m31s` or `1h0m5s`.
         private static String spoken(Duration duration) {
             var seconds = Math.max(0, Math.round(duration.toMillis() / 1000.0));
             var hours = seconds / 3600;

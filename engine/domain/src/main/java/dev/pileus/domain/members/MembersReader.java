@@ -6,28 +6,28 @@ import dev.pileus.database.Reader;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// The members' table for those who need it before any service is there.
+/// Static queries on the members' table, usable before any service exists.
 public final class MembersReader {
     private MembersReader() {}
 
-    /// Also those that are still joining.
+    /// Returns all members in join order, including those still joining.
     public static List<Member> all(Reader reader) {
         return MembersRepository.all(reader);
     }
 
-    /// Without those that are still joining.
+    /// Returns the members in join order, excluding those still joining.
     public static List<Member> accepted(Reader reader) {
         return MembersRepository.accepted(reader);
     }
 
-    /// Finds one that is not still joining.
+    /// Returns the member with this name, excluding those still joining.
     ///
     /// @throws ApiException 404 if there is none
     public static Member known(Reader reader, String name) {
         return known(accepted(reader), name);
     }
 
-    /// Finds one, also while it is still joining.
+    /// Returns the member with this id, even if it is still joining.
     ///
     /// @throws ApiException 404 if there is none
     public static Member known(Reader reader, long id) {
@@ -45,13 +45,13 @@ public final class MembersReader {
                 .orElseThrow(() -> new ApiException(404, "Cluster member not found"));
     }
 
-    /// Whether it takes instances: it has joined, and is not in maintenance.
+    /// Returns whether the member accepts instances: it has joined and is not in maintenance.
     public static boolean isAtWork(Reader reader, long id) {
         return all(reader).stream()
                 .anyMatch(member -> member.id() == id && member.phase() == MemberPhase.CREATED);
     }
 
-    /// Goes with a write that is for a member at work only: it fails where that is no longer one.
+    /// Returns a guard that makes its batch fail unless the member is still in the CREATED phase.
     public static Batch stillAtWork(long id) {
         return Batch.builder()
                 .one(
@@ -61,10 +61,10 @@ public final class MembersReader {
                 .build();
     }
 
-    /// Goes with a write that leaves something on a member, which would be lost with one that is
-    /// being removed.
+    /// Returns a guard that makes its batch fail if the member is being removed, for writes that
+    /// place data on the member which the removal would lose.
     ///
-    /// @throws ApiException 400 if it is
+    /// @throws ApiException 400 if the member is already being removed
     public static Batch staying(Reader reader, long id) {
         if (MembersRepository.closedForRemoval(reader).containsKey(id)) {
             throw new ApiException(400, "Cluster member is being removed");
@@ -74,9 +74,7 @@ public final class MembersReader {
                 : Batch.empty();
     }
 
-    /// Whether the cluster has it, and not only as one that is still joining.
-    ///
-    /// @param name of a member
+    /// Returns whether a member with this name exists and has completed its join.
     public static boolean isMember(Reader reader, String name) {
         return MembersRepository.find(reader, name).isPresent();
     }

@@ -30,7 +30,7 @@ final class MembersRepository {
 
     private MembersRepository() {}
 
-    /// Also those that are still joining, by id.
+    /// Returns all members ordered by id, including those still joining.
     static List<Member> all(Reader reader) {
         var roles = roles(reader);
         var configs = configs(reader);
@@ -61,7 +61,7 @@ final class MembersRepository {
                 groups.getOrDefault(row.text("name"), List.of()));
     }
 
-    /// Members of the cluster, by id: without those that are still joining.
+    /// Returns the members ordered by id, excluding those still joining.
     static List<Member> accepted(Reader reader) {
         return all(reader).stream()
                 .filter(member -> member.phase() != MemberPhase.PENDING)
@@ -76,7 +76,7 @@ final class MembersRepository {
         return reader.select("SELECT id FROM nodes WHERE name = ?", Member.STANDALONE).isEmpty();
     }
 
-    /// Fails to touch its row when the member has been changed or removed meanwhile.
+    /// Sets description and failure domain; the batch fails if the member was renamed or removed.
     static Batch describe(Member member, String description, String domain) {
         var batch = Batch.builder();
         var named = !domain.equals(Member.DEFAULT_DOMAIN);
@@ -147,7 +147,7 @@ final class MembersRepository {
                 .build();
     }
 
-    /// Closes a member that is being removed.
+    /// Marks a member as being removed: sets it to EVACUATED and saves its previous state.
     static Batch closeForRemoval(Member member) {
         return Batch.builder()
                 .one(
@@ -161,8 +161,8 @@ final class MembersRepository {
                 .build();
     }
 
-    /// Undoes [#closeForRemoval], as long as the member has not been told to leave: it may have
-    /// left, whatever it answered.
+    /// Undoes [#closeForRemoval], unless the leave request may have been sent: the member may then
+    /// have left, regardless of its response.
     static Batch reopen(long member) {
         return Batch.builder()
                 .run(
@@ -185,7 +185,7 @@ final class MembersRepository {
                 .build();
     }
 
-    /// Those that are closed for a removal, by id, and whether they have been told to leave.
+    /// Returns the ids of the members being removed, each with its `told_to_leave` flag.
     static Map<Long, Boolean> closedForRemoval(Reader reader) {
         if (!knowsRemovals(reader)) {
             return Map.of();
@@ -196,15 +196,15 @@ final class MembersRepository {
         return closed;
     }
 
-    /// While the members of a cluster are updated one after another, the tables are still those of
-    /// the version before, where no member is closed for its removal.
+    /// Returns whether the schema has the removal columns. During a rolling upgrade it is still
+    /// that of the previous version, which lacks them.
     static boolean knowsRemovals(Reader reader) {
         return !reader.select(
                         "SELECT 1 FROM pragma_table_info('nodes') WHERE name = 'told_to_leave'")
                 .isEmpty();
     }
 
-    /// Fails to touch its row when the member is being removed.
+    /// Returns a guard that makes its batch fail if the member is being removed.
     static Batch notBeingRemoved(long member) {
         return Batch.builder()
                 .one(
@@ -227,7 +227,7 @@ final class MembersRepository {
                 .build();
     }
 
-    /// The one member of a server on its own becomes the first of a cluster.
+    /// Gives the only member of a standalone server its cluster name and address.
     static Batch bootstrap(long member, String name, String address) {
         return Batch.builder()
                 .one(
@@ -288,7 +288,7 @@ final class MembersRepository {
                 .build();
     }
 
-    /// Everything that hangs on the row goes with it.
+    /// Deletes the member; dependent rows are deleted by cascade.
     static Batch delete(Member member) {
         return Batch.builder()
                 .one("DELETE FROM nodes WHERE id = ? AND name = ?", member.id(), member.name())

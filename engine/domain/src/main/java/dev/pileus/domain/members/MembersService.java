@@ -19,10 +19,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/// Looks at members and changes what admins may change (contract 9). Refusals are [ApiException]s.
-/// Safe for use by many threads.
+/// Lists, updates and renames cluster members (contract 9). Invalid requests fail with
+/// [ApiException]. Safe for use by many threads.
 public final class MembersService {
-    /// Roles that follow from the database; whoever repeats them in an update changes nothing.
+    /// Roles derived from the database's membership; an update may repeat them, without effect.
     private static final Set<String> COMPUTED =
             Set.of(MemberRole.LEADER, MemberRole.VOTER, MemberRole.STANDBY);
 
@@ -48,23 +48,30 @@ public final class MembersService {
         this.settings = settings;
     }
 
-    /// In the order in which they came.
+    /// Returns the members in join order.
+    ///
+    /// @throws ApiException 400 if the server is not clustered
     public List<ClusterMember> list() {
         var members = database.read(reader -> MembersRepository.accepted(clustered(reader)));
         return members.stream().map(view(members)::shown).toList();
     }
 
+    /// Returns the member with its current status.
+    ///
+    /// @throws ApiException 400 if the server is not clustered, 404 if there is no such member
     public ClusterMember get(String name) {
         var members = database.read(reader -> MembersRepository.accepted(clustered(reader)));
         return view(members).shown(MembersReader.known(members, name));
     }
 
-    /// As stored, in the order in which they came; also a server on its own.
+    /// Returns the stored members in join order; a standalone server has one.
     public List<Member> members() {
         return database.read(MembersRepository::accepted);
     }
 
-    /// As stored.
+    /// Returns the stored member.
+    ///
+    /// @throws ApiException 404 if there is no such member
     public Member member(String name) {
         return MembersReader.known(members(), name);
     }
@@ -73,16 +80,18 @@ public final class MembersService {
         return liveness.isOnline(member.id(), settings.offlineThreshold());
     }
 
-    /// Notes that a member has answered this one.
+    /// Records a direct response from the member, which marks it online.
     public void heard(long member) {
         liveness.heard(member);
     }
 
-    /// Replaces what can be written (`PUT`), or patches it.
+    /// Replaces (`PUT`) or patches a member's writable fields.
     ///
-    /// @param change may throw to refuse (ETag), and is repeated when somebody else was faster
+    /// @param change computes the new fields; may throw to reject the update (ETag), and is called
+    ///   again after a concurrent write
+    /// @throws ApiException 400 if a value is invalid, 404 if there is no such member
     public void update(String name, Function<ClusterMember, MemberUpdate> change) {
-        // asked before: a decision must not wait for anybody
+        // read beforehand, since a transaction must not block
         var roles = databaseRoles.get();
         var threshold = settings.offlineThreshold();
         database.change(reader -> {
@@ -98,6 +107,10 @@ public final class MembersService {
         events.publish(LifecycleEvent.of("cluster-member-updated", url(name)));
     }
 
+    /// Renames a member.
+    ///
+    /// @throws ApiException 400 if the new name is invalid, 404 if there is no such member, 409 if
+    ///   the new name is taken
     public void rename(String name, String newName) {
         MemberNames.check(newName);
         database.change(reader -> {
@@ -117,7 +130,7 @@ public final class MembersService {
                 LifecycleEvent.of("cluster-member-renamed", url(newName)).with("old_name", name));
     }
 
-    /// A member tells at its start what it is and runs.
+    /// Stores a member's version and architecture if they changed. Called at its startup.
     public void announce(long id, MemberVersion version, Architecture architecture) {
         database.change(reader -> {
             var member = MembersReader.known(reader, id);
@@ -126,8 +139,8 @@ public final class MembersService {
         });
     }
 
-    /// A member tells at its start where it is now, as after `cluster edit`; a server on its own
-    /// has nobody to tell.
+    /// Stores a member's address if it changed, as after `cluster edit`. Called at its startup;
+    /// does nothing on a standalone server.
     ///
     /// @param address its own `cluster.https_address`
     public void announceAddress(long id, String address) {
@@ -197,14 +210,14 @@ public final class MembersService {
         return reader;
     }
 
-    /// The keys that a member knows (contract 9.4).
+    /// Validates member configuration (contract 9.4).
     private static final class MemberConfig {
         private static final Set<String> PLACEMENT = Set.of("all", "group", "manual");
         private static final String USER = "user.";
 
         private MemberConfig() {}
 
-        /// The keys that have a value, if all of them are known.
+        /// Returns the entries with non-empty values; 400 if a key or value is invalid.
         static Map<String, String> checked(Map<String, String> wanted) {
             var present =
                     wanted.entrySet().stream()

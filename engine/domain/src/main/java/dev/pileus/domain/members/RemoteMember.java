@@ -1,6 +1,6 @@
 package dev.pileus.domain.members;
 
-/// A member that can be asked.
+/// The identity and address of a member to which messages can be sent.
 public interface RemoteMember {
     long id();
 

@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// What the database has to say when a member is removed (contract 9.4): whether it may be, and
-/// then its end. Thread-safe.
+/// Performs the database steps of a member's removal (contract 9.4): checks that it is allowed, and
+/// deletes the member. Thread-safe.
 public final class RemovalService {
     private final Database database;
     private final List<MemberHooks> hooks;
 
-    /// The ids of members that are being removed here.
+    /// The ids of the members whose removal is running on this member.
     private final Set<Long> underWay = ConcurrentHashMap.newKeySet();
 
     public RemovalService(Database database, List<MemberHooks> hooks) {
@@ -22,9 +22,13 @@ public final class RemovalService {
         this.hooks = List.copyOf(hooks);
     }
 
-    /// Refuses a removal that must not be, before anything has been changed.
+    /// Checks that a member can be removed and returns it. Unless forced, first has other members
+    /// take over what they can.
     ///
-    /// @param force whatever lies on the member is lost with it; the last member stays all the same
+    /// @param force whether to accept the loss of the member's data; the last member still cannot
+    ///   be removed
+    /// @throws ApiException 400 if the server is not clustered, or the member is not empty or is
+    ///   the last one; 404 if there is no such member
     public Member check(String name, boolean force) {
         if (!force) {
             database.readLatest(reader -> MembersRepository.find(reader, name))
@@ -33,10 +37,12 @@ public final class RemovalService {
         return database.readLatest(reader -> removable(reader, name, force));
     }
 
-    /// Keeps instances away from a member while it is being removed, as an evacuation does. If the
-    /// removal fails before the member is told to leave, it is open again.
+    /// Runs the removal steps with the member closed to new instances, as in an evacuation. Reopens
+    /// it if the removal fails before the leave request.
     ///
-    /// @param steps end with [#remove]
+    /// @param steps must end with [#remove]
+    /// @throws ApiException 409 if its removal is already running, 503 during a rolling upgrade
+    ///   from a schema without removal support
     public void whileClosed(Member member, Runnable steps) {
         if (!underWay.add(member.id())) {
             throw new ApiException(409, "Member \"%s\" is being removed".formatted(member.name()));
@@ -62,14 +68,14 @@ public final class RemovalService {
         }
     }
 
-    /// Notes that a member that is closed is about to be told to leave. From then on its removal
-    /// goes on, whatever becomes of the leader.
+    /// Records that a closed member is about to receive the leave request. From then on its removal
+    /// completes even if the leader changes.
     public void beginFarewell(Member member) {
         database.change(_ -> MembersRepository.toldToLeave(member.id()));
     }
 
-    /// Ends removals that have broken off together with the leader that carried them out: members
-    /// that have been told to leave are deleted, the others are open again. For the leader.
+    /// Finishes removals that were interrupted, as by the loss of their leader: deletes members
+    /// that may have received the leave request, and reopens the others. Called on the leader.
     public void endAbandoned() {
         database.read(MembersRepository::closedForRemoval)
                 .forEach((member, toldToLeave) -> {

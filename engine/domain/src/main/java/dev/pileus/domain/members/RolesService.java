@@ -18,11 +18,12 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Gives and takes the roles of the database; only the leader asks it. One change at a time.
+/// Assigns the database roles, one change at a time. Used only on the leader.
 public final class RolesService {
     private static final Logger LOG = LoggerFactory.getLogger(RolesService.class);
 
-    /// Longer than a daemon needs to end.
+    /// How long a member that announced its shutdown counts as offline; longer than a shutdown
+    /// takes.
     private static final Duration STOP = Duration.ofSeconds(10);
 
     private final Database database;
@@ -47,7 +48,7 @@ public final class RolesService {
         this.time = time;
     }
 
-    /// Brings the roles in line with who is there.
+    /// Reassigns the roles to match the current members and their liveness.
     public void rebalance() {
         changing.lock();
         try {
@@ -64,13 +65,13 @@ public final class RolesService {
         return candidates.stream().filter(member -> !leaving.contains(member.id())).toList();
     }
 
-    /// Takes over what a member leaves that is about to stop.
+    /// Hands over the vote of a member that is about to shut down.
     public void beforeStop(long member) {
         stopping.put(member, time.instant());
         apply(candidates -> RoleAssignment.beforeStop(candidates, settings.roleLimits(), member));
     }
 
-    /// Takes every role from a member, and gives it none while something is done: its removal.
+    /// Demotes a member to spare, and runs its removal while it is excluded from promotion.
     public void without(long member, Runnable removal) {
         leaving.add(member);
         try {
@@ -82,10 +83,9 @@ public final class RolesService {
         }
     }
 
-    /// Takes every role from somebody who is lost, without a successor: those are found by
-    /// [#rebalance].
+    /// Demotes a lost member to spare without promoting another; [#rebalance] does that later.
     ///
-    /// @return whether there was one
+    /// @return false if it was already a spare
     public boolean dismiss(long member) {
         changing.lock();
         try {
@@ -100,9 +100,9 @@ public final class RolesService {
         }
     }
 
-    /// Hands the lead to another voter, made one if need be.
+    /// Transfers leadership to another voter, promoting one first if necessary.
     ///
-    /// @return who leads now; empty when nobody else can
+    /// @return the new leader's id; empty if no member can take over
     public OptionalLong handLeadOver(long leader) {
         changing.lock();
         try {
@@ -128,7 +128,7 @@ public final class RolesService {
         }
     }
 
-    /// Whoever holds the database and is no member any more: a removal was cut short.
+    /// Demotes voters and stand-bys that are no longer members, left by an interrupted removal.
     private void dismissStrangers() {
         var members = database.read(MembersRepository::accepted).stream().map(Member::id).toList();
         for (var holder : raft.roles().roles().keySet()) {
@@ -155,22 +155,22 @@ public final class RolesService {
                 .toList();
     }
 
-    /// A member that has said it stops is still heard for a while.
+    /// Returns false shortly after a member announced its shutdown, when it still appears online.
     private boolean isStaying(long member) {
         var said = stopping.get(member);
         return said == null || said.plus(STOP).isBefore(time.instant());
     }
 
-    /// Changes who holds the database. Every call waits until the change holds, and works on the
-    /// leader only.
+    /// Changes the Raft configuration. Changes block until they take effect, and work only on the
+    /// leader.
     public interface RaftMembership {
-        /// What is known now.
+        /// Returns the currently known leader and roles.
         DatabaseRoles roles();
 
-        /// Takes one step; members that come by it are reached under the addresses of their rows.
+        /// Applies one step; members that it adds are contacted at their stored addresses.
         void apply(RoleStep step);
 
-        /// Lets another voter lead.
+        /// Transfers leadership to another voter.
         void transferLeadership(long member);
     }
 }

@@ -1,5 +1,5 @@
-/// The members of the cluster: who they are, how they fare, what admins may change about them, and
-/// the tokens that let new ones in.
+/// Cluster members: their records and liveness, updates by administrators, joining and removal, and
+/// join tokens.
 @NullMarked
 package dev.pileus.domain.members;
 

@@ -2,12 +2,12 @@ package dev.pileus.domain.members.roles;
 
 import java.util.Arrays;
 
-/// What a member is to the database.
+/// A member's role in the replicated database.
 public enum DatabaseRole {
     VOTER(0),
-    /// Keeps a copy that does not vote.
+    /// Keeps a replica but does not vote.
     STANDBY(1),
-    /// Keeps no copy: asks database members.
+    /// Keeps no replica, and queries the members that do.
     SPARE(2);
 
     private final int number;
@@ -16,12 +16,14 @@ public enum DatabaseRole {
         this.number = number;
     }
 
-    /// As `raft_nodes` stores it.
+    /// Returns the number stored in `raft_nodes`.
     public int number() {
         return number;
     }
 
-    /// By the number in `raft_nodes`.
+    /// Returns the role with this number in `raft_nodes`.
+    ///
+    /// @throws IllegalArgumentException if there is none
     public static DatabaseRole of(long number) {
         return Arrays.stream(values())
                 .filter(role -> role.number == number)

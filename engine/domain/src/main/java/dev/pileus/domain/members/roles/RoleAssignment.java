@@ -11,14 +11,15 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// Decides who votes (contract 9.3), seen from the leader.
+/// Computes the database roles on the leader (contract 9.3).
 ///
-/// - One member votes alone; with two, one votes and the other stands by; from three on the largest
-///   odd number of voters up to the limit, then stand-bys up to theirs.
-/// - Whoever has a role keeps it: a member that returns takes what is left. A voter gives way only
-///   when it is offline and somebody can take over, when there are too many, or when a failure
-///   domain has more than its share.
-/// - A successor is sought in the lost voter's failure domain first, then where fewest voters are.
+/// - One member is the only voter; two are a voter and a stand-by; three or more have the largest
+///   odd number of voters up to the limit, then stand-bys up to their limit.
+/// - Roles are stable: a returning member gets only a vacant one. A voter is demoted only if it is
+///   offline and can be replaced, if there are too many, or if its failure domain has more than its
+///   share.
+/// - A replacement is sought in the lost voter's failure domain first, then in the one with the
+///   fewest voters.
 /// - The steps are applied in order. In each of them a majority of the voters before and after is
 ///   online; a swap is one step, so that neither the loss of the old voter nor a failure of the new
 ///   one costs the quorum.
@@ -35,10 +36,10 @@ public final class RoleAssignment {
         members.forEach(member -> this.members.put(member.id(), member));
     }
 
-    /// What has to change, in order; empty when all is well.
+    /// Returns the role changes to apply, in order; empty if none are needed.
     ///
-    /// @param members all of them, without those that are still joining
-    /// @param leader who decides; it keeps its vote
+    /// @param members all members except those still joining
+    /// @param leader the leader's id; it remains a voter
     public static List<RoleStep> steps(
             List<RoleCandidate> members, RoleLimits limits, OptionalLong leader) {
         var assignment = new RoleAssignment(members, limits, leader);
@@ -50,9 +51,10 @@ public final class RoleAssignment {
         return List.copyOf(assignment.steps);
     }
 
-    /// What has to change before a member stops for a while. Without a successor it keeps its vote:
-    /// two voters of three go on, and the same three can start again in any order. Only where it is
-    /// one of two, the other one must be able to go on alone.
+    /// Returns the changes to apply before a member shuts down temporarily. Without a replacement
+    /// it keeps its vote: two voters of three retain the quorum, and the same three can restart in
+    /// any order. With an even number of voters it is demoted anyway, so that the other of two can
+    /// continue alone.
     public static List<RoleStep> beforeStop(
             List<RoleCandidate> members, RoleLimits limits, long stopping) {
         var assignment = new RoleAssignment(members, limits, OptionalLong.empty());
@@ -61,7 +63,7 @@ public final class RoleAssignment {
         return List.copyOf(assignment.steps);
     }
 
-    /// What has to change before a member is removed for good: it must hold no role.
+    /// Returns the changes that make a member a spare before its removal.
     public static List<RoleStep> beforeRemoval(
             List<RoleCandidate> members, RoleLimits limits, long leaving) {
         var assignment = new RoleAssignment(members, limits, OptionalLong.empty());
@@ -69,7 +71,8 @@ public final class RoleAssignment {
         return List.copyOf(assignment.steps);
     }
 
-    /// Who should lead next: a voter that stays. Where there is none, [#beforeTransfer] makes one.
+    /// Returns another online voter to lead next, preferably one not in maintenance. If there is
+    /// none, [#beforeTransfer] promotes one.
     public static OptionalLong nextLeader(List<RoleCandidate> members, long leaving) {
         return members.stream()
                 .filter(member -> member.votes() && member.online() && member.id() != leaving)
@@ -80,7 +83,7 @@ public final class RoleAssignment {
                 .orElse(OptionalLong.empty());
     }
 
-    /// Makes a voter that can lead, where the leader is the only one.
+    /// Returns the change that promotes a member if the leader is the only online voter.
     public static List<RoleStep> beforeTransfer(
             List<RoleCandidate> members, RoleLimits limits, long leader) {
         var assignment = new RoleAssignment(members, limits, OptionalLong.of(leader));
@@ -135,7 +138,8 @@ public final class RoleAssignment {
         }
     }
 
-    /// Moves votes out of crowded failure domains, one at a time, as long as that helps.
+    /// Moves votes out of the failure domains with the most voters, while that improves the
+    /// balance.
     private void spreadVoters() {
         while (true) {
             var crowded =
@@ -184,7 +188,8 @@ public final class RoleAssignment {
         }
     }
 
-    /// An odd number that the members who can vote allow; offline voters without a successor count.
+    /// Returns the odd target number of voters, limited by the current voters (even offline ones)
+    /// plus the online members that can be promoted.
     private int wantedVoters() {
         var possible = count(DatabaseRole.VOTER) + (int) available().count();
         return Math.min(limits.voters(members.size()), (Math.max(possible, 1) - 1) / 2 * 2 + 1);
@@ -212,7 +217,7 @@ public final class RoleAssignment {
         return member.isPresent() && add(Map.of(member.get().id(), role));
     }
 
-    /// Takes the step if a majority of the voters it leaves is online.
+    /// Adds the step if a majority of the resulting voters is online, and returns whether it did.
     private boolean add(Map<Long, DatabaseRole> changes) {
         var before = new HashMap<>(members);
         changes.forEach(
@@ -250,12 +255,12 @@ public final class RoleAssignment {
         return leader.isPresent() && leader.getAsLong() == member.id();
     }
 
-    /// A member, as the assignment of roles sees it.
+    /// The properties of a member that affect role assignment.
     ///
-    /// @param current the role it has now
-    /// @param online whether the leader hears it; only such members are promoted
-    /// @param inMaintenance evacuated or on the way there or back: promoted only if nobody else is
-    ///   left
+    /// @param current its current role
+    /// @param online whether it responds to the leader; only such members are promoted
+    /// @param inMaintenance whether it is evacuating, evacuated or restoring; such members are
+    ///   promoted last
     public record RoleCandidate(
             long id, String domain, DatabaseRole current, boolean online, boolean inMaintenance) {
         boolean votes() {
@@ -281,16 +286,17 @@ public final class RoleAssignment {
             }
         }
 
-        /// How many voters a cluster of so many members wants. An even number bears no more losses
-        /// than the odd one below it, but needs one more member for each write.
+        /// Returns the number of voters for a cluster of this size. It is odd, since an even number
+        /// tolerates no more failures than the odd one below it but needs one more member for each
+        /// write.
         int voters(int members) {
             return members < 3 ? 1 : Math.min(voters, (members - 1) / 2 * 2 + 1);
         }
     }
 
-    /// One change of the database's membership: at most one voter comes and at most one goes.
+    /// One change of the Raft configuration, which adds at most one voter and removes at most one.
     ///
-    /// @param changes new roles by member id; everybody else keeps theirs
+    /// @param changes the new roles by member id; other members keep theirs
     public record RoleStep(Map<Long, DatabaseRole> changes) {
         public RoleStep {
             changes = Collections.unmodifiableMap(new TreeMap<>(changes));
