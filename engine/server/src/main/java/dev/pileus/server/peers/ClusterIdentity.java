@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/// The certificate and key that all members of the cluster present: `cluster.crt`, `cluster.key` in
-/// the state directory of each. A server on its own has none.
+/// Stores the certificate and key that all cluster members present, as `cluster.crt` and
+/// `cluster.key` in each member's state directory. A standalone server has none.
 public final class ClusterIdentity {
     private final IdentityFiles files;
 
@@ -50,9 +50,9 @@ public final class ClusterIdentity {
         }
     }
 
-    /// A new one.
+    /// Generates a cluster certificate and key for the host name, its addresses and loopback.
     ///
-    /// @param addresses of this host
+    /// @param addresses the IP addresses of this host
     public static ClientIdentity create(
             String host, List<InetAddress> addresses, InstantSource time, SecureRandom random) {
         var texts = new TreeSet<String>();
@@ -62,7 +62,7 @@ public final class ClusterIdentity {
         return new ServerCertificates(time, random).create(List.of(host), texts);
     }
 
-    /// Without the interface that some IPv6 addresses name.
+    /// Formats an address without its IPv6 zone suffix.
     private static String plain(InetAddress address) {
         var text = address.getHostAddress();
         var zone = text.indexOf('%');

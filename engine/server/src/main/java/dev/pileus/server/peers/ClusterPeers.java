@@ -21,8 +21,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Who is around this member and how to reach them: the database that they share, their addresses,
-/// calls to them. A server on its own has the same, with nobody in it.
+/// Holds this member's connections to the cluster: the replicated database, the members' addresses,
+/// and the TLS and HTTP clients for reaching them. A standalone server uses it with no other
+/// members.
 public final class ClusterPeers implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterPeers.class);
 
@@ -59,8 +60,8 @@ public final class ClusterPeers implements AutoCloseable {
         this.bookkeeping = CoalescingTask.start("member-book", this::keepBook);
     }
 
-    /// A daemon that ended in the middle of a join finds its own database set aside, one that ended
-    /// in the middle of leaving what it left for that: it is a server on its own.
+    /// Recovers from a join or leave that a daemon exit interrupted, as shown by the set-aside
+    /// database or the marker file. In both cases the server becomes standalone.
     private void endWhatWasCutShort(DatabaseFolders folders) {
         if (folders.isJoinUnfinished()) {
             folders.bringBack();
@@ -75,8 +76,8 @@ public final class ClusterPeers implements AutoCloseable {
         folders.endLeaving();
     }
 
-    /// Whoever knows of others that hold the database had one as well. To begin a new one would
-    /// make a stranger of this member, who gives out ids of his own.
+    /// Fails if database members are remembered but the database directory is missing. Creating a
+    /// new database would split this member from its cluster and allocate conflicting ids.
     private void demandDatabase(Path folder) {
         if (!ReplicatedDatabase.isIn(folder) && !local.holders().isEmpty()) {
             throw new DatabaseException(
@@ -96,9 +97,10 @@ public final class ClusterPeers implements AutoCloseable {
         }
     }
 
-    /// Opens the cluster's database, or begins one.
+    /// Opens the cluster's database, or creates one on the first start.
     ///
-    /// @param own the identity with which this member meets others
+    /// @param own the client certificate and key that this member presents to others
+    /// @throws DatabaseException if a member's database or the cluster certificate is missing
     public static ClusterPeers open(
             Path stateDirectory,
             Path databaseDirectory,
@@ -107,7 +109,7 @@ public final class ClusterPeers implements AutoCloseable {
             SecureRandom random) {
         var peers = new ClusterPeers(stateDirectory, databaseDirectory, localDatabase, own, random);
         var listener = TableListener.of(Set.of("nodes"), peers.bookkeeping::ask);
-        // ends with the database itself
+        // the subscription ends when the database is closed
         peers.database.watch(listener);
         peers.database.onLeadership(peers.bookkeeping::ask);
         peers.bookkeeping.ask();
@@ -123,26 +125,25 @@ public final class ClusterPeers implements AutoCloseable {
         return here;
     }
 
-    /// What is presented to clients: the cluster's certificate, or the member's own.
+    /// Returns the identity presented to clients: the cluster's, or the server's own if standalone.
     public ClientIdentity presented() {
         return identity.load().orElse(tls.own());
     }
 
-    /// Who holds the database.
+    /// Returns the database's leader and roles as currently known.
     public DatabaseRoles roles() {
         return group.roles();
     }
 
-    /// Calls whenever something about members, or the way to them, may have changed; must return at
-    /// once.
+    /// Registers a listener for possible changes to members or how they are reached; it must not
+    /// block.
     void onMembers(Runnable listener) {
         listeners.add(listener);
-        // ends with the database itself
+        // the subscription ends when the database is closed
         database.watch(TableListener.of(Set.of("nodes", "nodes_roles"), listener));
     }
 
-    /// Changes who holds the database. Brings the tables of an older program to the version of this
-    /// one, if all members run it by now.
+    /// Upgrades the database schema to this program's version, once all members support it.
     public void migrate() {
         var there = database.current();
         if (there.hasOlderTables()) {
@@ -150,6 +151,7 @@ public final class ClusterPeers implements AutoCloseable {
         }
     }
 
+    /// Returns the interface for changing the database's Raft configuration.
     public RaftMembership group() {
         return group;
     }
@@ -166,6 +168,7 @@ public final class ClusterPeers implements AutoCloseable {
         return identity;
     }
 
+    /// Returns the cache of member addresses.
     public MemberAddresses book() {
         return book;
     }
@@ -178,18 +181,18 @@ public final class ClusterPeers implements AutoCloseable {
         return http;
     }
 
-    /// Members, or the way to them, have changed.
+    /// Refreshes the address cache and notifies listeners after a membership or certificate change.
     public void changed() {
         bookkeeping.ask();
         listeners.forEach(Runnable::run);
     }
 
-    /// Whether somebody who speaks for a database means this member's.
+    /// Returns whether the id is that of this member's database.
     public boolean shares(UUID databaseId) {
         return databaseId.equals(database.current().group());
     }
 
-    /// The database's members as the leader has told them.
+    /// Stores the voters and stand-bys that the leader reported, in memory and on disk.
     public void told(List<Heartbeat.Holder> holders) {
         book.holders(holders);
         local.remember(holders);
@@ -204,7 +207,7 @@ public final class ClusterPeers implements AutoCloseable {
                 told(holders(members, roles));
             }
         } catch (DatabaseException e) {
-            // as it was, until somebody can tell
+            // keeps the cached addresses until the database is reachable again
         }
     }
 

@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A piece of work that is done again whenever somebody asks for it. Who asks does not wait; what
-/// is asked for while it is being done is done once more afterwards.
+/// Runs a task on its own thread whenever it is requested. Requests do not block, and any number of
+/// them during a run cause one more run.
 public final class CoalescingTask implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CoalescingTask.class);
 
@@ -26,17 +26,19 @@ public final class CoalescingTask implements AutoCloseable {
         this.thread = Thread.ofVirtual().name(name).unstarted(this::run);
     }
 
+    /// Starts the thread with the given name; the task first runs when requested.
     public static CoalescingTask start(String name, Runnable work) {
         var task = new CoalescingTask(name, work);
         task.thread.start();
         return task;
     }
 
+    /// Requests a run and returns immediately.
     public void ask() {
         wanted.release();
     }
 
-    /// Once, however often somebody asks until then.
+    /// Requests a run after a delay; does nothing if a delayed request is already pending.
     public void askAfter(Duration pause) {
         if (isDue.compareAndSet(false, true)) {
             CompletableFuture.delayedExecutor(pause.toMillis(), TimeUnit.MILLISECONDS)

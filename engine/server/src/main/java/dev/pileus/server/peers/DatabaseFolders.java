@@ -7,14 +7,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
 
-/// Where the cluster's database lies on this member's disk, and the one it had before while it
-/// joins another cluster.
+/// Manages the directory of the cluster's database on this member, and the backup of its previous
+/// database during a join.
 public final class DatabaseFolders {
     private final Path current;
     private final Path before;
     private final Path leaving;
 
-    /// @param databases the folder for all databases of this member
+    /// @param databases the parent directory of all databases of this member
     DatabaseFolders(Path databases) {
         this.current = databases.resolve("global");
         this.before = databases.resolve("global.before");
@@ -25,22 +25,23 @@ public final class DatabaseFolders {
         return current;
     }
 
-    /// The copy that this member had before it followed another database.
+    /// Returns the path for the backup taken before this member follows a recovered database.
     Path beforeFollowing(UUID group) {
         return current.resolveSibling("global.before-" + group);
     }
 
-    /// Whether a join was cut short by the end of the daemon.
+    /// Returns whether a daemon exit interrupted a join.
     boolean isJoinUnfinished() {
         return Files.exists(before);
     }
 
-    /// Makes room for another database; this one can come back.
+    /// Renames the current database to a backup, from which a failed join restores it.
     public void setAside() {
         move(current, before);
     }
 
-    /// From now on nothing here counts, also if the daemon ends in the middle of it.
+    /// Writes a marker file, so that leaving the cluster is completed at the next start if the
+    /// daemon exits midway.
     public void beginLeaving() {
         try {
             Files.writeString(leaving, "");
@@ -53,17 +54,18 @@ public final class DatabaseFolders {
         return Files.exists(leaving);
     }
 
+    /// Deletes the marker file once the cluster has been left.
     public void endLeaving() {
         delete(leaving);
     }
 
-    /// What was set aside is what counts again.
+    /// Replaces the current database with the backup.
     public void bringBack() {
         delete(current);
         move(before, current);
     }
 
-    /// What was set aside is not needed any more.
+    /// Deletes the backup after a successful join.
     public void forgetOld() {
         delete(before);
     }

@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// The members' view of who holds the database, brought together with the database's own.
+/// Adapts the replicated database's Raft roles to the interface of the members domain.
 final class DatabaseMembership implements RaftMembership {
     private final SwitchedDatabase database;
 

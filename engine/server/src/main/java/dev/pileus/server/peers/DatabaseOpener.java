@@ -9,9 +9,9 @@ import dev.pileus.domain.Schema;
 import java.security.SecureRandom;
 import java.util.UUID;
 
-/// Opens this member's part of the cluster's database.
+/// Opens this member's node of the replicated database.
 public final class DatabaseOpener {
-    /// A server on its own is the first member of a database of its own.
+    /// The member id of a standalone server, which is the first member of its own database.
     public static final long FIRST = 1;
 
     private final DatabaseFolders folders;
@@ -33,7 +33,7 @@ public final class DatabaseOpener {
         this.random = random;
     }
 
-    /// As it was when the daemon ended; a new one where there was none.
+    /// Reopens the existing database, or creates one if there is none.
     ReplicatedDatabase open() {
         return ReplicatedDatabase.isIn(folders.current()) ? reopen() : form();
     }
@@ -42,18 +42,18 @@ public final class DatabaseOpener {
         return ReplicatedDatabase.reopen(settings(local.own()));
     }
 
-    /// A new one, for a server on its own.
+    /// Creates the database of a standalone server.
     public ReplicatedDatabase form() {
         return ReplicatedDatabase.form(settings(FIRST));
     }
 
-    /// The one of another cluster, as its newest member.
+    /// Opens another cluster's database as a joining member with the given id.
     public ReplicatedDatabase join(long member, UUID group) {
         return ReplicatedDatabase.join(settings(member), group);
     }
 
-    /// The one that another member goes on with, as a spare. The copy that this member has had is
-    /// kept beside it. Nothing changes if it holds more than the other one, after all.
+    /// Switches to a database that another member recovered, as a spare, and keeps a backup of the
+    /// local replica. Reopens that replica unchanged if it has writes that the recovered one lacks.
     public ReplicatedDatabase follow(UUID group, DatabaseOrigin origin) {
         try (var repair = OfflineRepair.open(folders.current())) {
             if (repair.isContinuedBy(origin)) {

@@ -30,16 +30,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Brings home what happens on other members. Without event hubs everybody follows everybody. With
-/// them every hub follows everybody, and everybody else follows one hub, which passes on what it
-/// hears. When these roles change, the old ways stay open until the new ones are, so that nothing
-/// is missed in between.
+/// Subscribes to the events of other members and relays them locally. Without event hubs every
+/// member subscribes to all others. With hubs, each hub subscribes to all members, and every other
+/// member to one hub, which forwards what it receives. When the roles change, old streams stay open
+/// until the new ones are connected, so that no event is lost.
 public final class EventMesh implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMillis(500);
     private static final Duration OVERLAP = Duration.ofSeconds(5);
     private static final Duration LONGEST_OVERLAP = Duration.ofMinutes(1);
 
-    /// Of a connection: what has been silent for so long is broken.
+    /// The timeouts of a stream; one that stays idle for longer counts as broken.
     private static final Timeouts TIMEOUTS =
             new Timeouts(Duration.ofSeconds(2), Duration.ofSeconds(10), Duration.ofSeconds(30));
 
@@ -52,7 +52,7 @@ public final class EventMesh implements AutoCloseable {
     private final Map<Source, Followed> streams = new HashMap<>();
     private final RecentEvents recent = new RecentEvents();
 
-    /// Addresses of members that are to be heard without delay.
+    /// The addresses of members whose streams are to be reconnected without backoff.
     private final Set<String> urgent = ConcurrentHashMap.newKeySet();
 
     private volatile String mode = "full-mesh";
@@ -70,9 +70,9 @@ public final class EventMesh implements AutoCloseable {
         this.task = CoalescingTask.start("event-mesh", this::update);
     }
 
-    /// Begins to follow the others.
+    /// Starts subscribing to the other members.
     ///
-    /// @param eventSources is told who is heard
+    /// @param eventSources is updated as streams connect and disconnect
     public static EventMesh start(
             ClusterPeers peers,
             MembersService members,
@@ -85,7 +85,7 @@ public final class EventMesh implements AutoCloseable {
         return mesh;
     }
 
-    /// As `server_event_mode` says it.
+    /// Returns the value of `server_event_mode`: `full-mesh`, `hub-server` or `hub-client`.
     public String mode() {
         return mode;
     }
@@ -100,7 +100,7 @@ public final class EventMesh implements AutoCloseable {
         try {
             wanted = wanted();
         } catch (DatabaseException e) {
-            // as it was, until somebody can tell
+            // keeps the current streams until the database is reachable again
             task.askAfter(TIMEOUT);
             return;
         }
@@ -113,13 +113,14 @@ public final class EventMesh implements AutoCloseable {
         closeRelieved(wanted.sources());
     }
 
-    /// A stream that has broken lets more and more time pass between its attempts.
+    /// Consumes an urgent request, and returns whether the stream must be reopened to skip its
+    /// backoff.
     private boolean takeOverdue(Source source) {
         return urgent.remove(source.address()) && !eventSources.isHeard(source.address());
     }
 
-    /// What is not followed any more is so for a while yet: until all others are connected, and
-    /// have had the time to follow whom they are to pass on.
+    /// Closes obsolete streams after an overlap, in which the new streams connect and new hubs
+    /// subscribe to the members whose events they forward.
     private void closeRelieved(Set<Source> wanted) {
         var connected = wanted.stream().map(streams::get).allMatch(EventMesh::isConnected);
         var waiting = false;
@@ -164,7 +165,7 @@ public final class EventMesh implements AutoCloseable {
                 follower ? sources(List.of(nearest(hubs)), true) : sources(others, false), there);
     }
 
-    /// An online one where there is one.
+    /// Returns the first online hub, or the first hub if none is online.
     private Member nearest(List<Member> hubs) {
         return hubs.stream().filter(members::isOnline).findFirst().orElse(hubs.getFirst());
     }
@@ -208,16 +209,17 @@ public final class EventMesh implements AutoCloseable {
         Set.copyOf(streams.keySet()).forEach(this::close);
     }
 
-    /// What may be followed.
+    /// Identifies an event stream from a member.
     ///
-    /// @param relayed also what that member has heard from others
-    /// @param trust a stream ends when the cluster presents another certificate
+    /// @param relayed whether it includes the events that this member received from others
+    /// @param trust the accepted certificates; a change replaces the stream
     private record Source(long member, String address, boolean relayed, ServerTrust trust) {}
 
-    /// What the roles of the members ask for.
+    /// The streams that the members' roles call for.
     ///
-    /// @param sources what is to be followed
-    /// @param there what may be followed for a while yet: it belongs to the cluster as it is now
+    /// @param sources the streams that must be open
+    /// @param there the streams that may stay open during an overlap, as their member, address and
+    ///   trust are still current
     private record Wanted(Set<Source> sources, Set<Source> there) {
         boolean allows(Source source) {
             return there.contains(source);
@@ -229,7 +231,7 @@ public final class EventMesh implements AutoCloseable {
         private final ServerClient client;
         private volatile boolean connected;
 
-        /// Since when others are followed in its place.
+        /// When this stream became obsolete; null while it is required.
         private @Nullable Instant relieved;
 
         private Followed(Source source, ServerClient client) {
@@ -268,23 +270,24 @@ public final class EventMesh implements AutoCloseable {
             }
         }
 
-        /// The heartbeats tell who is gone.
+        /// Marks only the stream as disconnected; heartbeats determine whether the member is
+        /// offline.
         @Override
         public void lost(ClientException cause) {
             notHeard();
         }
     }
 
-    /// The last events that have come from other members. While one way of hearing them takes over
-    /// from another they arrive twice. An event can be large: only its hash is kept.
+    /// Detects duplicates among the latest events from other members, which arrive twice while
+    /// streams overlap. Keeps only hashes, since events can be large.
     static final class RecentEvents {
         private static final int MOST = 1000;
 
         private final LinkedHashSet<String> hashes = new LinkedHashSet<>();
 
-        /// Takes note of an event.
+        /// Records an event.
         ///
-        /// @return false for one that was here already
+        /// @return false if it is a duplicate
         boolean add(Event event) {
             var hash = hash(event);
             synchronized (this) {

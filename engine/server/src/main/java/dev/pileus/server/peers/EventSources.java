@@ -6,8 +6,9 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/// Whose events arrive here. Who has a member do something in the background while its events do
-/// not arrive would miss its end, and clients wait for that end. Thread-safe.
+/// Tracks the members whose event streams are connected. An operation must not be started on a
+/// member without one, since clients would miss the completion event that they wait for.
+/// Thread-safe.
 public final class EventSources {
     private static final int ATTEMPTS = 3;
 
@@ -20,17 +21,17 @@ public final class EventSources {
         this(Duration.ofSeconds(3));
     }
 
-    /// @param attempt how long it may take to connect to a member
+    /// @param attempt the timeout of one attempt to connect to a member
     EventSources(Duration attempt) {
         this.attempt = attempt;
     }
 
-    /// Calls with the address of a member that somebody waits to hear; must return at once.
+    /// Sets the listener for the address of an awaited, disconnected member; it must not block.
     synchronized void onMissing(Consumer<String> listener) {
         missing = listener;
     }
 
-    /// @param direct whether members are heard themselves, rather than through another one
+    /// @param direct whether events come from each member directly, rather than through a hub
     synchronized void setDirect(boolean direct) {
         this.direct = direct;
         notifyAll();
@@ -45,9 +46,9 @@ public final class EventSources {
         heard.remove(address);
     }
 
-    /// Waits a little for a member that is not heard: it has just come back.
+    /// Waits up to three attempts for the stream of a member, which may have just come back online.
     ///
-    /// @return whether it is heard
+    /// @return whether its events arrive
     synchronized boolean awaits(String address) throws InterruptedException {
         for (var count = 0; count < ATTEMPTS && !isHeard(address); count++) {
             missing.accept(address);

@@ -13,12 +13,12 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/// A heartbeat on the wire.
+/// The wire format of a heartbeat.
 ///
-/// @param group the id of the leader's database: members that go on with the old one, while this
-///   one was recovered from the loss of its majority, are none of its members until they follow
-/// @param origin where that database comes from, if it was recovered
-/// @param silent milliseconds by member id
+/// @param group the id of the leader's database. Recovery from quorum loss creates a new id, and
+///   members with the old one are not part of that database until they follow it
+/// @param origin the database and log position that it was recovered from, if any
+/// @param silent the milliseconds since each unresponsive member last responded, by id
 public record HeartbeatDocument(
         UUID group,
         Optional<DatabaseOrigin> origin,
@@ -36,7 +36,7 @@ public record HeartbeatDocument(
         return Done.class;
     }
 
-    /// Well below the time between two rounds.
+    /// Returns a timeout well below the interval between heartbeat rounds.
     @Override
     public Duration timeout() {
         return Duration.ofSeconds(3);
@@ -66,7 +66,7 @@ public record HeartbeatDocument(
                                         silence -> Duration.ofMillis(silence.getValue()))));
     }
 
-    /// A member that holds the database.
+    /// The wire format of a voter or stand-by.
     public record HolderDocument(long id, String name, String address, int role) {
         public static HolderDocument of(Heartbeat.Holder holder) {
             return new HolderDocument(

@@ -30,9 +30,9 @@ import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Takes requests to another member and its answers back, byte by byte. Thread-safe.
+/// Proxies requests to another member, streaming the bodies unchanged. Thread-safe.
 public final class HttpForwarder implements Forwarder {
-    /// Of the connection, not of the message.
+    /// Headers that apply to a single connection and are not forwarded.
     private static final Set<String> HOP_BY_HOP =
             Set.of(
                     "connection",
@@ -88,7 +88,7 @@ public final class HttpForwarder implements Forwarder {
         return member;
     }
 
-    /// What it begins will end with an event.
+    /// Requires the member's event stream, which reports the end of any operation that it starts.
     private void demandHeard(Member member) {
         try {
             if (!eventSources.awaits(member.address())) {
@@ -137,7 +137,8 @@ public final class HttpForwarder implements Forwarder {
         }
     }
 
-    /// Some answers take long; they are awaited as long as the member is there.
+    /// Waits for the response without a timeout, as some take long, but fails if the member goes
+    /// offline.
     private HttpResponse<InputStream> await(HttpRequest request, Member member)
             throws IOException, InterruptedException {
         var answer = http.current().sendAsync(request, BodyHandlers.ofInputStream());
@@ -212,12 +213,12 @@ public final class HttpForwarder implements Forwarder {
         return new ApiException(500, "Missing event connection with target cluster member");
     }
 
-    /// Ties a client's connection to one of another member, whatever is spoken on it; when one
-    /// ends, so does the other.
+    /// Relays raw bytes between a client's upgraded connection and one to another member. When
+    /// either closes, the other is closed too.
     record TunnelRelay(MemberStream far) implements TunnelHandler {
         private static final Logger LOG = LoggerFactory.getLogger(TunnelRelay.class);
 
-        /// The other member decides when it has been silent for too long.
+        /// Deliberately long, since the other member enforces its own idle timeout.
         private static final Duration IDLE_TIMEOUT = Duration.ofDays(1);
 
         @Override

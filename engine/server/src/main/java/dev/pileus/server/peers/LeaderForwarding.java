@@ -10,7 +10,7 @@ import dev.pileus.server.http.Request;
 import java.time.Duration;
 import java.util.OptionalLong;
 
-/// Hands requests to the database's leader that only it can answer.
+/// Forwards requests that only the database leader can handle.
 public final class LeaderForwarding {
     private static final int TRIES = 30;
     private static final Duration BETWEEN_TRIES = Duration.ofMillis(100);
@@ -25,12 +25,15 @@ public final class LeaderForwarding {
         this.forwarder = forwarder;
     }
 
-    /// Whether this member leads.
+    /// Returns whether this member is the leader.
     public boolean isHere() {
         return peers.roles().isLeader(peers.here().id());
     }
 
-    /// A request that has been forwarded already has found the leader, or comes too early.
+    /// Forwards a request to the leader. A request is forwarded at most once.
+    ///
+    /// @throws ApiException 503 if another member already forwarded it, or no leader is known
+    ///   within about 3 seconds
     public ApiResponse forward(Request request) {
         if (request.caller().isMember()) {
             throw leaderless();
@@ -38,7 +41,7 @@ public final class LeaderForwarding {
         return forward(request, awaitLeader().orElseThrow(LeaderForwarding::leaderless));
     }
 
-    /// A member that has just joined hears of the leader a moment later, and an election takes one.
+    /// Polls briefly for the leader, which is unknown during an election and just after a join.
     private OptionalLong awaitLeader() {
         var leader = peers.roles().leader();
         for (int tries = 0; leader.isEmpty() && tries < TRIES && Pause.of(BETWEEN_TRIES); tries++) {
@@ -47,6 +50,9 @@ public final class LeaderForwarding {
         return leader;
     }
 
+    /// Forwards a request to the leader with the given id.
+    ///
+    /// @throws ApiException 503 if no member has that id
     public ApiResponse forward(Request request, long leader) {
         var name =
                 members.members().stream()
@@ -57,6 +63,7 @@ public final class LeaderForwarding {
         return forwarder.forward(request, name);
     }
 
+    /// Returns the 503 error for a database without a leader.
     public static ApiException leaderless() {
         return new ApiException(503, "The database has no leader at the moment");
     }

@@ -8,8 +8,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// What a member knows about the cluster while it is alone with its disk: which member it is, and
-/// where to find the database.
+/// The cluster state in this member's local database, available without a quorum: its own id and
+/// the addresses of the database members.
 public final class LocalState {
     private final Database local;
 
@@ -24,7 +24,7 @@ public final class LocalState {
                 .number("id");
     }
 
-    /// Who held the database when this member heard of it last.
+    /// Returns the last known voters and stand-bys.
     List<Heartbeat.Holder> holders() {
         return local.read(reader ->
                         reader.select("SELECT id, address, role, name FROM raft_nodes ORDER BY id"))
@@ -36,7 +36,8 @@ public final class LocalState {
                                 DatabaseRole.of(row.number("role"))));
     }
 
-    /// Where an administrator has said that members are, by id; the cluster does not know it yet.
+    /// Returns the addresses that an administrator edited and the cluster has not yet stored, by
+    /// id.
     Map<Long, String> edited() {
         var edited = new HashMap<Long, String>();
         local.read(reader -> reader.select("SELECT id, address FROM edited_addresses"))
@@ -44,7 +45,7 @@ public final class LocalState {
         return edited;
     }
 
-    /// The cluster knows it by now, or the member is gone.
+    /// Deletes an edited address once the cluster has stored it or the member is removed.
     void settle(long member) {
         local.write(
                 Batch.builder().run("DELETE FROM edited_addresses WHERE id = ?", member).build());
@@ -56,7 +57,7 @@ public final class LocalState {
         }
     }
 
-    /// From now on this is another member, of another cluster.
+    /// Replaces the member id and database members on a join or leave, and drops edited addresses.
     public void become(long id, List<Heartbeat.Holder> holders) {
         local.write(
                 rows(holders)

@@ -11,35 +11,36 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Where the other members are, from memory: the database itself is reached by it. It may be out of
-/// date. Thread-safe.
+/// Caches the members' addresses in memory, since they are needed to reach the database itself. May
+/// be stale. Thread-safe.
 public final class MemberAddresses implements PeerBook {
     private volatile Map<Long, Heartbeat.Holder> holders;
     private volatile Map<Long, String> addresses = Map.of();
     private volatile Map<Long, String> edited;
 
-    /// @param holders as remembered from the last time
-    /// @param edited what counts more than anything else, until the members' table says the same
+    /// @param holders the voters and stand-bys saved by the previous run
+    /// @param edited addresses that override all others until the members' table agrees
     MemberAddresses(List<Heartbeat.Holder> holders, Map<Long, String> edited) {
         this.holders = byId(holders);
         this.edited = Map.copyOf(edited);
     }
 
-    /// Another cluster: nothing of what was known holds any more.
+    /// Discards all addresses and sets the database members, after a join or leave.
     public void renew(List<Heartbeat.Holder> now) {
         addresses = Map.of();
         edited = Map.of();
         holders = byId(now);
     }
 
-    /// Takes what the leader says, or what is true here.
+    /// Replaces the voters and stand-bys, as reported by the leader or the local database.
     void holders(List<Heartbeat.Holder> now) {
         holders = byId(now);
     }
 
-    /// Takes what the members' table says.
+    /// Replaces the addresses with those of the members' table.
     ///
-    /// @return edited addresses that are settled: the table says the same, or the member is gone
+    /// @return the ids whose edited addresses were dropped, as the table agrees or the member is
+    ///   gone
     Set<Long> members(List<Member> now) {
         addresses = now.stream().collect(Collectors.toMap(Member::id, Member::address));
         var open = new HashMap<>(edited);
@@ -54,6 +55,7 @@ public final class MemberAddresses implements PeerBook {
         return addresses.getOrDefault(member, address).equals(address);
     }
 
+    /// Returns the last known voters and stand-bys.
     public List<Heartbeat.Holder> holders() {
         return List.copyOf(holders.values());
     }
@@ -70,7 +72,7 @@ public final class MemberAddresses implements PeerBook {
         return holders.keySet();
     }
 
-    /// `host:port`.
+    /// Returns the member's `host:port`, preferring an edited address; empty if unknown.
     public Optional<String> address(long member) {
         return Optional.ofNullable(edited.get(member))
                 .or(() -> Optional.ofNullable(addresses.get(member)))

@@ -4,8 +4,8 @@ import dev.pileus.trust.ServerTrust;
 import java.net.http.HttpClient;
 import java.time.Duration;
 
-/// The JDK's client for requests to other members: unlike ours it neither keeps nor explains what
-/// passes through. Thread-safe.
+/// Provides the JDK's HTTP client for requests to other members. Unlike the project's own client,
+/// it neither buffers nor interprets bodies. Thread-safe.
 final class MemberHttp {
     private static final Duration CONNECT = Duration.ofSeconds(3);
 
@@ -19,7 +19,7 @@ final class MemberHttp {
         this.client = open(tls);
     }
 
-    /// A new one when the cluster presents another certificate.
+    /// Returns the client, recreating it if the accepted cluster certificates have changed.
     synchronized HttpClient current() {
         var now = tls.trust();
         if (!trust.equals(now)) {

@@ -12,18 +12,17 @@ import java.time.Duration;
 import java.util.Map;
 import javax.net.ssl.SSLSocket;
 
-/// A connection to another member that speaks another protocol than HTTP: TLS to the port that
-/// clients use, then an upgrade.
+/// A raw connection to another member: TLS to its REST API port, then an HTTP upgrade.
 record MemberStream(SSLSocket socket, InputStream in, OutputStream out) implements Closeable {
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
     private static final int LONGEST_HEAD = 1 << 13;
 
-    /// Opens one.
+    /// Connects and upgrades; fails unless the member responds with 101.
     ///
     /// @param address `host:port`
-    /// @param path where the other member upgrades; with the query
-    /// @param protocol to upgrade to
-    /// @param headers to send beside that
+    /// @param path the request path, including the query
+    /// @param protocol the value of the Upgrade header
+    /// @param headers additional request headers
     static MemberStream open(
             MemberTls tls,
             String address,
@@ -74,7 +73,7 @@ record MemberStream(SSLSocket socket, InputStream in, OutputStream out) implemen
         }
     }
 
-    /// Byte by byte: what follows the head is no HTTP.
+    /// Reads the response head byte by byte, so that no data of the upgraded protocol is consumed.
     private static String head(InputStream in) throws IOException {
         var head = new StringBuilder();
         while (head.indexOf("\r\n\r\n") < 0) {

@@ -10,8 +10,8 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
-/// How this member meets others: it shows its own certificate, and expects the one that all members
-/// of the cluster present. Thread-safe.
+/// The TLS settings for connections to other members: presents this member's own certificate and
+/// pins the cluster certificate. Thread-safe.
 public final class MemberTls {
     private final ClientIdentity own;
     private volatile Set<Fingerprint> accepted;
@@ -23,12 +23,12 @@ public final class MemberTls {
         this.context = context(own, accepted);
     }
 
-    /// The cluster presents this certificate and no other from now on.
+    /// Accepts only this server certificate from other members.
     public void expect(Fingerprint certificate) {
         change(Set.of(certificate));
     }
 
-    /// The cluster may present this certificate as well.
+    /// Accepts this server certificate in addition to the current ones.
     public void accept(Fingerprint certificate) {
         var more = new HashSet<>(accepted);
         more.add(certificate);
@@ -44,7 +44,7 @@ public final class MemberTls {
         return own;
     }
 
-    /// What members may present.
+    /// Returns the pinned server certificates.
     ServerTrust trust() {
         return new ServerTrust.PinnedSet(accepted);
     }

@@ -29,7 +29,7 @@ public final class MemberTunnels implements PeerTransport {
     static final String PROTOCOL = "ratis/1";
     static final String PATH = "/internal/database";
 
-    /// The id of the member that asks.
+    /// Carries the id of the connecting member.
     static final String MEMBER_HEADER = "X-Pileus-Member";
 
     private final long own;
@@ -52,7 +52,8 @@ public final class MemberTunnels implements PeerTransport {
             var headers = Map.of(MEMBER_HEADER, Long.toString(own));
             return new OutgoingChannel(MemberStream.open(tls, address, PATH, PROTOCOL, headers));
         } catch (InterruptedIOException slow) {
-            // would end replication to that member for good
+            // rethrown as a plain IOException: this type would stop replication to that member
+            // permanently
             throw new IOException("no answer in time from " + address, slow);
         }
     }
@@ -74,14 +75,16 @@ public final class MemberTunnels implements PeerTransport {
         }
     }
 
-    /// `/internal/database`: lets the databases of other members talk to this one's.
+    /// Serves `/internal/database`, which accepts the database connections of other members.
     public static final class TunnelRoutes implements Routes {
         private final Supplier<ReplicatedDatabase> database;
         private final Predicate<Caller> trusted;
         private final Set<IncomingChannel> open = ConcurrentHashMap.newKeySet();
 
-        /// @param certificates tells when some of them change
-        /// @param trusted whether somebody is still the member that he was when he was let in
+        /// Creates the routes, which close a connection once its caller is no longer trusted.
+        ///
+        /// @param certificates the database whose certificate changes trigger that check
+        /// @param trusted tests whether a caller is still the member that it was when it connected
         public TunnelRoutes(
                 Supplier<ReplicatedDatabase> database,
                 Database certificates,
@@ -91,11 +94,13 @@ public final class MemberTunnels implements PeerTransport {
             certificates.watch(
                     TableListener.of(
                             Set.of("certificates"),
-                            // not here: this may ask the database, which is telling
+                            // on another thread: the check may query the database that is calling
+                            // this listener
                             () -> Thread.ofVirtual().start(this::closeThoseOfOthers)));
         }
 
-        /// Whoever is no member any more must not go on writing.
+        /// Closes the connections of callers that are no longer members, so that they cannot keep
+        /// writing.
         private void closeThoseOfOthers() {
             open.stream()
                     .filter(channel -> !trusted.test(channel.caller))
@@ -130,7 +135,7 @@ public final class MemberTunnels implements PeerTransport {
             }
         }
 
-        /// One of those that are [#open] until they are closed.
+        /// An accepted connection, tracked in [#open] until it is closed.
         private final class IncomingChannel implements PeerChannel {
             private final Caller caller;
             private final Tunnel tunnel;

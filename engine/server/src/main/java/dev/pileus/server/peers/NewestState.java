@@ -8,23 +8,21 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Has requests wait for the newest state of the cluster's database. Once no majority has answered,
-/// they wait but a moment until one does.
+/// Makes requests wait until this member has caught up with the cluster's database. After a failure
+/// to reach a quorum, uses a short timeout until one responds again.
 public final class NewestState implements Freshness {
     private static final Logger LOG = LoggerFactory.getLogger(NewestState.class);
 
-    /// Outlasts the election of a leader.
+    /// Longer than a leader election.
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    /// Is enough for a majority that is there.
+    /// Long enough for a reachable quorum to respond.
     private static final Duration MOMENT = Duration.ofMillis(300);
 
     private final Database database;
     private final AtomicBoolean lost = new AtomicBoolean();
 
-    /// Creates it.
-    ///
-    /// @param database of the cluster
+    /// Creates an instance that waits for the given cluster database.
     public NewestState(Database database) {
         this.database = database;
     }

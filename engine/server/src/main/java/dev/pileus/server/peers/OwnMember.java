@@ -6,9 +6,9 @@ import dev.pileus.database.TableCache;
 import dev.pileus.domain.ThisMember;
 import java.util.Set;
 
-/// Which member this is: its id from its own disk, its name from the members' table, kept in memory
-/// because everything asks for it, also while the database has no leader. Thread-safe, and never
-/// waits for anybody: who exchanges the database asks as well.
+/// Provides this member's id, from its local database, and its name, from the members' table. Both
+/// are cached, since they are needed everywhere, even without a leader. Thread-safe, and never
+/// blocks, since the thread that switches the database also calls it.
 public final class OwnMember implements ThisMember {
     private final TableCache<Self> self;
 
@@ -30,7 +30,7 @@ public final class OwnMember implements ThisMember {
         return new Self(id, name);
     }
 
-    /// Looks again: this is another member now, or has another name.
+    /// Reloads the id and name after either has changed.
     public void changed() {
         self.refresh();
     }

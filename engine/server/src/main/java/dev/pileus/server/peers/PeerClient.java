@@ -37,12 +37,12 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import tools.jackson.core.JacksonException;
 
-/// Asks other members over their TLS port; there, [PeerRoutes] answers.
+/// Sends messages to other members over HTTPS, where [PeerRoutes] handles them.
 public final class PeerClient implements Peers {
     private static final int OK = 200;
     private static final int NOT_FOUND = 404;
 
-    /// Whoever waits for the answer to a request wants to hear of a member that hangs.
+    /// The timeout of the readiness probe; short, so that a waiting client learns of a hung member.
     private static final Duration GLANCE = Duration.ofSeconds(4);
 
     private final ClusterPeers cluster;
@@ -80,7 +80,7 @@ public final class PeerClient implements Peers {
         }
     }
 
-    /// The other member decides what the current caller may do or see there.
+    /// Sends the message with the current caller's identity, which the other member authorizes.
     @Override
     public <A> A ask(RemoteMember member, Message<A> message) {
         var request =
@@ -113,7 +113,7 @@ public final class PeerClient implements Peers {
         }
     }
 
-    /// The JDK has no words for a port where nobody listens.
+    /// Returns the exception's message, or a default: the JDK gives none for a refused connection.
     private static String reason(Exception fault) {
         return Objects.requireNonNullElse(fault.getMessage(), "nobody answers");
     }
@@ -174,11 +174,12 @@ public final class PeerClient implements Peers {
         try {
             body.close();
         } catch (IOException e) {
-            // nobody reads it any more
+            // the body is being discarded anyway
         }
     }
 
-    /// The message goes into a header, since the body is a stream, or somebody else's answer.
+    /// Builds a request with the message in a header, for when the request or response body is a
+    /// stream.
     private static HttpRequest.Builder request(RemoteMember member, Message<?> message) {
         var text = Json.mapper().writeValueAsString(message).getBytes(StandardCharsets.UTF_8);
         return HttpRequest.newBuilder(uri(member, path(message)))
@@ -193,14 +194,15 @@ public final class PeerClient implements Peers {
         return URI.create("https://" + member.address() + path);
     }
 
-    /// An exchange with another member that may take hours, but ends when that member no longer
-    /// answers other questions: it hangs, or the network has lost it.
+    /// An HTTP exchange that may take hours, and is aborted when the other member stops responding
+    /// to probes because it hangs or is unreachable.
     ///
-    /// @param <B> what the answer carries
+    /// @param <B> the type of the response body
     private static final class PeerTransfer<B> implements AutoCloseable {
         private static final Duration PERIOD = Duration.ofSeconds(5);
 
-        /// One missed answer may be the load that the transfer itself makes.
+        /// The consecutive failed probes that abort the exchange; one may be due to the transfer's
+        /// own load.
         private static final int PATIENCE = 2;
 
         private final CompletableFuture<HttpResponse<B>> exchange;
@@ -209,8 +211,8 @@ public final class PeerClient implements Peers {
         private volatile boolean silent;
         private final Thread watch;
 
-        /// @param answers asks the member something short
-        /// @param end gives up what is still being read of the answer
+        /// @param answers probes whether the member responds
+        /// @param end closes a response body that is still being read
         PeerTransfer(
                 CompletableFuture<HttpResponse<B>> exchange,
                 BooleanSupplier answers,
@@ -243,7 +245,7 @@ public final class PeerClient implements Peers {
                 }
                 throw switch (e.getCause()) {
                     case IOException fault -> fault;
-                    // what is sent could not be read
+                    // reading the request body failed
                     case UncheckedIOException fault -> fault.getCause();
                     case null, default -> new IOException(e);
                 };

@@ -15,11 +15,11 @@ import java.io.UncheckedIOException;
 import java.util.Base64;
 import java.util.Map;
 
-/// `/internal/peers/MESSAGE`: what other members ask of this one.
+/// Serves `/internal/peers/MESSAGE`, which dispatches messages from other members.
 public final class PeerRoutes implements Routes {
     static final String PATH = "/internal/peers/";
 
-    /// Holds the message, where the body is something else.
+    /// The header that carries the message, as Base64url JSON, when the body does not.
     static final String MESSAGE = "X-Pileus-Message";
 
     private final MessageHandlers handlers;
@@ -44,7 +44,8 @@ public final class PeerRoutes implements Routes {
                 : answer(JsonCodec.read(decoded(header), type), request.body());
     }
 
-    /// Members may send more than the client in whose name they ask.
+    /// Reads the body without a size limit, since a message may exceed the client request behind
+    /// it.
     private static byte[] whole(InputStream body) {
         try (body) {
             return body.readAllBytes();

@@ -17,11 +17,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Ties a client's websocket to one of another member: what comes in here goes out there.
+/// Relays messages in both directions between a client's WebSocket and one to another member.
 final class SocketRelay implements SocketHandler {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
 
-    /// How long the other member may take to say goodbye. Seconds.
+    /// The seconds that the other member has to complete the closing handshake.
     private static final int GOODBYE = 2;
 
     private final WebSocket far;
@@ -32,11 +32,11 @@ final class SocketRelay implements SocketHandler {
         this.back = back;
     }
 
-    /// Connects to the other member; nothing is heard from it before somebody talks.
+    /// Connects to the other member; no message is read from it until the client is connected.
     ///
-    /// @param uri of the other member, `wss://…`
-    /// @param headers which say who asks
-    /// @throws ApiException what it refuses with
+    /// @param uri the `wss://` URI on the other member
+    /// @param headers the headers that identify the original caller
+    /// @throws ApiException the member's 400, 403 or 404, or 500 for any other failure
     static SocketRelay to(HttpClient client, URI uri, Map<String, String> headers) {
         var back = new Back();
         var builder = client.newWebSocketBuilder();
@@ -51,7 +51,7 @@ final class SocketRelay implements SocketHandler {
         }
     }
 
-    /// The words of a refused handshake do not reach us.
+    /// Maps a failed handshake to an error by its status, since the error text is not available.
     private static ApiException refusal(@Nullable Throwable cause) {
         var status =
                 cause instanceof WebSocketHandshakeException refused
@@ -105,7 +105,7 @@ final class SocketRelay implements SocketHandler {
         }
     }
 
-    /// What has been sent shall arrive.
+    /// Closes gracefully, so that sent messages arrive, and aborts after a grace period.
     private void hangUp() {
         var _ =
                 far.sendClose(WebSocket.NORMAL_CLOSURE, "")
@@ -114,7 +114,7 @@ final class SocketRelay implements SocketHandler {
                                         .execute(far::abort));
     }
 
-    /// What the other member says.
+    /// Forwards the other member's messages to the client.
     private static final class Back implements WebSocket.Listener {
         private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
         private volatile @Nullable Socket near;
@@ -136,7 +136,7 @@ final class SocketRelay implements SocketHandler {
 
         @Override
         public void onOpen(WebSocket far) {
-            // nothing is asked for yet
+            // overrides the default, which requests a message before the client is connected
         }
 
         @Override

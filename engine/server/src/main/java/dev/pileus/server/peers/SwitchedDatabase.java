@@ -16,9 +16,9 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Supplier;
 
-/// The cluster's database as this member's services know it. A server that joins a cluster, or
-/// leaves it, exchanges what is behind the door while requests go on: those under way end with the
-/// old one, the next wait and ask the new one. Thread-safe.
+/// The cluster's database as used by this member's services. Joining or leaving a cluster replaces
+/// the underlying database while requests continue: calls in progress finish on the old one, and
+/// later calls wait for the new one. Thread-safe.
 public final class SwitchedDatabase implements Database {
     private final Map<TableListener, ChangeSubscription> listeners = new ConcurrentHashMap<>();
     private final ReentrantReadWriteLock exchange = new ReentrantReadWriteLock();
@@ -29,15 +29,15 @@ public final class SwitchedDatabase implements Database {
         this.current = first;
     }
 
-    /// What is behind the door now.
+    /// Returns the current underlying database.
     public ReplicatedDatabase current() {
         return using(() -> current);
     }
 
-    /// Closes what is there and puts something else in its place.
+    /// Closes the underlying database and replaces it, carrying all listeners over.
     ///
-    /// @param open gives the next one, when the last one is closed; if it throws, there is none,
-    ///   and it has to be called again with something that works
+    /// @param open opens the new database once the old one is closed; if it throws, none is open
+    ///   until another call to this method succeeds
     public void change(Supplier<ReplicatedDatabase> open) {
         exchange.writeLock().lock();
         try {
@@ -51,14 +51,14 @@ public final class SwitchedDatabase implements Database {
         listeners.keySet().forEach(TableListener::changed);
     }
 
-    /// Calls whenever the leader or a role may have changed; returns at once from the call.
+    /// Registers a listener for possible changes of the leader or a role; it must not block.
     public void onLeadership(Runnable listener) {
         leadership.add(listener);
         follow(current(), listener);
     }
 
     private static void follow(ReplicatedDatabase database, Runnable listener) {
-        // ends with the database itself
+        // the subscription ends when the database is closed
         database.watchLeadership(listener);
     }
 

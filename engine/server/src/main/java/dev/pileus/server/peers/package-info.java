@@ -1,5 +1,5 @@
-/// How this member reaches the others: messages, forwarded requests, events, heartbeats, and the
-/// database's own talk, all through the port that clients use.
+/// Communication with other members: messages, forwarded requests, events, heartbeats and database
+/// replication, all over the REST API port.
 @NullMarked
 package dev.pileus.server.peers;
 
