@@ -14,9 +14,9 @@ import dev.pileus.trust.ClientIdentity;
 import dev.pileus.trust.Fingerprint;
 import dev.pileus.trust.IdentityPem;
 
-/// Gives all members another certificate to present, in three steps that each of them confirms:
-/// accept the new one as well, present it, accept it alone. So no member ever refuses another, and
-/// names or addresses in the certificate do not matter: members know it by its fingerprint.
+/// Replaces the cluster certificate in three phases that every member confirms: also accept the new
+/// one, present it, accept only it. Members therefore never reject each other. They pin the
+/// certificate by fingerprint, so its names and addresses do not matter.
 public final class CertificateRollout {
     private final ClusterPeers peers;
     private final Peers client;
@@ -37,7 +37,10 @@ public final class CertificateRollout {
         this.events = events;
     }
 
-    /// Changes the certificate of the whole cluster.
+    /// Replaces the certificate on all members.
+    ///
+    /// @throws ApiException 400 if the certificate or key is invalid, the server is not clustered,
+    ///   or a member is offline
     public void replace(ClusterCertificateUpdate wanted) {
         var identity = checked(wanted);
         if (!peers.here().isClustered()) {
@@ -72,7 +75,8 @@ public final class CertificateRollout {
         peers.changed();
     }
 
-    /// Also one that has only just stopped to answer: nothing must have changed by then.
+    /// Fails for an offline member before anything changes. Also probes it, to catch a recent
+    /// outage.
     private void demandOnline(Member member) {
         if (!members.isOnline(member) || !(isHere(member) || client.answers(member))) {
             throw new ApiException(
@@ -102,14 +106,14 @@ public final class CertificateRollout {
         }
     }
 
-    /// What each member does in turn, before the next step begins anywhere.
+    /// A phase that all members complete before any begins the next.
     enum Phase {
         ACCEPT,
         PRESENT,
         SETTLE
     }
 
-    /// Asks a member for one step.
+    /// Requests that a member perform one phase.
     record Step(Phase phase, String fingerprint, ClusterCertificateUpdate certificate)
             implements Message<Done> {
         @Override

@@ -28,8 +28,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// How this server becomes a member of a cluster, and stops being one (contract 8.2). One change at
-/// a time.
+/// Bootstraps, joins and leaves a cluster (contract 8.2), one change at a time.
 public final class ClusterMembership {
     private final ClusterPeers peers;
     private final MemberEndpoints endpoints;
@@ -43,10 +42,10 @@ public final class ClusterMembership {
     private final String architecture;
     private final Supplier<ClientIdentity> newIdentity;
 
-    /// Puts the service together.
+    /// Creates the service.
     ///
-    /// @param architecture of this host
-    /// @param newIdentity what a new cluster will present
+    /// @param architecture this host's architecture
+    /// @param newIdentity generates the certificate and key of a new cluster
     public ClusterMembership(
             ClusterPeers peers,
             MemberEndpoints endpoints,
@@ -72,7 +71,9 @@ public final class ClusterMembership {
         this.newIdentity = newIdentity;
     }
 
-    /// Begins a cluster with this server as its first member.
+    /// Starts an operation that creates a cluster with this server as its first member.
+    ///
+    /// @throws ApiException 400 if the server is already clustered or has no non-wildcard address
     public Operation bootstrap(String name) {
         demandStandalone();
         var address = ownAddress();
@@ -82,7 +83,10 @@ public final class ClusterMembership {
                         progress -> alone(() -> bootstrap(name, address, progress))));
     }
 
-    /// Joins a cluster.
+    /// Starts an operation that joins a cluster.
+    ///
+    /// @throws ApiException 400 if the server is already clustered or `cluster.https_address` is
+    ///   set to another address
     public Operation join(ClusterChange.Join join) {
         demandStandalone();
         demandCovered(join.address());
@@ -90,7 +94,8 @@ public final class ClusterMembership {
                 BackgroundTask.of("Joining cluster", progress -> alone(() -> enter(join))));
     }
 
-    /// Forgets the cluster; the others are not told. A server on its own has nothing to forget.
+    /// Deletes this server's cluster state without notifying the other members. Does nothing on a
+    /// standalone server.
     public void leave() {
         if (!peers.here().isClustered()) {
             return;
@@ -102,7 +107,7 @@ public final class ClusterMembership {
         events.publish(LifecycleEvent.of("cluster-disabled", "/1.0/cluster"));
     }
 
-    /// Tells a member that it has been removed.
+    /// Requests that a member leave the cluster because it is being removed.
     record Leave() implements Message<Done> {
         @Override
         public Class<Done> answer() {
@@ -147,7 +152,8 @@ public final class ClusterMembership {
         }
     }
 
-    /// Where the others will reach the first member.
+    /// Returns the address at which other members will reach the first one; 400 if unset or a
+    /// wildcard.
     private ListenAddress ownAddress() {
         var text =
                 endpoints.clusterAddress().isEmpty()
@@ -176,8 +182,8 @@ public final class ClusterMembership {
         change.run();
     }
 
-    /// Turns a member back into a server on its own: everything of the cluster is forgotten, its
-    /// addresses stay.
+    /// Turns a member into a standalone server: deletes all cluster state but keeps its listen
+    /// addresses.
     private static final class LeaveProcedure {
         private static final Logger LOG = LoggerFactory.getLogger(LeaveProcedure.class);
 
@@ -211,7 +217,7 @@ public final class ClusterMembership {
             peers.changed();
         }
 
-        /// What cannot be removed from the host stays there: the cluster has let this member go.
+        /// Logs a failed cleanup and continues, since the cluster has already released this member.
         private static void leave(MemberHooks owner) {
             try {
                 owner.leave();

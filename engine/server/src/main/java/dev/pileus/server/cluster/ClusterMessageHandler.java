@@ -13,7 +13,8 @@ import dev.pileus.server.peers.ClusterPeers;
 import dev.pileus.server.peers.HeartbeatDocument;
 import java.time.InstantSource;
 
-/// Does what members ask of each other to be a cluster at all.
+/// Handles the cluster's control messages: heartbeats, start and stop notices, leave requests and
+/// certificate rollout.
 public final class ClusterMessageHandler {
     private final ClusterPeers peers;
     private final Liveness liveness;
@@ -37,6 +38,7 @@ public final class ClusterMessageHandler {
         this.membership = membership;
     }
 
+    /// Registers the handlers for these messages.
     public void answer(MessageHandlers handlers) {
         handlers.on(HeartbeatDocument.class, (beat, stream) -> hear(beat))
                 .on(
@@ -76,7 +78,7 @@ public final class ClusterMessageHandler {
         var beat = document.beat();
         liveness.told(beat.silentTo(peers.here().id()));
         peers.told(beat.database());
-        // who cannot go on counts as gone: others have to take its place
+        // a member whose database has failed must count as offline, so that its role is reassigned
         peers.database()
                 .current()
                 .failure()

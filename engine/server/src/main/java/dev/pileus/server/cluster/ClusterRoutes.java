@@ -11,7 +11,7 @@ import dev.pileus.server.http.RouteTable;
 import dev.pileus.server.http.Routes;
 import dev.pileus.server.peers.ClusterPeers;
 
-/// `/1.0/cluster`: whether this server is clustered, and becoming so.
+/// Serves `/1.0/cluster`: cluster status, bootstrap, join, leave and the cluster certificate.
 public final class ClusterRoutes implements Routes {
     private static final String CLUSTER = "/1.0/cluster";
 

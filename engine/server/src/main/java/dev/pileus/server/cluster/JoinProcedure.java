@@ -18,9 +18,8 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A server's own side of a join, step by step; each step says how it is taken back. The last one,
-/// the confirmation, is a single write to the cluster's database: before it nothing has happened,
-/// after it the server is a member.
+/// Performs the joining server's side of a join; each step registers its undo action. The last
+/// step, the confirmation, is a single write to the cluster's database and is the commit point.
 final class JoinProcedure {
     private final ClusterPeers peers;
     private final MemberEndpoints endpoints;
@@ -45,7 +44,7 @@ final class JoinProcedure {
         this.request = request;
     }
 
-    /// Joins, or leaves everything as it was.
+    /// Joins the cluster, or undoes all steps on failure.
     void run() {
         try (var target = TargetCluster.of(join, peers.tls().own())) {
             try {
@@ -65,7 +64,7 @@ final class JoinProcedure {
         peers.changed();
     }
 
-    /// Listens where the others will look for it, and presents what they expect.
+    /// Listens on the cluster address and presents the cluster certificate.
     private void appear(JoinDocument place) {
         var https = endpoints.httpsAddress();
         var cluster = endpoints.clusterAddress();
@@ -83,7 +82,7 @@ final class JoinProcedure {
         peers.tls().expect(identity.fingerprint());
     }
 
-    /// Exchanges the server's own database for the cluster's.
+    /// Replaces the server's own database with the cluster's.
     private void enter(JoinDocument place) {
         var databases = peers.databases();
         var holders = place.database().stream().map(HolderDocument::holder).toList();
@@ -125,18 +124,18 @@ final class JoinProcedure {
         peers.here().changed();
     }
 
-    /// What has to be taken back, the newest first, unless everything goes well.
+    /// The undo actions to run on failure, in reverse order.
     static final class UndoStack {
         private static final Logger LOG = LoggerFactory.getLogger(UndoStack.class);
 
         private final Deque<Runnable> steps = new ArrayDeque<>();
 
-        /// The step just made is taken back like this.
+        /// Registers an undo action.
         void by(Runnable step) {
             steps.push(step);
         }
 
-        /// Takes everything back; a step that fails does not keep the others from it.
+        /// Runs all undo actions; one that fails is logged and does not stop the others.
         void run() {
             while (!steps.isEmpty()) {
                 try {

@@ -15,8 +15,8 @@ import dev.pileus.trust.IdentityPem;
 import java.util.List;
 import java.util.UUID;
 
-/// `/internal/join`: the cluster's side of joins. Whoever asks has become trusted as a member
-/// before, by token or password.
+/// Serves `/internal/join`, the cluster's side of a join. The caller must already be trusted as a
+/// member, by token or password.
 public final class JoinRoutes implements Routes {
     private static final String JOIN = "/internal/join";
 
@@ -58,13 +58,13 @@ public final class JoinRoutes implements Routes {
                 .orElseThrow(() -> new ApiException(403, "not authorized"));
     }
 
-    /// What a newcomer is given when a place is kept for it.
+    /// The response to a successful reservation.
     ///
-    /// @param id its own from now on
-    /// @param group of the cluster's database
-    /// @param database who holds it
-    /// @param certificate PEM of what all members present
-    /// @param key PEM; never log it
+    /// @param id the joining server's member id
+    /// @param group the id of the cluster's database
+    /// @param database the voters and stand-bys
+    /// @param certificate the cluster certificate in PEM
+    /// @param key its private key in PEM; never log it
     record JoinDocument(
             long id, UUID group, List<HolderDocument> database, String certificate, String key) {
         JoinDocument {

@@ -12,8 +12,8 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What the leader does as long as it leads, round by round: hears the members, gives out the
-/// database's roles, clears away what has expired.
+/// Runs the leader's periodic work while this member leads: heartbeats, role assignment, and tasks
+/// such as the removal of expired entries.
 final class Leadership implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Leadership.class);
 
@@ -27,7 +27,7 @@ final class Leadership implements AutoCloseable {
     private volatile boolean closed;
 
     /// @param leads whether this member is the leader now
-    /// @param chores what else has to be looked after in each round
+    /// @param chores additional tasks to run in each round
     Leadership(
             BooleanSupplier leads,
             LongSupplier own,
@@ -46,7 +46,8 @@ final class Leadership implements AutoCloseable {
         thread.start();
     }
 
-    /// The leader, a role or a member may have changed: the next round begins at once.
+    /// Starts the next round immediately, after a possible change of the leader, a role or a
+    /// member.
     void wake() {
         news.release();
     }
@@ -75,7 +76,7 @@ final class Leadership implements AutoCloseable {
         try {
             roles.rebalance();
         } catch (DatabaseException e) {
-            // the next round goes on from there
+            // the next round continues from the roles reached so far
             LOG.warn("Cannot give out the database's roles: {}", e.getMessage());
         }
         for (var chore : chores) {

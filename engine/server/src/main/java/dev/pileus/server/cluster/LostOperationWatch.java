@@ -9,8 +9,8 @@ import dev.pileus.server.peers.CoalescingTask;
 import java.time.Duration;
 import java.util.Set;
 
-/// Has [LostOperations] look as long as others work on something: when the table changes, and now
-/// and then, for a member that has gone offline changes nothing.
+/// Runs the check of [LostOperations] when the operations table changes, and every 2 seconds while
+/// other members have operations, since a member going offline does not change that table.
 public final class LostOperationWatch implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofSeconds(2);
 
@@ -24,7 +24,7 @@ public final class LostOperationWatch implements AutoCloseable {
         this.table = database.watch(TableListener.of(Set.of("operations"), task::ask));
     }
 
-    /// Begins, and ends with what it looks after.
+    /// Starts the watch. Closing it also closes the given [LostOperations].
     public static LostOperationWatch start(Database database, LostOperations operations) {
         var words = new LostOperationWatch(database, operations);
         words.task.ask();

@@ -8,7 +8,7 @@ import dev.pileus.server.http.TlsContext;
 import dev.pileus.trust.ClientIdentity;
 import java.util.Map;
 
-/// How this member appears on the network: where it listens, and what it presents there.
+/// Controls this member's listen addresses and the server certificate that it presents.
 public final class MemberEndpoints {
     private static final String HTTPS = "core.https_address";
     private static final String CLUSTER = "cluster.https_address";
@@ -18,7 +18,7 @@ public final class MemberEndpoints {
     private final MemberListeners listeners;
     private final TlsContext tls;
 
-    /// Puts the parts together.
+    /// Creates an instance.
     ///
     /// @param member this member's own configuration
     public MemberEndpoints(
@@ -29,17 +29,18 @@ public final class MemberEndpoints {
         this.tls = tls;
     }
 
-    /// Where clients reach it, empty: nowhere.
+    /// Returns the address for clients; empty if unset.
     String httpsAddress() {
         return member.value(HTTPS);
     }
 
-    /// Where members reach it, empty: not said.
+    /// Returns the address for other members; empty if unset.
     String clusterAddress() {
         return member.value(CLUSTER);
     }
 
-    /// Members reach it there from now on; clients too, where they had no way yet.
+    /// Sets the cluster address and listens on it; also uses it for clients if they have no
+    /// address.
     void listen(ListenAddress address) {
         config.patch(
                 httpsAddress().isEmpty()
@@ -48,7 +49,7 @@ public final class MemberEndpoints {
         listeners.moveMembersTo(address.text());
     }
 
-    /// As it was before.
+    /// Restores both addresses after a failed join.
     void restore(String https, String cluster) {
         config.patch(Map.of(HTTPS, https, CLUSTER, cluster));
         listeners.moveMembersTo(cluster);

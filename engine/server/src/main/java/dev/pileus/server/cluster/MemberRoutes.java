@@ -17,7 +17,8 @@ import dev.pileus.server.http.Routes;
 import dev.pileus.server.http.TargetForwarding;
 import org.jspecify.annotations.Nullable;
 
-/// `/1.0/cluster/members`: shows members, edits, evacuates and removes them, and invites new ones.
+/// Serves `/1.0/cluster/members`: lists, edits, evacuates and removes members, and issues join
+/// tokens.
 public final class MemberRoutes implements Routes {
     private static final String MEMBERS = "/1.0/cluster/members";
     private static final String MEMBER = MEMBERS + "/{name}";
@@ -93,7 +94,7 @@ public final class MemberRoutes implements Routes {
         return ApiResponse.done();
     }
 
-    /// Evacuates or restores the member; it does so itself.
+    /// Evacuates or restores this member; the request has already been forwarded to the named one.
     private ApiResponse maintain(Request request) {
         return ApiResponse.accepted(evacuations.begin(request.document(MemberStateChange.class)));
     }
@@ -102,7 +103,7 @@ public final class MemberRoutes implements Routes {
         return Urls.of("cluster", "members", member.serverName());
     }
 
-    /// Who is expected, or what a member is renamed to.
+    /// The request body that names the member for a join token, or the new name in a rename.
     record ServerName(@Nullable String serverName) {
         String text() {
             return serverName == null ? "" : serverName;

@@ -20,7 +20,8 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What runs in the background as long as the member does.
+/// Runs a member's background tasks: startup announcements, the leader's rounds, and the handover
+/// of its database role at shutdown.
 public final class MemberTasks implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MemberTasks.class);
     private static final int ANNOUNCEMENTS = 3;
@@ -41,10 +42,11 @@ public final class MemberTasks implements AutoCloseable {
         this.table = table;
     }
 
-    /// Begins.
+    /// Starts the tasks.
     ///
-    /// @param news what has to be told to the cluster once
-    /// @param chores of the leader, beside heartbeats and roles
+    /// @param news announcements to run once at startup, each retried until the database is
+    ///   reachable
+    /// @param chores the leader's tasks for each round, besides heartbeats and role assignment
     public static MemberTasks start(
             ClusterPeers peers,
             Peers client,
@@ -71,8 +73,8 @@ public final class MemberTasks implements AutoCloseable {
                 table);
     }
 
-    /// Without this, a member that returns shortly before the offline threshold would turn offline
-    /// while it runs, until the next heartbeat.
+    /// Notifies the other members of this start. Otherwise a member that returns shortly before the
+    /// offline threshold would count as offline until the next heartbeat.
     private static void announceStart(ClusterPeers peers, Peers client) {
         if (!peers.here().isClustered()) {
             return;
@@ -90,7 +92,7 @@ public final class MemberTasks implements AutoCloseable {
         LOG.info("Announced its start to {} of {} other members", reached.size(), others.size());
     }
 
-    /// Hands over what this member has in the database, then ends.
+    /// Hands over this member's database role, then stops the tasks.
     @Override
     public void close() {
         arrival.close();
@@ -99,8 +101,8 @@ public final class MemberTasks implements AutoCloseable {
         leadership.close();
     }
 
-    /// An orderly stop: others take over what this member has in the database, so that nobody has
-    /// to notice its absence first.
+    /// Hands over leadership and the vote at a clean shutdown, so that the cluster need not wait to
+    /// detect the member's absence.
     private static final class RoleHandover {
 
         private final ClusterPeers peers;
@@ -113,7 +115,7 @@ public final class MemberTasks implements AutoCloseable {
             this.roles = roles;
         }
 
-        /// Never fails: a member that cannot hand over stops all the same.
+        /// Logs a failed handover instead of throwing, since the shutdown must continue.
         void run() {
             if (!peers.here().isClustered()) {
                 return;
@@ -131,7 +133,7 @@ public final class MemberTasks implements AutoCloseable {
         }
     }
 
-    /// Tells the others that a member has started and has reached the database.
+    /// Notifies the other members that a member has started and reached the database.
     record Started(long member) implements Message<Done> {
         @Override
         public Class<Done> answer() {
@@ -144,7 +146,7 @@ public final class MemberTasks implements AutoCloseable {
         }
     }
 
-    /// Tells the leader that a member is about to stop.
+    /// Notifies the leader that a member is about to stop.
     record Stopping(long member) implements Message<Done> {
         @Override
         public Class<Done> answer() {
@@ -157,8 +159,8 @@ public final class MemberTasks implements AutoCloseable {
         }
     }
 
-    /// What a member tells the cluster once at its start. It needs a leader, and perhaps this
-    /// member is the one that the others wait for: the daemon serves meanwhile.
+    /// Runs the startup announcements in the background. They need a leader, whose election may
+    /// depend on this member, so the daemon must already be serving.
     private static final class StartupNotice implements AutoCloseable {
 
         private static final Duration PAUSE = Duration.ofSeconds(1);

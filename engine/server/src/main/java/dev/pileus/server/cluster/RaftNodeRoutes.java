@@ -13,8 +13,8 @@ import dev.pileus.server.peers.ClusterPeers;
 import dev.pileus.server.peers.LeaderForwarding;
 import java.util.Optional;
 
-/// `/internal/cluster/raft-node`: takes a member's part in the database that it cannot give back
-/// itself, because it is lost. Whoever answers must be removed in order instead.
+/// Serves `/internal/cluster/raft-node`, which removes a lost member from the Raft configuration.
+/// An online member is rejected with 400 and must be removed normally.
 public final class RaftNodeRoutes implements Routes {
     private final ClusterPeers peers;
     private final LeaderForwarding leader;
@@ -61,7 +61,8 @@ public final class RaftNodeRoutes implements Routes {
         return member.id() == peers.here().id() || members.isOnline(member);
     }
 
-    /// The id of a member at an address; leftovers have nothing but their id.
+    /// Resolves an address to a member id. Also accepts an id, since leftover Raft nodes have no
+    /// address.
     private long node(String address) {
         return peers.book().members().stream()
                 .filter(id -> peers.book().address(id).filter(address::equals).isPresent())

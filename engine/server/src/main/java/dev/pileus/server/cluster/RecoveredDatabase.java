@@ -13,17 +13,17 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Lets this member go on with a database that was recovered on another one, after the majority of
-/// the voters was lost for good (`recover-from-quorum-loss`).
+/// Switches this member to a database that was recovered on another member after a permanent loss
+/// of quorum (`recover-from-quorum-loss`).
 ///
-/// The recovered database has an id of its own, and the heartbeats of its leader say from which one
-/// it goes on. Whoever is left of the old one follows by itself once that has had no majority for a
-/// while, unless it holds something that the recovered one lacks: then an admin has to decide
-/// (`--follow`). Thread-safe.
+/// The recovered database has a new id, and its leader's heartbeats name the database it continues.
+/// A surviving member of the old one follows automatically once that has had no quorum for 20
+/// seconds. If the member has writes that the recovered database lacks, an administrator must
+/// decide (`--follow`). Thread-safe.
 final class RecoveredDatabase {
     private static final Logger LOG = LoggerFactory.getLogger(RecoveredDatabase.class);
 
-    /// Elections take less, and so do restarts.
+    /// How long the quorum must be missing before following; longer than an election or a restart.
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
     private static final Duration ATTEMPT = Duration.ofSeconds(3);
@@ -34,7 +34,7 @@ final class RecoveredDatabase {
 
     private Optional<Loss> loss = Optional.empty();
 
-    /// The own database had no majority whenever it was looked at.
+    /// A period in which every check found the local database without a quorum.
     private record Loss(Instant since, Instant seen) {}
 
     RecoveredDatabase(ClusterPeers peers, InstantSource time) {
@@ -42,9 +42,9 @@ final class RecoveredDatabase {
         this.time = time;
     }
 
-    /// Looks in the background whether to follow.
+    /// Checks in the background whether to follow the sender's database.
     ///
-    /// @param beat of a member that leads another database
+    /// @param beat a heartbeat from the leader of another database
     void heardOf(HeartbeatDocument beat) {
         beat.origin()
                 .filter(peers.database().current()::isContinuedBy)
@@ -92,7 +92,7 @@ final class RecoveredDatabase {
                 beat.leader());
         var databases = peers.databases();
         try {
-            // looked at once more when no write is under way any longer
+            // follow() checks for missing writes again, once no write is in progress
             peers.database().change(() -> databases.follow(beat.group(), origin));
         } catch (DatabaseException e) {
             LOG.error("Cannot follow the recovered database: {}", e.getMessage());

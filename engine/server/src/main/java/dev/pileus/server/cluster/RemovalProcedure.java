@@ -14,8 +14,8 @@ import dev.pileus.server.http.Request;
 import dev.pileus.server.peers.ClusterPeers;
 import dev.pileus.server.peers.LeaderForwarding;
 
-/// Takes members out of the cluster: the leader looks, takes the member's roles, tells it to leave,
-/// and deletes it. What is asked of another member goes to the leader.
+/// Removes members from the cluster: the leader checks the member, demotes it, requests that it
+/// leave, and deletes it. Other members forward the request to the leader.
 public final class RemovalProcedure {
     private final ClusterPeers peers;
     private final Peers client;
@@ -39,7 +39,7 @@ public final class RemovalProcedure {
         this.events = events;
     }
 
-    /// Answers when the member is gone.
+    /// Handles the request, and responds once the member has been removed.
     ApiResponse remove(Request request) {
         var force = request.query("force").equals("1") || request.query("force").equals("true");
         var member = removal.check(request.parameter("name"), force);

@@ -16,8 +16,8 @@ import dev.pileus.trust.ServerTrust;
 import java.security.cert.CertificateException;
 import java.util.List;
 
-/// The cluster that a server wants to join, through the member that it was told to ask. Failures
-/// are told in the words of contract 8.3.
+/// A client for the cluster that this server is joining, connected to the member named in the join
+/// request. Errors use the texts of contract 8.3.
 final class TargetCluster implements AutoCloseable {
     private final ClusterChange.Join join;
     private final ServerClient client;
@@ -43,8 +43,8 @@ final class TargetCluster implements AutoCloseable {
         }
     }
 
-    /// Has this server's certificate trusted, by token or password; without either it must be
-    /// already.
+    /// Adds this server's certificate to the cluster's trust store by token or password, unless it
+    /// is already trusted; 403 if it is not and there is no secret.
     void trust() {
         try {
             if (client.server().get().isTrusted()) {
@@ -62,7 +62,7 @@ final class TargetCluster implements AutoCloseable {
         }
     }
 
-    /// Has a place kept.
+    /// Reserves a pending membership.
     JoinDocument reserve(JoinRequest request) {
         try {
             return client.internal().post(request, JoinDocument.class, "join");
@@ -71,7 +71,7 @@ final class TargetCluster implements AutoCloseable {
         }
     }
 
-    /// Gives place and trust back; there may be none.
+    /// Releases the reservation and the trust, if any.
     void giveUp() {
         client.internal().delete("join", join.name());
     }

@@ -1,5 +1,5 @@
-/// `/1.0/cluster` and what stands behind it: how servers become members and leave, who holds the
-/// database, the certificate that all present, groups, roles and maintenance.
+/// The `/1.0/cluster` API and its procedures: joining and leaving, database roles, the cluster
+/// certificate, groups, member roles and maintenance.
 @NullMarked
 package dev.pileus.server.cluster;
 
