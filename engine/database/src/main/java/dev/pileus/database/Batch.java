@@ -42,12 +42,13 @@ public record Batch(List<Statement> statements) {
             return this;
         }
 
-        /// Touches any number of rows.
+        /// Adds a statement that may change any number of rows.
         public Builder run(String sql, @Nullable Object... arguments) {
             return add(Statement.of(sql, arguments));
         }
 
-        /// Must touch exactly one row, else the batch is undone and decided again.
+        /// Adds a statement that must change exactly one row. Any other count rolls the batch back,
+        /// and `Database.decide` retries.
         public Builder one(String sql, @Nullable Object... arguments) {
             return add(Statement.of(sql, arguments).expecting(1));
         }

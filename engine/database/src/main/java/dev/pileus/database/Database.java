@@ -5,56 +5,58 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.function.Function;
 
-/// What a cluster (or, for a local file, one member) remembers. Safe for use by many threads.
+/// Stores the state of a cluster or, in a local file, of one member. Thread-safe.
 ///
-/// A write is a [Batch] of statements that every replica applies identically: whoever writes has
-/// decided every id, time and random value before. The usual way to write is [#decide], which reads
-/// the newest state, decides, writes, and decides again when somebody else was faster.
+/// A write is a [Batch] of statements that every replica applies identically, so the caller must
+/// compute all ids, times and random values beforehand. The usual way to write is [#decide], which
+/// reads the latest state, builds a batch, writes it, and retries on a conflict.
 ///
 /// All calls block and throw [DatabaseException]: [NoLeaderException] when no majority of the
 /// voters answers in time.
 public interface Database extends AutoCloseable {
-    /// How often [#decide] tries. Enough for dozens of members that change the same row at once;
-    /// more is a livelock to look at.
+    /// The maximum number of attempts of [#decide]. Enough for dozens of members that change the
+    /// same row at once; needing more indicates a livelock.
     int ATTEMPTS = 50;
 
-    /// Asks the nearest copy, which may lag behind the newest write by a moment, but never behind a
-    /// write that this member has made itself, unless [StaleReads] allows that.
+    /// Runs a query on the nearest replica. It may briefly lag behind the latest write, but never
+    /// behind this member's own writes, unless [StaleReads] allows that.
     <T> T read(Query<T> query);
 
-    /// Asks the nearest copy as it is now, and waits for nobody: it may lack even what this member
-    /// has just written itself.
+    /// Runs a query on the nearest replica without waiting for it to catch up. The result may lack
+    /// even this member's own recent writes.
     <T> T readStale(Query<T> query);
 
-    /// Asks a state that holds every write acknowledged anywhere before this call.
+    /// Runs a query that sees every write acknowledged on any member before this call.
     <T> T readLatest(Query<T> query);
 
-    /// Waits until [#read] finds every write acknowledged anywhere before this call, and listeners
-    /// have been told of them.
+    /// Waits until [#read] sees every write acknowledged on any member before this call, and
+    /// listeners have been notified of them.
     ///
     /// @param timeout how long to wait at most
     /// @throws NoLeaderException if no majority of the voters has answered by then
     void catchUp(Duration timeout);
 
-    /// Applies the batch whole or not at all.
+    /// Applies the batch atomically. Row count mismatches, constraint violations and invalid SQL
+    /// are returned as outcomes, not thrown.
     WriteOutcome write(Batch batch);
 
-    /// Applies a batch that somebody else has thought of to a copy, to find out whether it comes to
-    /// an end: in the log it would stop every member for good.
+    /// Applies a batch of user-supplied SQL to a temporary copy of the database, to check that it
+    /// terminates. In the Raft log, an endless statement would block every replica permanently.
     ///
-    /// @throws DatabaseException if it does not in time
+    /// @throws DatabaseException if it does not finish in time
     void rehearse(Batch batch);
 
-    /// Calls the listener after writes that touched one of its tables. Calls may be merged, come on
-    /// a thread of the database, and must return at once.
+    /// Calls the listener after writes that changed one of its tables. Calls may be coalesced, run
+    /// on a thread of the database, and must not block.
     ChangeSubscription watch(TableListener listener);
 
-    /// Reads, decides and writes until the decision was not overtaken by another write.
+    /// Runs an optimistic transaction: reads the latest state, computes a decision and writes its
+    /// batch, repeating all three if a concurrent write conflicts.
     ///
-    /// @throws BrokenConstraintException if the decision breaks a rule of the tables
-    /// @throws DatabaseException if that takes more than [#ATTEMPTS]
+    /// @throws BrokenConstraintException if the batch violates a constraint in two attempts
+    /// @throws DatabaseException if a statement is invalid, or [#ATTEMPTS] attempts all conflict
     default <T> T decide(Function<Reader, Decision<T>> change) {
-        // no lock is held between reading and writing: expected row counts notice other writes
+        // no lock is held between read and write: expected row counts detect concurrent writes
         var broken = 0;
         for (var attempt = 0; attempt < ATTEMPTS; attempt++) {
             var decision = readLatest(change::apply);
@@ -67,7 +69,7 @@ public interface Database extends AutoCloseable {
                 }
                 case WriteOutcome.Overtaken overtaken -> {}
                 case WriteOutcome.BrokenConstraint constraint -> {
-                    // once may be a race for the same name: the next decision sees the winner
+                    // retry once: after a race for a unique name, the next read sees the winner
                     if (++broken > 1) {
                         throw new BrokenConstraintException(constraint);
                     }
@@ -80,7 +82,7 @@ public interface Database extends AutoCloseable {
                 ATTEMPTS + " decisions in a row were overtaken by other writes");
     }
 
-    /// The same where there is nothing to answer.
+    /// Runs [#decide] for a change that has no result.
     default void change(Function<Reader, Batch> change) {
         decide(reader -> new Decision<>(change.apply(reader), ""));
     }
@@ -88,19 +90,19 @@ public interface Database extends AutoCloseable {
     @Override
     void close();
 
-    /// Ends what it stands for; a second call does nothing.
+    /// A listener's registration. Closing it removes the listener; a second call does nothing.
     @FunctionalInterface
     interface ChangeSubscription extends AutoCloseable {
         @Override
         void close();
     }
 
-    /// Wants to know when tables change.
+    /// Receives notifications of changes to a set of tables.
     interface TableListener {
-        /// The tables that matter to it.
+        /// Returns the names of the tables to watch.
         Set<String> tables();
 
-        /// Something in them may have changed.
+        /// Called when one of the tables may have changed.
         void changed();
 
         static TableListener of(Set<String> tables, Runnable action) {
@@ -119,8 +121,8 @@ public interface Database extends AutoCloseable {
         }
     }
 
-    /// Questions that belong together. On a member with a replica all of them see one moment; on a
-    /// member without one each [Reader#select] sees a moment of its own, in order.
+    /// A group of related selects. On a member with a replica they share one read transaction. On a
+    /// member without one, each [Reader#select] is a separate transaction, run in order.
     @FunctionalInterface
     interface Query<T> {
         T ask(Reader reader);

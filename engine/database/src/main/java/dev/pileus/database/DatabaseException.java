@@ -2,7 +2,7 @@ package dev.pileus.database;
 
 import org.jspecify.annotations.Nullable;
 
-/// The database could not do its work, or was asked for what makes no sense.
+/// Thrown when a database operation fails or is invalid.
 public class DatabaseException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -14,7 +14,7 @@ public class DatabaseException extends RuntimeException {
         super(message, cause);
     }
 
-    /// A decision broke a rule of the tables; nothing was changed.
+    /// Thrown when a decision's batch violates a table constraint. Nothing was changed.
     public static final class BrokenConstraintException extends DatabaseException {
         private static final long serialVersionUID = 1L;
 
@@ -30,8 +30,8 @@ public class DatabaseException extends RuntimeException {
         }
     }
 
-    /// This member applies nothing any more; only a new start of its daemon helps, once the reason
-    /// is gone.
+    /// Thrown while this member cannot apply the log, for example because its disk is full. The
+    /// member retries periodically and resumes once the cause is gone.
     public static final class HaltedException extends DatabaseException {
         private static final long serialVersionUID = 1L;
 
@@ -40,8 +40,8 @@ public class DatabaseException extends RuntimeException {
         }
     }
 
-    /// No majority of the voters answered in time. For a write this may mean "unknown": it may
-    /// still be applied, but never twice.
+    /// Thrown when no majority of the voters answers in time. The outcome of a write is then
+    /// unknown: it may still be applied, but never twice.
     public static final class NoLeaderException extends DatabaseException {
         private static final long serialVersionUID = 1L;
 
@@ -54,7 +54,7 @@ public class DatabaseException extends RuntimeException {
         }
     }
 
-    /// A write is larger than an entry of the log may be. Nothing was written.
+    /// Thrown when a write exceeds the size limit of a log entry (4 MiB). Nothing was written.
     public static final class TooLargeException extends DatabaseException {
         private static final long serialVersionUID = 1L;
 

@@ -1,10 +1,10 @@
 package dev.pileus.database;
 
-/// What somebody wants to write after having read, and what to answer once it is written.
+/// A batch computed from a read, and the result to return once the batch is applied.
 ///
 /// @param batch empty when nothing has to change
 public record Decision<T>(Batch batch, T result) {
-    /// Nothing has to change.
+    /// Returns a decision that writes nothing.
     public static <T> Decision<T> unchanged(T result) {
         return new Decision<>(Batch.empty(), result);
     }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/// A database that only this member knows: one file, not replicated. Reads see the newest write.
+/// A member-local database: one SQLite file, not replicated. Reads always see the latest write.
 public final class LocalDatabase implements Database {
     private final SqliteFile file;
     private final List<TableListener> listeners = new CopyOnWriteArrayList<>();
@@ -21,9 +21,10 @@ public final class LocalDatabase implements Database {
         this.file = file;
     }
 
-    /// Opens or creates the file and brings it to the newest version.
+    /// Opens or creates the file and migrates it to the newest schema version.
     ///
-    /// @throws DatabaseException if it is damaged, or newer than this program: it is left as it is
+    /// @throws DatabaseException if the file is damaged or newer than this program; it is not
+    ///   modified
     public static LocalDatabase open(Path path, Migrations migrations) {
         var file = SqliteFile.open(path);
         try {
@@ -35,9 +36,9 @@ public final class LocalDatabase implements Database {
         }
     }
 
-    /// Opens the file as it is, for a repair: it must be there, and keeps its version.
+    /// Opens an existing file for a repair, without migrating it.
     ///
-    /// @throws DatabaseException if it is not there, or damaged
+    /// @throws DatabaseException if the file is missing or damaged
     public static LocalDatabase existing(Path path) {
         if (!Files.isRegularFile(path)) {
             throw new DatabaseException("there is no database " + path);
@@ -62,7 +63,7 @@ public final class LocalDatabase implements Database {
 
     @Override
     public void catchUp(Duration timeout) {
-        // nobody else writes
+        // a local file has no remote writes to wait for
     }
 
     @Override

@@ -2,12 +2,12 @@ package dev.pileus.database;
 
 import org.jspecify.annotations.Nullable;
 
-/// Asks one database; valid only while its [Query] runs.
+/// Runs selects on a database; valid only while its [Query] runs.
 @FunctionalInterface
 public interface Reader {
-    /// Reads all rows of the answer.
+    /// Runs a query and returns all its rows.
     ///
-    /// @param arguments for the question marks: null, String, Long, Integer, Double, Boolean (as 0
-    ///   or 1), byte[]
+    /// @param arguments for the `?` placeholders: null, String, Long, Integer, Double, Boolean (as
+    ///   0 or 1), byte[]
     Rows select(String sql, @Nullable Object... arguments);
 }

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/// One row of an answer. Asking for a column that is not there, holds another type, or is NULL
-/// where a value is demanded, is a broken invariant: [DatabaseException].
+/// One row of a query result. The accessors throw [DatabaseException] if the column is missing,
+/// holds another type, or is NULL where a value is required.
 public final class Row {
     private final List<String> columns;
     private final List<@Nullable Object> values;
@@ -33,6 +33,7 @@ public final class Row {
         return value == null ? OptionalLong.empty() : OptionalLong.of(value);
     }
 
+    /// Reads an integer column as a boolean: true unless it is 0.
     public boolean flag(String column) {
         return number(column) != 0;
     }

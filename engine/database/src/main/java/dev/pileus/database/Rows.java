@@ -9,9 +9,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// An answer, read completely.
+/// A query result, held completely in memory.
 ///
-/// @param columns their names, in order, also of an empty answer
+/// @param columns the column names in order, present even if there are no rows
 /// @param values one list for each row: null, String, Long, Double or byte[]
 public record Rows(List<String> columns, List<List<@Nullable Object>> values)
         implements Iterable<Row> {
@@ -46,7 +46,9 @@ public record Rows(List<String> columns, List<List<@Nullable Object>> values)
         return stream().findFirst();
     }
 
-    /// The single row of a question that always has exactly one, such as `SELECT count(*)`.
+    /// Returns the single row of a query such as `SELECT count(*)`.
+    ///
+    /// @throws DatabaseException unless there is exactly one row
     public Row only() {
         if (values.size() != 1) {
             throw new DatabaseException("expected one row, got " + values.size());

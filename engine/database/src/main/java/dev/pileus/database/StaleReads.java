@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 /// majority is lost in between, that replica cannot catch up until the majority returns, and every
 /// ordinary read on it fails.
 public final class StaleReads {
-    /// In terms of [System#nanoTime].
+    /// The deadline for waiting, as a [System#nanoTime] value.
     private static final ScopedValue<Long> WAITS_UNTIL = ScopedValue.newInstance();
 
     private StaleReads() {}

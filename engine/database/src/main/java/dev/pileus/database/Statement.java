@@ -6,10 +6,11 @@ import java.util.List;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
-/// One change, deterministic: it means the same on every replica, whenever it runs there.
+/// One SQL statement of a write. It must be deterministic: it has the same effect on every replica,
+/// whenever it runs there.
 ///
-/// @param arguments null, String, Long, Double or byte[]; other numbers and booleans are converted
-/// @param expectedRows how many rows it must touch; another count undoes the whole batch
+/// @param arguments null, String, Long, Double or byte[]; Integer and Boolean are converted to Long
+/// @param expectedRows how many rows it must change; any other count rolls back the whole batch
 public record Statement(String sql, List<@Nullable Object> arguments, OptionalInt expectedRows) {
     public Statement {
         var copy = new ArrayList<@Nullable Object>(arguments.size());
@@ -19,13 +20,13 @@ public record Statement(String sql, List<@Nullable Object> arguments, OptionalIn
         arguments = Collections.unmodifiableList(copy);
     }
 
-    /// Whatever number of rows it touches.
+    /// Creates a statement that may change any number of rows.
     public static Statement of(String sql, @Nullable Object... arguments) {
         return new Statement(
                 sql, Collections.unmodifiableList(list(arguments)), OptionalInt.empty());
     }
 
-    /// The same statement, which must touch exactly so many rows.
+    /// Returns a copy that must change exactly the given number of rows.
     public Statement expecting(int rows) {
         return new Statement(sql, arguments, OptionalInt.of(rows));
     }
@@ -36,7 +37,10 @@ public record Statement(String sql, List<@Nullable Object> arguments, OptionalIn
         return list;
     }
 
-    /// As SQLite stores it.
+    /// Converts an argument to the type that SQLite stores: Integer and Boolean become Long, and
+    /// arrays are copied.
+    ///
+    /// @throws IllegalArgumentException if the type is not supported
     public static @Nullable Object stored(@Nullable Object argument) {
         return switch (argument) {
             case null -> null;

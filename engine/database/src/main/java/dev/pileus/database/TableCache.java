@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What some tables say, kept in memory until they change: for what is asked with every request,
-/// also while the database does not answer. Thread-safe.
+/// Caches the result of a query until one of its tables changes. Meant for data that every request
+/// needs, even while the database is unavailable. Thread-safe.
 ///
-/// Nobody who asks waits for writes that are still on their way to this member: whom it trusts is
-/// kept in one of these, and a member that lags behind has to let in who brings it the rest.
+/// Reloading never waits for writes that have not reached this member's replica. The trust store is
+/// cached this way, and a lagging member must authenticate the leader that sends it those writes.
 public final class TableCache<T> {
     private static final Logger LOG = LoggerFactory.getLogger(TableCache.class);
 
@@ -21,22 +21,26 @@ public final class TableCache<T> {
     private final AtomicLong changes = new AtomicLong(1);
     private volatile @Nullable Seen<T> seen;
 
+    /// Creates a cache that loads on first use.
+    ///
     /// @param query reads the tables
     public TableCache(Database database, Set<String> tables, Query<T> query) {
         this.database = database;
         this.query = query;
-        // ends with the database itself
+        // never unsubscribed: the cache lives as long as the database
         database.watch(TableListener.of(tables, changes::incrementAndGet));
     }
 
-    /// @param initial what holds until the tables could be read for the first time
+    /// Creates a cache with a fallback value.
+    ///
+    /// @param initial returned until the first successful read
     public TableCache(Database database, Set<String> tables, T initial, Query<T> query) {
         this(database, tables, query);
         this.seen = new Seen<>(0, initial);
     }
 
-    /// Waits until all that this member has written is here, and has them read again. For who has
-    /// changed them and may not wait to hear of it.
+    /// Waits until this member's own writes are readable, then invalidates the cache. For a caller
+    /// that has changed the tables and must see the change before the notification arrives.
     public void refresh() {
         try {
             database.read(query);
@@ -46,9 +50,9 @@ public final class TableCache<T> {
         changes.incrementAndGet();
     }
 
-    /// What they say; while the database does not answer, what they said before.
+    /// Returns the value, reloading it after a change. If that fails, returns the previous value.
     ///
-    /// @throws DatabaseException when it has never answered
+    /// @throws DatabaseException if the read fails and there is no previous or initial value
     public T get() {
         var change = changes.get();
         var known = seen;
@@ -66,7 +70,7 @@ public final class TableCache<T> {
         }
     }
 
-    /// Who began to read before a change must not hide what was read after it.
+    /// Stores a loaded value, unless a read that began after a later change has stored its own.
     private synchronized T publish(Seen<T> fresh) {
         var known = seen;
         if (known != null && known.change() > fresh.change()) {
@@ -76,6 +80,6 @@ public final class TableCache<T> {
         return fresh.value();
     }
 
-    /// @param change how many changes there had been when somebody began to read
+    /// @param change the change counter when the read began
     private record Seen<T>(long change, T value) {}
 }

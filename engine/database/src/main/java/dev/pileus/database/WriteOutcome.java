@@ -2,9 +2,9 @@ package dev.pileus.database;
 
 import java.util.List;
 
-/// What became of a batch; the same on every replica.
+/// The result of applying a batch; the same on every replica.
 public sealed interface WriteOutcome {
-    /// It is part of the database, on a majority of the voters' disks.
+    /// The batch was applied. In a replicated database it is on the disks of a majority of voters.
     ///
     /// @param rows how many rows each statement touched
     record Applied(List<Integer> rows) implements WriteOutcome {
@@ -13,11 +13,11 @@ public sealed interface WriteOutcome {
         }
     }
 
-    /// A statement touched another number of rows than its author had expected: the decision was
-    /// made on a state that is gone. Nothing was changed.
+    /// A statement changed a different number of rows than expected, because a concurrent write
+    /// outdated the state that was read. Nothing was changed.
     record Overtaken(int statement, int expected, int touched) implements WriteOutcome {}
 
-    /// A statement broke a rule of the tables. Nothing was changed.
+    /// A statement violated a table constraint. Nothing was changed.
     ///
     /// @param message SQLite's, such as `UNIQUE constraint failed: nodes.name`
     record BrokenConstraint(int statement, Kind kind, String message) implements WriteOutcome {}
@@ -26,7 +26,7 @@ public sealed interface WriteOutcome {
     /// changed.
     record Unusable(int statement, String message) implements WriteOutcome {}
 
-    /// The rules of tables.
+    /// The type of the violated constraint.
     enum Kind {
         UNIQUE,
         FOREIGN_KEY,

@@ -1,4 +1,4 @@
-/// The only door to what a cluster remembers: read, write, watch.
+/// The API for a cluster's persistent state: read, write, watch. All access goes through it.
 @NullMarked
 package dev.pileus.database;
 
