@@ -28,11 +28,17 @@ public final class Migrations {
         }
     }
 
+    /// Creates a schema from its steps.
+    ///
+    /// @throws IllegalArgumentException unless the versions count from 1 without gaps
     public static Migrations of(List<Migration> steps) {
         return new Migrations(steps);
     }
 
-    /// Reads resources beside a class, named `V001__members.sql`, in the order given.
+    /// Loads the steps, in the given order, from resources in a folder relative to a class.
+    ///
+    /// @throws IllegalArgumentException if a file is missing, out of order, or not named like
+    ///   `V001__members.sql`
     public static Migrations resources(Class<?> beside, String folder, List<String> files) {
         var steps = new ArrayList<Migration>();
         for (var file : files) {
@@ -49,7 +55,7 @@ public final class Migrations {
         return new Migrations(steps);
     }
 
-    /// The version this program knows.
+    /// Returns the newest schema version that this program supports.
     public int newest() {
         return steps.size();
     }
@@ -58,19 +64,21 @@ public final class Migrations {
         return steps;
     }
 
-    /// The version a file has; 0 for an empty one.
+    /// Returns the schema version of a file; 0 for an empty one.
     public static int version(SqliteFile file) {
         return Math.toIntExact(file.ask("PRAGMA user_version").only().number("user_version"));
     }
 
-    /// Runs what is missing, each step in a transaction of its own.
+    /// Applies all missing steps, each in its own transaction.
     ///
-    /// @throws DatabaseException if the file is newer than this program
+    /// @throws DatabaseException if the file is newer than this program, or a step fails
     public void migrate(SqliteFile file) {
         migrate(file, newest());
     }
 
-    /// The same up to a version that a cluster has agreed on.
+    /// Applies the missing steps up to a target version, such as one that a cluster has agreed on.
+    ///
+    /// @throws DatabaseException if the file is newer than this program, or a step fails
     public void migrate(SqliteFile file, int target) {
         var version = known(file);
         for (var step : steps.subList(Math.min(version, target), target)) {
@@ -83,7 +91,7 @@ public final class Migrations {
         }
     }
 
-    /// The version a file has, which this program must know.
+    /// Returns the schema version of a file, after checking that this program supports it.
     ///
     /// @throws DatabaseException if the file is newer than this program
     public int known(SqliteFile file) {
@@ -113,7 +121,7 @@ public final class Migrations {
     /// @param name says what changes, such as `members`
     /// @param sql statements separated by semicolons
     public record Migration(int version, String name, String sql) {
-        /// The step together with the note that it is done.
+        /// Returns the step's SQL followed by the pragma that records its version.
         public String script() {
             return sql + "\n;\nPRAGMA user_version = " + version;
         }

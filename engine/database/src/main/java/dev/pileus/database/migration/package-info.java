@@ -1,5 +1,5 @@
-/// Brings a database from the version it has to the version this program knows; the content of the
-/// versions belongs to whoever owns the tables.
+/// Migrates a database to the schema version that this program supports. The migration scripts
+/// belong to the modules that own the tables.
 @NullMarked
 package dev.pileus.database.migration;
 
