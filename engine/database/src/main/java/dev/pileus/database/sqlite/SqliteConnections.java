@@ -10,19 +10,19 @@ import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteLimits;
 
-/// Opens connections with the pragmas that the whole design rests on.
+/// Opens connections with the required settings: WAL, foreign keys and a busy timeout.
 final class SqliteConnections {
     private static final Logger LOG = LoggerFactory.getLogger(SqliteConnections.class);
     private static final int BUSY_MILLIS = 10_000;
 
-    /// Bytes of one value that a question makes, such as `zeroblob(1000000000)`.
+    /// The maximum bytes of one value in a query; rejects, for example, `zeroblob(1000000000)`.
     private static final int LARGEST_VALUE = 32 << 20;
 
     private SqliteConnections() {}
 
     static Connection writer(Path path) {
         var config = common();
-        // the raft log is the durable truth of a replica: a lost tail is applied again
+        // commits need no fsync: a replica reapplies lost ones from the durable Raft log
         config.setJournalMode(SQLiteConfig.JournalMode.WAL);
         config.setSynchronous(SQLiteConfig.SynchronousMode.NORMAL);
         var connection = open(path, config);

@@ -34,14 +34,14 @@ import org.sqlite.util.LibraryLoaderUtil;
 public final class SqliteFile implements AutoCloseable {
     private static final int IDLE_READERS = 8;
 
-    /// No question of ours takes a second; whoever asks others must not occupy a processor for
-    /// good.
+    /// The default time limit of a read. The engine's own queries take less than a second; the
+    /// limit keeps user-supplied SQL from occupying a processor indefinitely.
     public static final Duration LONGEST_READ = Duration.ofSeconds(30);
 
-    /// Whoever applies a write applies nothing else meanwhile.
+    /// The time limit of a rehearsal. Short, because a running write blocks all other writes.
     private static final Duration LONGEST_WRITE = Duration.ofSeconds(2);
 
-    // not the driver's own: that begins the next transaction with the end of the last one
+    // explicit, because the driver's commit would immediately begin the next transaction
     private static final String BEGIN = "BEGIN IMMEDIATE";
 
     private final Path path;
@@ -77,14 +77,15 @@ public final class SqliteFile implements AutoCloseable {
         return path;
     }
 
-    /// Everything the query asks comes from one moment.
+    /// Runs a query in one read transaction, with the default time limit of 30 seconds.
     public <T> T read(Query<T> query) {
         return read(query, LONGEST_READ);
     }
 
-    /// The same for somebody who does not wait so long.
+    /// Runs a query in one read transaction.
     ///
-    /// @param longest after it the question is given up
+    /// @param longest the time after which the query is aborted
+    /// @throws DatabaseException if the query fails or is aborted
     public <T> T read(Query<T> query, Duration longest) {
         var reading = borrow();
         var connection = reading.cache().connection();
@@ -101,7 +102,7 @@ public final class SqliteFile implements AutoCloseable {
             SqliteConnections.close(connection);
             throw new DatabaseException("cannot read " + path + ": " + e.getMessage(), e);
         } catch (RuntimeException e) {
-            // whatever the query did, its transaction ends with its connection
+            // closing the connection ends its transaction, whatever state the query left
             SqliteConnections.close(connection);
             throw e;
         }
@@ -133,8 +134,8 @@ public final class SqliteFile implements AutoCloseable {
         }
     }
 
-    /// Runs a script of several statements whole or not at all, in a transaction with the closing
-    /// ones, which must succeed; for schemas.
+    /// Runs a multi-statement script atomically, for schema changes. The closing batch runs in the
+    /// same transaction, even if the script is rolled back, and must succeed.
     public WriteOutcome script(String sql, Batch closing) {
         writing.lock();
         try {
@@ -158,7 +159,7 @@ public final class SqliteFile implements AutoCloseable {
         SqliteBackup.copy(path, target);
     }
 
-    /// Asks without any table of ours in mind, such as `PRAGMA user_version`.
+    /// Runs a single query without arguments, such as `PRAGMA user_version`.
     public Rows ask(String sql) {
         return read(reader -> reader.select(sql));
     }
@@ -187,9 +188,10 @@ public final class SqliteFile implements AutoCloseable {
         Statements.execute(writer, "COMMIT");
     }
 
-    /// Applies a batch to a copy of the file, to find out whether it comes to an end.
+    /// Applies a batch to a temporary copy of the file, to check that it terminates. The outcome is
+    /// discarded.
     ///
-    /// @throws DatabaseException if it does not in time
+    /// @throws DatabaseException if it takes more than 2 seconds, or the copy fails
     public void rehearse(Batch batch) {
         var copy = path.resolveSibling("rehearsal-" + rehearsals.incrementAndGet() + ".db");
         try {
@@ -246,7 +248,7 @@ public final class SqliteFile implements AutoCloseable {
         }
     }
 
-    /// What became of a group of batches.
+    /// The result of applying a group of batches in one transaction.
     ///
     /// @param outcomes in the order of the batches
     /// @param tables those whose rows the group changed
@@ -257,8 +259,8 @@ public final class SqliteFile implements AutoCloseable {
         }
     }
 
-    /// Notes which tables a writer's statements change, as SQLite itself tells it. Tables without
-    /// row ids are not told, so the schemas have none.
+    /// Collects the tables that the writer changes, using SQLite's update hook. The hook does not
+    /// report `WITHOUT ROWID` tables, so the schemas have none.
     static final class TouchedTables {
         private final Set<String> tables = new HashSet<>();
 
@@ -280,9 +282,9 @@ public final class SqliteFile implements AutoCloseable {
         }
     }
 
-    /// Ends what takes too long on one connection.
+    /// Aborts the statements of one connection after a deadline.
     private static final class TimeLimit extends ProgressHandler {
-        /// Of SQLite's machine: some milliseconds.
+        /// The SQLite virtual machine instructions between two checks: a few milliseconds.
         private static final int STEPS = 100_000;
 
         private volatile long end;
@@ -300,7 +302,7 @@ public final class SqliteFile implements AutoCloseable {
             }
         }
 
-        /// What runs from now on has so long.
+        /// Sets the deadline to the given duration from the current time.
         void begin(Duration duration) {
             end = System.nanoTime() + duration.toNanos();
         }
@@ -346,12 +348,13 @@ public final class SqliteFile implements AutoCloseable {
         }
     }
 
-    /// The native library in the driver's jar. The driver itself would unpack it into `/tmp`,
-    /// compare it byte by byte, and leave it there after a kill.
+    /// Extracts the native library from the driver's jar. The driver itself would unpack it into
+    /// `/tmp`, compare it byte by byte, and leave it there after a kill.
     public static final class SqliteLibrary {
         private SqliteLibrary() {}
 
-        /// Unpacks it for this process, before the first database is opened.
+        /// Unpacks the library for this process. Must be called before the first database is
+        /// opened.
         ///
         /// @param folder an empty one
         public static void unpack(Path folder) throws IOException {

@@ -15,16 +15,17 @@ import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
 
-/// Runs statements on a connection and tells refusals from faults.
+/// Runs statements on a connection. Deterministic write errors become outcomes; disk and file
+/// errors are thrown.
 final class Statements {
     private static final String SAVEPOINT = "batch";
 
-    /// Bytes of an answer in memory. A question that joins tables without a condition would
-    /// otherwise end the daemon.
+    /// The maximum bytes of a query result in memory. An unconditional join could otherwise exhaust
+    /// the daemon's heap.
     private static final long LARGEST_ANSWER =
             Math.min(Runtime.getRuntime().maxMemory() / 4, 256L << 20);
 
-    /// What a value takes besides its content.
+    /// The estimated heap bytes of a value besides its content.
     private static final int VALUE_OVERHEAD = 48;
 
     private Statements() {}
@@ -78,7 +79,7 @@ final class Statements {
             } catch (SQLiteException e) {
                 return refusal(i, e);
             } catch (SQLException e) {
-                // the driver itself refuses: values that are missing, an answer where none belongs
+                // a driver error, such as missing arguments or a statement that returns rows
                 return new WriteOutcome.Unusable(i, String.valueOf(e.getMessage()));
             }
             var expected = statement.expectedRows();
@@ -90,7 +91,8 @@ final class Statements {
         return new WriteOutcome.Applied(touched);
     }
 
-    /// Only what every replica finds alike may become an outcome; a full disk does not.
+    /// Converts an error that is the same on every replica to an outcome. Rethrows any other, such
+    /// as a full disk.
     private static WriteOutcome refusal(int statement, SQLiteException fault)
             throws SQLiteException {
         var message = fault.getMessage() == null ? "" : fault.getMessage();
@@ -116,7 +118,7 @@ final class Statements {
         };
     }
 
-    /// The driver wraps SQLite's own words: `[CODE] explanation (words)`.
+    /// Extracts SQLite's message from the driver's format: `[CODE] explanation (message)`.
     private static String plain(String message) {
         var open = message.indexOf(" (");
         return open >= 0 && message.endsWith(")")
