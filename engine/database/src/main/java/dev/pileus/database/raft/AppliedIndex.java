@@ -4,7 +4,7 @@ import dev.pileus.database.DatabaseException.NoLeaderException;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// How far a replica has come in the log; others wait for it.
+/// The index of the last log entry that a replica has applied. Threads can wait for it to advance.
 final class AppliedIndex {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition advanced = lock.newCondition();
@@ -29,7 +29,7 @@ final class AppliedIndex {
         }
     }
 
-    /// The replica comes no further: nobody waits for it any more.
+    /// Releases current and future waiters, because the replica is closing.
     void end() {
         lock.lock();
         try {
@@ -40,7 +40,7 @@ final class AppliedIndex {
         }
     }
 
-    /// @throws NoLeaderException if the replica does not come so far in time, or ends before
+    /// @throws NoLeaderException if the replica does not reach the index in time, or closes first
     void await(long wanted, Deadline deadline) {
         if (!tryAwait(wanted, deadline)) {
             throw new NoLeaderException(

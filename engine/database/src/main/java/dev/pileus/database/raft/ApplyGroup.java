@@ -10,8 +10,8 @@ import java.util.Map;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 
-/// Entries that are applied in one transaction: finds out which of them hold a batch that nobody
-/// has applied yet.
+/// Collects the log entries for one transaction and selects the batches that have not been applied
+/// yet, dropping replayed entries and duplicate calls.
 final class ApplyGroup {
     private static final WriteOutcome NOTHING = new WriteOutcome.Applied(List.of());
 
@@ -26,7 +26,8 @@ final class ApplyGroup {
         this.proposers = proposers;
     }
 
-    /// @param old the file holds it already: Ratis repeats the log from the last snapshot
+    /// @param old whether the file already contains it: Ratis replays the log from the last
+    ///   snapshot
     void add(TermIndex at, Entry entry, boolean old) {
         if (old) {
             places.add(new Place.Known(NOTHING));
@@ -54,14 +55,14 @@ final class ApplyGroup {
         return batches;
     }
 
-    /// Remembers what became of the batches.
+    /// Records the outcomes of the batches, so that a retried call gets the same outcome.
     void settle(List<WriteOutcome> outcomes) {
         for (var i = 0; i < writes.size(); i++) {
             proposers.answer(writes.get(i), outcomes.get(i));
         }
     }
 
-    /// One for each entry.
+    /// Returns one outcome for each entry, in log order.
     List<WriteOutcome> outcomes(List<WriteOutcome> ofBatches) {
         return places.stream()
                 .map(place ->

@@ -13,9 +13,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Tells which tables change: listeners of this member at once, other members when they ask.
+/// Publishes table changes: directly to local listeners, and to other members when they poll.
 final class ChangeFeed {
-    /// Stands for every table: a whole database was put in place, or too much has happened.
+    /// Stands for every table, as after a snapshot was restored or the history has overflowed.
     static final Set<String> EVERYTHING = Set.of("*");
 
     private static final Logger LOG = LoggerFactory.getLogger(ChangeFeed.class);
@@ -26,7 +26,7 @@ final class ChangeFeed {
     private final Condition changed = lock.newCondition();
     private final Deque<Change> history = new ArrayDeque<>();
 
-    /// Changes up to here are not in the history.
+    /// Changes up to this log index are not in the history.
     private long unknownUpTo = -1;
 
     private long newest = -1;
@@ -36,9 +36,9 @@ final class ChangeFeed {
         return () -> listeners.remove(listener);
     }
 
-    /// Begins with a database whose past is not known.
+    /// Resets the history for a newly opened replica, whose earlier changes are unknown.
     ///
-    /// @param index the entry that the database has come to
+    /// @param index the last log entry that the replica has applied
     void begin(long index) {
         lock.lock();
         try {
@@ -48,7 +48,7 @@ final class ChangeFeed {
         }
     }
 
-    /// Takes note of a change and tells who wants to know.
+    /// Records a change and notifies the listeners of its tables and any waiting polls.
     ///
     /// @param index the log entry that brought the change
     void publish(long index, Set<String> tables) {
@@ -73,7 +73,7 @@ final class ChangeFeed {
         }
     }
 
-    /// The newest entry that has changed something, as far as this member knows.
+    /// Returns the log index of the latest change known to this member.
     long newest() {
         lock.lock();
         try {
@@ -83,7 +83,7 @@ final class ChangeFeed {
         }
     }
 
-    /// Waits for changes after an entry.
+    /// Returns the changes after a log index, waiting until the deadline if there are none yet.
     Changes since(long index, Deadline deadline) throws InterruptedException {
         lock.lock();
         try {
@@ -124,7 +124,7 @@ final class ChangeFeed {
         return tables;
     }
 
-    /// A listener's fault must not look like a fault of the database.
+    /// Notifies a listener and logs its exceptions, which must not count as database failures.
     private static void publish(TableListener listener) {
         try {
             listener.changed();
@@ -143,10 +143,10 @@ final class ChangeFeed {
         }
     }
 
-    /// What has changed.
+    /// The result of a poll for changes.
     ///
-    /// @param upTo the entry to ask from the next time
-    /// @param tables none, when nothing has changed in time
+    /// @param upTo the log index to pass to the next poll
+    /// @param tables the changed tables; empty if the poll timed out
     record Changes(long upTo, Set<String> tables) {
         Changes {
             tables = Set.copyOf(tables);

@@ -10,16 +10,16 @@ import java.nio.file.StandardOpenOption;
 import java.util.UUID;
 import org.apache.ratis.util.FileUtils;
 
-/// The folder of a replicated database: `identity`, `live/` (the replica), `raft/` (the log and
-/// snapshots, Ratis' own). The live file stays out of Ratis' folder: installing a snapshot replaces
-/// that whole.
+/// The folder of a replicated database: `identity`, `live/` (the replica) and `raft/` (Ratis' log
+/// and snapshots). The live file is kept outside Ratis' storage, because installing a snapshot
+/// replaces the whole snapshot folder.
 record DatabaseFolder(Path root) {
     private static final String UNFINISHED = "unfinished";
 
-    /// For some segments of the log.
+    /// The free bytes needed to resume after a halt: enough for two log segments.
     private static final long ROOM = 16L << 20;
 
-    /// Where the live file is, or is to be created.
+    /// Returns the folder of the live file, creating it if necessary.
     Path prepareLive() {
         try {
             return Files.createDirectories(live());
@@ -28,12 +28,12 @@ record DatabaseFolder(Path root) {
         }
     }
 
-    /// The log and the snapshots of a group, as Ratis keeps them.
+    /// Returns the folder in which Ratis keeps a group's log and snapshots.
     Path raft(UUID group) {
         return root.resolve("raft").resolve(group.toString());
     }
 
-    /// Whether there is enough for some more writes.
+    /// Returns whether the file system has enough free space to resume writing.
     boolean hasRoom() {
         try {
             return Files.getFileStore(root).getUsableSpace() > ROOM;
@@ -46,9 +46,10 @@ record DatabaseFolder(Path root) {
         return root.resolve("live");
     }
 
-    /// Makes an empty folder for a new database. What an interrupted attempt has left is cleared.
+    /// Prepares an empty folder for a new database and marks it as unfinished. Deletes the
+    /// leftovers of an interrupted attempt.
     ///
-    /// @throws DatabaseException if there is a database, or anything else
+    /// @throws DatabaseException if the folder holds a database or any other file
     void create() {
         try {
             Files.createDirectories(root);
@@ -68,7 +69,7 @@ record DatabaseFolder(Path root) {
         }
     }
 
-    /// The new database is complete.
+    /// Marks the new database as complete.
     void finish() {
         try {
             Files.deleteIfExists(root.resolve(UNFINISHED));
@@ -96,8 +97,8 @@ record DatabaseFolder(Path root) {
         }
     }
 
-    /// Keeps everybody else away from a database's folder; ends with the process, however that
-    /// ends.
+    /// An exclusive file lock on a database's folder. The operating system releases it when the
+    /// process exits, even after a crash.
     static final class FolderLock implements AutoCloseable {
         static final String FILE = "in-use";
 
@@ -107,7 +108,7 @@ record DatabaseFolder(Path root) {
             this.channel = channel;
         }
 
-        /// @throws DatabaseException if a daemon or a repair is at work there
+        /// @throws DatabaseException if a daemon or an offline repair holds the lock
         static FolderLock take(Path folder) {
             try {
                 var channel =

@@ -3,18 +3,18 @@ package dev.pileus.database.raft;
 import java.util.Comparator;
 import java.util.UUID;
 
-/// Where a database comes from that was recovered after the majority was lost for good.
+/// The group and log position from which a database was recovered after a permanent quorum loss.
 ///
-/// @param group the id of the one before
-/// @param term of the last entry that the recovered copy had of it
-/// @param index of that entry
+/// @param group the id of the previous Raft group
+/// @param term the term of the last entry that the recovered replica had from that group
+/// @param index the index of that entry
 public record DatabaseOrigin(UUID group, long term, long index) {
     private static final Comparator<DatabaseOrigin> LENGTH =
             Comparator.comparingLong(DatabaseOrigin::term).thenComparingLong(DatabaseOrigin::index);
 
-    /// Whether the recovered copy had everything that another one has.
+    /// Returns whether the recovered replica contained everything that another replica has.
     ///
-    /// @param copy how far that one goes, and in which database
+    /// @param copy the group and log position of the other replica
     boolean covers(DatabaseOrigin copy) {
         return group.equals(copy.group()) && LENGTH.compare(this, copy) >= 0;
     }

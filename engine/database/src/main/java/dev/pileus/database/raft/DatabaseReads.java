@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Answers the reads of this member: from its own replica, where that is complete, else from those
-/// of others.
+/// Serves this member's reads from the local replica if it is readable, otherwise from another
+/// member's replica.
 final class DatabaseReads {
     private static final long NOTHING = -1;
 
@@ -24,8 +24,7 @@ final class DatabaseReads {
     private final RemoteChanges remoteChanges;
     private final SharedCall<Long> newest = new SharedCall<>("database-newest", this::reachNewest);
 
-    /// An entry that the reads of this member are never behind: its newest write, or what it has
-    /// caught up with.
+    /// The minimum log index for this member's reads: that of its latest write or catch-up.
     private final AtomicLong seen = new AtomicLong(NOTHING);
 
     DatabaseReads(
@@ -39,22 +38,22 @@ final class DatabaseReads {
         this.remoteChanges = remoteChanges;
     }
 
-    /// Reads from now on find that entry.
+    /// Makes later reads wait until the given log index is applied.
     void include(long index) {
         seen.accumulateAndGet(index, Math::max);
     }
 
-    /// With all that this member has written itself.
+    /// Runs a query that sees all of this member's own writes.
     <T> T read(Query<T> query) {
         return readFrom(seen.get(), query, remote.deadline());
     }
 
-    /// As the nearest copy is now.
+    /// Runs a query without waiting for the local replica to catch up.
     <T> T readStale(Query<T> query) {
         return readFrom(NOTHING, query, remote.deadline());
     }
 
-    /// Has [#read] find every write acknowledged anywhere before this call.
+    /// Waits until [#read] sees every write acknowledged on any member before this call.
     void catchUp(Duration timeout) {
         lifecycle.checkHealth();
         try {
@@ -105,14 +104,15 @@ final class DatabaseReads {
             return replica.read(query);
         } catch (DatabaseException e) {
             if (lifecycle.readable().isEmpty()) {
-                // became a spare in the middle of it
+                // this member became a spare during the read
                 return readElsewhere(query, deadline);
             }
             throw e;
         }
     }
 
-    /// From a copy that is not behind what this member has written, read or been told.
+    /// Reads from a remote replica that has applied every entry that this member has written,
+    /// caught up with or been notified of.
     private <T> T readElsewhere(Query<T> query, Deadline deadline) {
         return remote.read(query, Math.max(seen.get(), remoteChanges.newest()), deadline);
     }

@@ -2,7 +2,7 @@ package dev.pileus.database.raft;
 
 import java.time.Duration;
 
-/// A moment on the clock that never jumps.
+/// A deadline on the monotonic clock, as a `System.nanoTime` value.
 record Deadline(long nanos) {
     static Deadline in(Duration duration) {
         return new Deadline(System.nanoTime() + duration.toNanos());

@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// Who has which part in the group. Spares have none and are not listed.
+/// The membership of the Raft group: its voters and stand-bys by member id. Spares are not listed.
 ///
-/// @param index the log entry that says so
+/// @param index the log index of the configuration entry
 record GroupConfiguration(long index, Map<Long, RaftRole> roles) {
     static final GroupConfiguration NONE = new GroupConfiguration(-1, Map.of());
 

@@ -5,7 +5,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 
-/// Wakes those who wait for something about the group to change.
+/// Wakes threads that wait for a change in the Raft group, such as a new leader or role.
 final class GroupSignal {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition told = lock.newCondition();
@@ -21,7 +21,7 @@ final class GroupSignal {
         }
     }
 
-    /// Waits for any news, or so long.
+    /// Waits for the next signal, at most for the given duration.
     void await(Duration duration) {
         lock.lock();
         try {
@@ -37,9 +37,9 @@ final class GroupSignal {
         }
     }
 
-    /// Waits until the condition holds; it is looked at now and then even without news.
+    /// Waits until the condition holds, checking it after each signal and at least every 20 ms.
     ///
-    /// @return false if it did not in time
+    /// @return false if the deadline passed or the thread was interrupted
     boolean await(BooleanSupplier condition, Deadline deadline) {
         while (!condition.getAsBoolean()) {
             if (deadline.passed() || Thread.currentThread().isInterrupted()) {

@@ -18,7 +18,8 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.function.CheckedSupplier;
 
-/// What a member knows of its group at the moment of asking; nothing, while it does not take part.
+/// A live view of the Raft group as the local Ratis server knows it. Most methods return an empty
+/// value or false while the server has no division for the group.
 record GroupView(RaftPeerId self, CheckedSupplier<RaftServer.Division, IOException> division) {
     boolean leads() {
         try {
@@ -29,12 +30,12 @@ record GroupView(RaftPeerId self, CheckedSupplier<RaftServer.Division, IOExcepti
         }
     }
 
-    /// What this member has as the leader; nothing, unless it is that.
+    /// Returns this member's state as leader; empty unless it is the leader and ready.
     Optional<Leadership> leadership() {
         try {
             var present = division.get();
             var term = present.getInfo().getCurrentTerm();
-            // terms only grow: it led in this one
+            // terms only increase, so an unchanged term is the one in which it was leader
             if (!leads() || present.getInfo().getCurrentTerm() != term) {
                 return Optional.empty();
             }
@@ -54,7 +55,7 @@ record GroupView(RaftPeerId self, CheckedSupplier<RaftServer.Division, IOExcepti
         return peers.stream().map(peer -> member(peer.getId())).collect(Collectors.toSet());
     }
 
-    /// Where this member supposes the leader.
+    /// Returns the id of the presumed leader, if one is known.
     OptionalLong leader() {
         try {
             var leader = division.get().getInfo().getLeaderId();
@@ -64,7 +65,7 @@ record GroupView(RaftPeerId self, CheckedSupplier<RaftServer.Division, IOExcepti
         }
     }
 
-    /// As this member knows it, perhaps not yet committed.
+    /// Returns the latest membership known to this member, which may be uncommitted.
     GroupConfiguration membership() {
         try {
             var configuration = division.get().getRaftConf();
@@ -81,7 +82,7 @@ record GroupView(RaftPeerId self, CheckedSupplier<RaftServer.Division, IOExcepti
         }
     }
 
-    /// The membership is committed: it cannot be undone by another leader.
+    /// Returns whether the membership is committed and not in transition, so no leader can undo it.
     boolean isMembershipSettled() {
         try {
             var present = division.get();
@@ -94,10 +95,10 @@ record GroupView(RaftPeerId self, CheckedSupplier<RaftServer.Division, IOExcepti
         }
     }
 
-    /// This member leads, and is connected to somebody who is no part of the group any more, or not
-    /// to somebody who is. Ratis 3.3.0 keeps connections when it was elected in the middle of a
-    /// change, and can make no second one to the same member; and it ends those to all stand-bys
-    /// when a change fails, so that they hear nothing any more.
+    /// Returns whether this member is the leader and its number of follower connections does not
+    /// match the membership. Ratis 3.3.0 keeps the connection to a removed member if the leader was
+    /// elected during a membership change, and cannot open a second one to that member. It also
+    /// closes the connections to all stand-bys when a change fails.
     boolean hasWrongConnections() {
         try {
             var connections = division.get().getInfo().getFollowerNextIndices();
@@ -107,13 +108,13 @@ record GroupView(RaftPeerId self, CheckedSupplier<RaftServer.Division, IOExcepti
         }
     }
 
-    /// The last entry in this member's log, or in the snapshot that it follows.
+    /// Returns the last index of this member's log, or of the preceding snapshot if it is empty.
     long lastLogged() throws IOException {
         return division.get().getRaftLog().getNextIndex() - 1;
     }
 
-    /// The last write that this member has, committed or not; what Ratis notes for itself does not
-    /// count.
+    /// Returns the position of this member's last write, committed or not. Ratis' own entries are
+    /// skipped; if the log holds no write, returns the last applied position.
     DatabaseOrigin position(UUID group) {
         try {
             var log = division.get().getRaftLog();
@@ -130,7 +131,8 @@ record GroupView(RaftPeerId self, CheckedSupplier<RaftServer.Division, IOExcepti
         }
     }
 
-    /// The last committed entry that this member's replica has been given.
+    /// Returns the index of the last committed entry passed to the state machine. The entry may
+    /// still be queued for the replica.
     long lastHandedOver() {
         try {
             return division.get().getStateMachine().getLastAppliedTermIndex().getIndex();
@@ -139,7 +141,8 @@ record GroupView(RaftPeerId self, CheckedSupplier<RaftServer.Division, IOExcepti
         }
     }
 
-    /// Takes part: Ratis ends a member's part by itself when it is told that it was removed.
+    /// Returns whether the Ratis division is running. Ratis closes it when it learns that the
+    /// member was removed.
     boolean isAlive() {
         try {
             return division.get().getInfo().isAlive();
@@ -148,7 +151,7 @@ record GroupView(RaftPeerId self, CheckedSupplier<RaftServer.Division, IOExcepti
         }
     }
 
-    /// Nobody else has a vote, nor is anybody about to get one.
+    /// Returns whether this member is the only voter and no membership change is in progress.
     boolean isOnlyVoter() {
         try {
             var configuration = division.get().getRaftConf();
@@ -162,8 +165,9 @@ record GroupView(RaftPeerId self, CheckedSupplier<RaftServer.Division, IOExcepti
         }
     }
 
-    /// Ratis 3.3.0 leaves a voter that became a stand-by (or the reverse) in its old role; without
-    /// a leader it then stands for election and ends itself.
+    /// Returns whether Ratis runs in the role that the membership assigns. Ratis 3.3.0 leaves a
+    /// voter that became a stand-by (or the reverse) in its old role; without a leader it then
+    /// starts an election and shuts down.
     boolean fitsItsRole() {
         try {
             var wanted = membership().role(member(self));
@@ -173,7 +177,7 @@ record GroupView(RaftPeerId self, CheckedSupplier<RaftServer.Division, IOExcepti
         }
     }
 
-    /// Takes part without a vote.
+    /// Returns whether Ratis runs as a listener, that is, as a stand-by without a vote.
     boolean listens() {
         try {
             return isListener();
@@ -190,11 +194,11 @@ record GroupView(RaftPeerId self, CheckedSupplier<RaftServer.Division, IOExcepti
         return Long.parseLong(id.toString());
     }
 
-    /// A leader's term.
+    /// The leader's term, commit index and voters at one instant.
     ///
-    /// @param committed the last entry that was committed when this was asked
-    /// @param present who votes
-    /// @param previous who voted before the change of the group that is under way; else nobody
+    /// @param committed the commit index
+    /// @param present the voters of the current membership
+    /// @param previous the voters before the membership change in progress; otherwise empty
     record Leadership(long term, long committed, Set<Long> present, Set<Long> previous) {
         Leadership {
             present = Set.copyOf(present);

@@ -14,8 +14,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Brings proposals and questions for the read index to the leader, wherever it is, and tries again
-/// until there is an answer or no time left.
+/// Sends proposals and read index requests to the leader, local or remote, and retries until one
+/// succeeds or the deadline passes.
 final class LeaderClient {
     private static final Duration ATTEMPT = Duration.ofSeconds(4);
     private static final Duration PAUSE = Duration.ofMillis(50);
@@ -28,7 +28,7 @@ final class LeaderClient {
     private final RequestTimeout timeout;
     private volatile OptionalLong hint = OptionalLong.empty();
 
-    /// @param health throws once this member can do nothing any more
+    /// @param health throws if this member has halted
     LeaderClient(
             RaftSettings settings,
             RaftCalls calls,
@@ -43,13 +43,13 @@ final class LeaderClient {
         this.timeout = new RequestTimeout(settings.timing());
     }
 
-    /// Until when a request that begins now may look for the leader. One that is known is given the
-    /// full time: it may be slow.
+    /// Returns the deadline for a request that starts at this instant. If a leader is known, the
+    /// full timeout applies, since the leader may just be slow.
     Deadline deadline() {
         return known().isPresent() ? Deadline.in(settings.timing().timeout()) : timeout.begin();
     }
 
-    /// @param request made anew for each attempt
+    /// @param request called again for each attempt
     /// @throws NoLeaderException after the deadline
     Submission.Done ask(RequestKind kind, Supplier<byte[]> request, Deadline deadline) {
         var reason =
@@ -82,7 +82,7 @@ final class LeaderClient {
                 "no majority of the database members answered in time: " + reason, cause);
     }
 
-    /// Where the leader was last seen from here.
+    /// Returns the member that last answered as leader or was last reported as leader.
     OptionalLong leader() {
         return hint;
     }
@@ -97,7 +97,7 @@ final class LeaderClient {
             return List.of(known.getAsLong());
         }
         if (belonging().isPresent()) {
-            // its own node will hear of a leader first
+            // the local Raft server will be the first to learn of a new leader
             return List.of();
         }
         var others = new ArrayList<>(settings.peers().databaseMembers());
@@ -135,10 +135,10 @@ final class LeaderClient {
                 : local.readIndex(timeout);
     }
 
-    /// How long a request looks for somebody to answer it. The first ones that find nobody wait the
-    /// full time, which outlasts an election. Once that time has passed without any answer, the
-    /// loss is known: those that come later give up after one election, so that a client which asks
-    /// several times is told soon. The first answer begins anew.
+    /// Computes how long a request searches for a member to answer it. The first requests of an
+    /// outage wait the full timeout, which outlasts an election. Once that has passed without an
+    /// answer, later requests wait only one election timeout, so that a client that makes several
+    /// requests fails quickly. Any answer resets this.
     static final class RequestTimeout {
         private static final long NOT_MISSED = Long.MIN_VALUE;
 

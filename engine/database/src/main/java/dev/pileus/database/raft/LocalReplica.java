@@ -3,8 +3,8 @@ package dev.pileus.database.raft;
 import dev.pileus.database.raft.Proposers.Submission;
 import java.time.Duration;
 
-/// What a member with a replica has: the replica, its place in the group, and what it answers as
-/// leader.
+/// The components that only a voter or stand-by has: the replica, the Raft server, and the read
+/// index that it serves as leader.
 final class LocalReplica implements AutoCloseable {
     private final Replica replica;
     private final RaftNode node;
@@ -27,12 +27,13 @@ final class LocalReplica implements AutoCloseable {
         return node;
     }
 
-    /// A new replica is not asked before it has once been complete, nor one that lags far behind.
+    /// Returns whether the replica may serve reads. A new replica may not until it has caught up
+    /// for the first time, nor may one that is known to lag, unless this member is the leader.
     boolean isReadable() {
         return readable && (replica.applied().index() >= neededIndex || node.view().leads());
     }
 
-    /// Nobody asks it before it has come to that entry.
+    /// Marks the replica as unreadable until it has applied the given log index.
     void lagsBehind(long index) {
         neededIndex = Math.max(neededIndex, index);
     }
@@ -47,13 +48,13 @@ final class LocalReplica implements AutoCloseable {
                 : new Submission.NotNow("this member does not lead", null);
     }
 
-    /// Finds the entry up to which a read has to look to see every write acknowledged before.
+    /// Returns the log index that a read must wait for to see every write acknowledged so far.
     Submission readIndex(Duration timeout) {
         if (!node.view().leads()) {
             return new Submission.NotNow("this member does not lead", null);
         }
         if (node.view().isOnlyVoter()) {
-            // nobody else can have acknowledged anything; but after a start some may be queued
+            // no other member can have acknowledged a write, but after a start some may be queued
             return new Submission.Done(node.view().lastHandedOver(), new byte[0]);
         }
         return readIndex.await(timeout);

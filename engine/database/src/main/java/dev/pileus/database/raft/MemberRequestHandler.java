@@ -17,9 +17,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.OptionalLong;
 
-/// Answers what other members ask this one.
+/// Handles the database requests of other members.
 final class MemberRequestHandler implements RequestHandler {
-    /// A little less than the asker waits, so that it learns the reason.
+    /// Slightly shorter than the caller's timeout, so that the caller receives the reason.
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     static final Duration LONG_POLL = Duration.ofSeconds(8);
@@ -109,7 +109,7 @@ final class MemberRequestHandler implements RequestHandler {
     private byte[] lead(long from, RequestKind kind, byte[] content) throws WireException {
         var local = local();
         if (kind == RequestKind.PROPOSE) {
-            // what nobody can read would stop every member once it is in the log
+            // validate first: an undecodable entry in the log would halt every replica
             EntryCodec.decode(content);
         }
         var submission = LeaderClient.perform(local, kind, content, TIMEOUT);
@@ -119,7 +119,7 @@ final class MemberRequestHandler implements RequestHandler {
         return SubmissionCodec.encode(submission, local.node().view().leader());
     }
 
-    /// The asker needs nothing more from the log.
+    /// Returns whether the caller of a read index request has already applied the returned index.
     private static boolean hasApplied(RequestKind kind, byte[] content, Submission.Done done) {
         return kind == RequestKind.READ_INDEX && new ByteReader(content).number() >= done.index();
     }
@@ -141,7 +141,7 @@ final class MemberRequestHandler implements RequestHandler {
         }
         var answer = out.toBytes();
         return answer.length > ChannelServer.LARGEST_ANSWER
-                // told as an answer: else the next member is asked for the same
+                // an error result, not a refusal, which would be retried on the next member
                 ? new ByteWriter().flag(false).text("the answer is too large").toBytes()
                 : answer;
     }
@@ -159,7 +159,8 @@ final class MemberRequestHandler implements RequestHandler {
         }
     }
 
-    /// What has changed since an entry: as soon as something has, or as a wanted entry is reached.
+    /// Returns the tables changed since a log index. Waits for the index that the request names, if
+    /// that is newer; otherwise long-polls for the next change.
     private byte[] changes(byte[] content) throws WireException {
         var in = new ByteReader(content);
         var since = in.number();

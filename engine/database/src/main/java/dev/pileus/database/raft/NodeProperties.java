@@ -11,14 +11,14 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
-/// How Ratis is set up, where its defaults do not fit a small database in a small process.
+/// Configures Ratis where its defaults do not suit a small database in a small process.
 final class NodeProperties {
-    /// The largest entry: one batch of statements.
+    /// The maximum size of a log entry, which holds one batch of statements.
     static final int ENTRY_BYTES = 4 << 20;
 
     private NodeProperties() {}
 
-    /// @param alone the only voter: nobody else could be leader, so it need not wait to be one
+    /// @param alone whether this member is the only voter, which can elect itself without delay
     static RaftProperties of(Path folder, RaftSettings settings, boolean alone) {
         var properties = new RaftProperties();
         RaftConfigKeys.Rpc.setType(properties, new PeerRpcType());
@@ -27,9 +27,9 @@ final class NodeProperties {
         elections(properties, settings.timing(), alone);
         log(properties, settings.log());
         snapshots(properties, settings.log());
-        // a laptop that slept for an hour is no reason to end
+        // Ratis closes the server after a long JVM pause, such as a laptop's suspend
         RaftServerConfigKeys.setCloseThreshold(properties, TimeDuration.valueOf(1, TimeUnit.DAYS));
-        // our own books tell repetitions; Ratis' would keep a minute of answers in memory
+        // Proposers detects retries; Ratis' cache would keep a minute of replies in memory
         RaftServerConfigKeys.RetryCache.setExpiryTime(
                 properties, TimeDuration.valueOf(1, TimeUnit.SECONDS));
         return properties;
@@ -40,16 +40,16 @@ final class NodeProperties {
         var max = millis(timing.electionMax().toMillis());
         RaftServerConfigKeys.Rpc.setTimeoutMin(properties, min);
         RaftServerConfigKeys.Rpc.setTimeoutMax(properties, max);
-        // whoever starts has heard no leader yet, whose pause it could take for its end
+        // halved at startup: there is no known leader yet whose pause could be mistaken for a
+        // failure
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(
                 properties, alone ? millis(5) : min.multiply(0.5));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(
                 properties, alone ? millis(20) : max.multiply(0.5));
-        // a leader that has lost its majority may be the only one that can lead when it is back.
-        // Ratis takes this for the pause of the JVM as well after which a leader does not trust
-        // itself
+        // keep this short: a leader that lost its majority may be the only electable member when
+        // the majority returns. Ratis also uses it as the JVM pause after which a leader steps down
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, max);
-        // between two tries to reach a member that is away
+        // the delay between attempts to reach an unavailable member
         RaftServerConfigKeys.Rpc.setSleepTime(properties, millis(100));
         RaftServerConfigKeys.setStagingTimeout(
                 properties, TimeDuration.valueOf(20, TimeUnit.SECONDS));
@@ -67,7 +67,7 @@ final class NodeProperties {
         // Ratis refuses to start when this is not larger than the limit above
         RaftServerConfigKeys.Log.setWriteBufferSize(
                 properties, SizeInBytes.valueOf(ENTRY_BYTES + (128 << 10)));
-        // a member that is away must not make the others keep everything: it gets a snapshot
+        // an offline member must not block log compaction: it gets a snapshot when it returns
         RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
         RaftServerConfigKeys.Log.setPurgePreservationLogNum(properties, log.keptEntries());
     }

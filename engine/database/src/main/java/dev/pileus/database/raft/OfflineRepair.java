@@ -18,14 +18,14 @@ import java.util.UUID;
 import java.util.random.RandomGenerator;
 import org.apache.ratis.util.FileUtils;
 
-/// Mends the database of a member whose daemon is stopped, when the group cannot mend itself.
+/// Repairs the database of a stopped member when the Raft group cannot recover by itself.
 ///
-/// When the majority of the voters is lost for good: on ONE surviving member, the one whose
-/// [#lastEntry] is the newest, [#becomeOnlyVoter]; on every other one [#becomeSpareOf] the new
-/// group, whereupon the leader gives them roles. The new group has a new id: lost members that come
-/// back after all cannot form the old majority with anybody.
+/// After the permanent loss of a majority of the voters, call [#becomeOnlyVoter] on exactly one
+/// surviving member, the one with the highest [#lastEntry]. Call [#becomeSpareOf] with the new
+/// group on all others; the leader then assigns their roles. The new group has a new id, so that
+/// lost members that return cannot form the old majority with a survivor.
 ///
-/// When all members are there and stopped: [#changeRoles], the same on every one of them.
+/// If all members are available and stopped, call [#changeRoles] with the same roles on each.
 public final class OfflineRepair implements AutoCloseable {
     private final DatabaseFolder folder;
     private final FolderLock lock;
@@ -37,7 +37,7 @@ public final class OfflineRepair implements AutoCloseable {
         this.identity = identity;
     }
 
-    /// Takes hold of a database's folder.
+    /// Locks a database's folder for a repair.
     ///
     /// @throws DatabaseException if there is no database, or a daemon runs on it
     public static OfflineRepair open(Path root) {
@@ -57,7 +57,9 @@ public final class OfflineRepair implements AutoCloseable {
         return identity.replica();
     }
 
-    /// Asks this member's copy; it may lack what was acknowledged last.
+    /// Runs a query on this member's replica, which may lack the latest acknowledged writes.
+    ///
+    /// @throws DatabaseException if this member has no replica
     public <T> T read(Query<T> query) {
         if (!identity.replica()) {
             throw noReplica();
@@ -67,13 +69,15 @@ public final class OfflineRepair implements AutoCloseable {
         }
     }
 
-    /// The voters and stand-bys as this member's files know them.
+    /// Returns the voters and stand-bys recorded in this member's files.
     public Map<Long, RaftRole> roles() {
         return identity.replica() ? files().roles() : identity.roles();
     }
 
-    /// How far this member's copy goes. Of several survivors the one with the highest has
-    /// everything that was ever acknowledged, as far as anything is left of it.
+    /// Returns the position of the last entry in this member's log. The survivor with the highest
+    /// position has every acknowledged write that any survivor has.
+    ///
+    /// @throws DatabaseException if this member has no replica
     public LogPosition lastEntry() {
         if (!identity.replica()) {
             throw noReplica();
@@ -82,13 +86,13 @@ public final class OfflineRepair implements AutoCloseable {
         return new LogPosition(last.getTerm(), last.getIndex());
     }
 
-    /// Keeps a copy of everything, before something is done to it.
+    /// Copies the whole database folder, as a backup before a repair.
     ///
-    /// @throws DatabaseException if that cannot be; then nothing has been done yet
+    /// @throws DatabaseException if copying fails; the database is unchanged
     public void copyTo(Path target) {
         try (var paths = Files.walk(folder.root())) {
             for (var path : paths.toList()) {
-                // attributes: nobody else may read the copy either
+                // copy the permissions, so that the backup is as private as the original
                 Files.copy(
                         path,
                         target.resolve(folder.root().relativize(path).toString()),
@@ -101,9 +105,10 @@ public final class OfflineRepair implements AutoCloseable {
         }
     }
 
-    /// Makes this member the only voter of a new group that goes on with its data.
+    /// Makes this member the only voter of a new group that continues with its data.
     ///
     /// @return the id of the new group
+    /// @throws DatabaseException if this member has no replica, or its files cannot be written
     public UUID becomeOnlyVoter(RandomGenerator random) {
         if (!identity.replica()) {
             throw noReplica();
@@ -132,9 +137,11 @@ public final class OfflineRepair implements AutoCloseable {
         return group;
     }
 
-    /// Gives the members of this group other roles. It holds once every one of them has been told
-    /// the same: until then none may be started. This member must have a copy of the data to keep a
-    /// role, and gives it up when it loses it.
+    /// Rewrites the group's membership in this member's files. Every member must be given the same
+    /// roles before any of them is started. Does nothing on a member without a replica; a member
+    /// that loses its role deletes its replica.
+    ///
+    /// @throws IllegalArgumentException if the roles include no voter
     public void changeRoles(Map<Long, RaftRole> wanted) {
         var roles = new TreeMap<>(wanted);
         roles.values().removeIf(role -> role == RaftRole.SPARE);
@@ -157,7 +164,7 @@ public final class OfflineRepair implements AutoCloseable {
         identity.write(folder.root());
     }
 
-    /// Whether a recovered database goes on from this one, and lacks nothing that is here.
+    /// Returns whether a recovered database descends from this one and has all its local writes.
     public boolean isContinuedBy(DatabaseOrigin recovered) {
         if (!identity.replica()) {
             return recovered.group().equals(identity.group());
@@ -210,7 +217,7 @@ public final class OfflineRepair implements AutoCloseable {
         }
     }
 
-    /// A place in the log; a higher term beats a higher index.
+    /// A position in the Raft log, ordered by term and then by index.
     public record LogPosition(long term, long index) implements Comparable<LogPosition> {
         @Override
         public int compareTo(LogPosition other) {

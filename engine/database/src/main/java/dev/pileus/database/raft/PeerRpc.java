@@ -23,7 +23,7 @@ import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.server.protocol.RaftServerProtocol;
 
-/// Carries Ratis' own calls over our links. Requests of others come in through [#answer].
+/// Sends Ratis' RPCs over the member channels. Incoming RPCs arrive through [#answer].
 final class PeerRpc implements RaftServerRpc {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
@@ -37,7 +37,7 @@ final class PeerRpc implements RaftServerRpc {
         this.votes = votes;
     }
 
-    /// What another member's call means here. Its calls for votes are [VoteResponder]'s business.
+    /// Dispatches another member's RPC to Ratis. Vote requests go to [VoteResponder] instead.
     static byte[] answer(RaftServerProtocol target, RequestKind kind, byte[] content)
             throws IOException {
         return switch (kind) {
@@ -96,7 +96,7 @@ final class PeerRpc implements RaftServerRpc {
         return type;
     }
 
-    /// Nobody listens there: streams come in through the member's one port.
+    /// Returns a placeholder that is never bound: streams arrive on the member's single port.
     @Override
     public InetSocketAddress getInetSocketAddress() {
         return InetSocketAddress.createUnresolved("localhost", 0);
@@ -109,12 +109,12 @@ final class PeerRpc implements RaftServerRpc {
 
     @Override
     public void handleException(RaftPeerId peer, Exception cause, boolean reconnect) {
-        // links that failed are opened anew by the next call
+        // the next call reopens a failed channel
     }
 
     @Override
     public void start() {
-        // others reach this member through its one port
+        // nothing to bind: streams arrive on the member's single port
     }
 
     @Override

@@ -15,8 +15,8 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 
-/// Makes Ratis use [PeerRpc]. Ratis knows such a type by its class name only and makes it itself;
-/// what it needs comes through the parameters.
+/// Plugs [PeerRpc] into Ratis. Ratis instantiates an RPC type by its class name, so dependencies
+/// are passed as Ratis parameters.
 final class PeerRpcType implements RpcType {
     private static final String LINKS = "links";
     private static final String APPENDERS = "appenders";
@@ -67,8 +67,8 @@ final class PeerRpcType implements RpcType {
         }
     }
 
-    /// The leader's senders. A follower learns with the next message only that an entry is
-    /// committed; when it waits for that, it is told at once instead of with the next heartbeat.
+    /// The leader's log appenders, by follower. A follower learns of a commit only with the next
+    /// message, so a heartbeat is triggered at once for a follower that is waiting for one.
     static final class Appenders {
         private final Map<RaftPeerId, LogAppender> byFollower = new ConcurrentHashMap<>();
 

@@ -15,12 +15,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// What became of the newest calls of every proposer, so that a call that reached the log twice is
-/// applied once. It is part of the database, the same on every replica after the same entry: that
-/// is why nothing here depends on time or on how entries were grouped.
+/// Keeps the outcomes of each proposer's recent calls, so that a call that reached the log twice is
+/// applied once. This state is part of the database and must be identical on every replica after
+/// the same entry, so it depends neither on time nor on how entries were grouped.
 ///
-/// Lives on the applying thread, as a mirror of its table. When the transaction that should have
-/// written it fails, the member halts, and the mirror with it.
+/// An in-memory copy of `pileus_proposers`, used only by the applier thread. If the transaction
+/// that writes the table fails, the member halts and this copy is no longer used.
 final class Proposers {
     static final String SCHEMA =
             """
@@ -31,11 +31,11 @@ final class Proposers {
                 answers BLOB NOT NULL)
             """;
 
-    /// A proposer that was silent for so many entries is forgotten. Its repetitions come within
-    /// seconds, or never.
+    /// A proposer is dropped after this many log entries without a call from it. Its retries arrive
+    /// within seconds or never.
     private static final long REMEMBERED_ENTRIES = 100_000;
 
-    /// Forgetting happens at multiples of this index.
+    /// Idle proposers are dropped by the first write at or after each multiple of this log index.
     private static final long SWEEP_ENTRIES = 4_096;
 
     private final Map<Long, Proposer> known = new HashMap<>();
@@ -55,9 +55,9 @@ final class Proposers {
         return proposers;
     }
 
-    /// Takes note of a call in the order of the log.
+    /// Registers a call and raises its proposer's floor. Must be called in log order.
     ///
-    /// @return what is known of it: settled, answered, or nothing yet
+    /// @return whether the call is new, already answered, or below the floor
     Standing meet(Entry.Write write, long index) {
         sweep(index);
         var proposer = known.computeIfAbsent(write.proposer(), id -> new Proposer(0, index));
@@ -76,7 +76,7 @@ final class Proposers {
         }
     }
 
-    /// The statements that bring the table up to date.
+    /// Adds the statements that bring the table up to date to a batch.
     void books(Batch.Builder batch) {
         for (var id : forgotten) {
             batch.one("DELETE FROM pileus_proposers WHERE id = ?", id);
@@ -112,15 +112,15 @@ final class Proposers {
         newest = index;
     }
 
-    /// What is known of a call.
+    /// The deduplication state of a call.
     sealed interface Standing {
-        /// To be applied, unless this very group holds it already.
+        /// Not applied yet, though the current transaction may already contain a copy.
         record Open() implements Standing {}
 
         /// Applied before, with this outcome.
         record Answered(WriteOutcome outcome) implements Standing {}
 
-        /// Its proposer does not wait for it any more.
+        /// Below its proposer's floor: no longer awaited, and must not be applied.
         record Settled() implements Standing {}
     }
 
@@ -162,21 +162,21 @@ final class Proposers {
         }
     }
 
-    /// What became of an entry that a member handed to its own part of the group.
+    /// The result of submitting a proposal or a read index request to a member's Raft server.
     sealed interface Submission {
-        /// It is in the log for good, and applied here.
+        /// Success. A proposal is committed, and applied on the leader.
         ///
-        /// @param answer what applying it returned; not copied
+        /// @param answer the encoded outcome of a proposal; not copied
         @SuppressWarnings("ArrayRecordComponent") // handed on once, compared never
         record Done(long index, byte[] answer) implements Submission {}
 
-        /// Somebody else may be able to, or this member a little later. The entry may be in the log
-        /// all the same.
+        /// A failure that may be retried, on another member or later. The entry may have reached
+        /// the log nevertheless.
         record NotNow(String reason, @Nullable Throwable cause) implements Submission {}
     }
 
-    /// Numbers this database's proposals. What is no longer waited for is settled: the replicas
-    /// need not remember it, and must not apply it any more.
+    /// Numbers this member's proposals and tracks those in flight. A call that is no longer awaited
+    /// is settled: the replicas may drop its outcome and must not apply it any more.
     static final class PendingProposals {
         private final TreeSet<Long> waiting = new TreeSet<>();
         private long last;
@@ -190,7 +190,7 @@ final class Proposers {
             waiting.remove(call);
         }
 
-        /// Every lower call is settled.
+        /// Returns the lowest call number that is not settled.
         synchronized long floor() {
             return waiting.isEmpty() ? last + 1 : waiting.first();
         }

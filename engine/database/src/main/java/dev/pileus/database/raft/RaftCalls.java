@@ -9,8 +9,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.UUID;
 
-/// Our own calls to other members. Each names the group, so that a member that was left behind when
-/// the others formed a new one is refused.
+/// Sends the requests between members that are not Ratis RPCs. Each carries the group id, so that a
+/// member of the old group is refused after the others have formed a new one.
 final class RaftCalls {
     private final ChannelClients links;
     private final UUID group;
@@ -32,7 +32,7 @@ final class RaftCalls {
                 links.call(member, ChannelClients.Lane.CALLS, kind, request, timeout));
     }
 
-    /// The content of a call of another member.
+    /// Checks the group id of an incoming request and returns its payload.
     byte[] open(byte[] request) throws WireException {
         var in = new ByteReader(request);
         var theirs = new UUID(in.eight(), in.eight());

@@ -23,11 +23,10 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.SizeInBytes;
 import org.jspecify.annotations.Nullable;
 
-/// Ratis' files of one group, while nobody runs: what they say about the group, and how to say
-/// something else.
+/// Reads a group's Ratis files and rewrites its membership while the server is stopped.
 ///
-/// The newest configuration counts, be it in the log or in `raft-meta.conf`; so a new one gets an
-/// index above all of them.
+/// Ratis uses the configuration with the highest index, whether it is in the log or in
+/// `raft-meta.conf`, so a new configuration gets an index above all existing ones.
 final class RaftFiles {
     private final Path configurationFile;
     private final LogEntryProto newest;
@@ -42,7 +41,7 @@ final class RaftFiles {
         this.lastWrite = lastWrite;
     }
 
-    /// Reads what is in a group's folder.
+    /// Reads the configuration file and the log segments in a group's folder.
     ///
     /// @throws DatabaseException if there is no group, or it is damaged
     static RaftFiles read(Path group) {
@@ -89,12 +88,12 @@ final class RaftFiles {
         return last;
     }
 
-    /// The last one that changes the data.
+    /// Returns the last entry for the state machine, ignoring Ratis' own entries.
     TermIndex lastWrite() {
         return lastWrite;
     }
 
-    /// Puts another configuration above all that there are.
+    /// Writes a configuration to `raft-meta.conf` that supersedes all existing ones.
     void write(Path group, Map<Long, RaftRole> roles) throws IOException {
         var configuration = RaftConfigurationProto.newBuilder();
         roles.forEach((member, role) -> {

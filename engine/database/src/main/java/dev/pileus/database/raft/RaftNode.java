@@ -36,8 +36,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// This member's part in the group: one RaftServer, built anew when its role changes (see
-/// [GroupView#fitsItsRole]). The replica belongs to somebody else and stays open meanwhile.
+/// Wraps this member's RaftServer and rebuilds it when the member's role changes (see
+/// [GroupView#fitsItsRole]). The caller owns the replica, which stays open during a rebuild.
 final class RaftNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
     private static final Duration ADMINISTRATION = Duration.ofSeconds(30);
@@ -77,7 +77,7 @@ final class RaftNode implements AutoCloseable {
         this.server = build(start);
     }
 
-    /// Builds the server and lets it take part. Calls of other members, and events, may come before
+    /// Builds and starts the server. Requests from other members, and events, may arrive before
     /// this returns.
     static RaftNode start(
             RaftSettings settings,
@@ -100,7 +100,7 @@ final class RaftNode implements AutoCloseable {
 
     byte[] answer(RequestKind kind, byte[] content) throws IOException {
         if (resting) {
-            // Ratis itself would log every one of them
+            // refused here, because Ratis would log every such request
             throw new WireException("this member's part in the database is not running");
         }
         var present = server;
@@ -118,8 +118,8 @@ final class RaftNode implements AutoCloseable {
         return PeerRpc.answer(present, kind, content);
     }
 
-    /// Knows of no leader, or stands by and has not heard of one for so long: a stand-by misses
-    /// nobody by itself.
+    /// Returns whether the server is stopped, knows no leader, or is a stand-by that has received
+    /// nothing for the given duration. Ratis does not detect a lost leader on a stand-by.
     boolean hearsNobody(Duration duration) {
         var view = view();
         return !view.isAlive()
@@ -127,7 +127,7 @@ final class RaftNode implements AutoCloseable {
                 || (view.listens() && System.nanoTime() - heardAt > duration.toNanos());
     }
 
-    /// Neither closed nor just being built anew.
+    /// Returns whether the server is running: neither closed nor being rebuilt.
     boolean isWorking() {
         return !resting && view().isAlive();
     }
@@ -137,9 +137,9 @@ final class RaftNode implements AutoCloseable {
         return new GroupView(self, this::division);
     }
 
-    /// The newest term that this member knows of.
+    /// Returns the highest term that this member has seen or voted in.
     ///
-    /// @throws IOException while it does not take part
+    /// @throws IOException while the server is closed or being rebuilt
     long newestTerm() throws IOException {
         if (resting) {
             throw new WireException("this member's part in the database is not running");
@@ -147,7 +147,7 @@ final class RaftNode implements AutoCloseable {
         return votes.newest(division());
     }
 
-    /// Hands an entry to the group; only the leader can.
+    /// Submits a log entry and waits until it is applied. Succeeds only on the leader.
     Submission submit(byte[] entry, Duration timeout) {
         var request =
                 RaftClientRequest.newBuilder()
@@ -167,7 +167,7 @@ final class RaftNode implements AutoCloseable {
         }
     }
 
-    /// Makes a committed change of the group; only the leader can.
+    /// Changes the membership and waits for the commit. Succeeds only on the leader.
     ///
     /// @throws IOException if it is refused, or a new member does not catch up in time
     void change(Map<Long, RaftRole> roles) throws IOException {
@@ -190,7 +190,7 @@ final class RaftNode implements AutoCloseable {
         await(server.transferLeadershipAsync(request), timeout.plusSeconds(1));
     }
 
-    /// Has the group elect a leader anew, perhaps this one again.
+    /// Steps down to force an election, which this member may win again.
     void stepDown(Duration timeout) throws IOException {
         var request =
                 new TransferLeadershipRequest(
@@ -198,12 +198,12 @@ final class RaftNode implements AutoCloseable {
         await(server.transferLeadershipAsync(request), timeout.plusSeconds(1));
     }
 
-    /// Tells a follower at once what is committed.
+    /// Sends a follower an immediate heartbeat, which carries the commit index.
     void hurry(long member) {
         appenders.hurry(member);
     }
 
-    /// Ends the server and starts one that begins in the role the group has given to this member.
+    /// Replaces the server with a new one that starts in the role assigned by the membership.
     synchronized void rebuild() throws IOException {
         if (closed) {
             return;
@@ -299,13 +299,13 @@ final class RaftNode implements AutoCloseable {
         return String.valueOf(cause.getMessage());
     }
 
-    /// How a member comes into the group.
+    /// How the Raft server starts.
     enum Start {
-        /// As the first and only voter of a new one.
+        /// Creates a new group, as its only voter.
         FORM,
-        /// With what is on its disk, as the only voter.
+        /// Recovers from disk, as the only voter.
         ALONE,
-        /// With what is on its disk, or nothing: then the leader adds it.
+        /// Recovers from disk, or starts empty and waits for the leader to add this member.
         REJOIN;
 
         boolean alone() {
@@ -313,16 +313,16 @@ final class RaftNode implements AutoCloseable {
         }
     }
 
-    /// What happens to a member's part in the group. Called on threads of Ratis: must return at
-    /// once.
+    /// Receives the events of the Raft server. Called on Ratis' threads or the applier thread; must
+    /// not block.
     interface NodeEvents {
-        /// Another leader, or this member as a leader that is ready.
+        /// Called when the leader changes, or this member becomes ready as leader.
         void leaderChanged();
 
-        /// A change of the group's membership is applied, perhaps an old one that is repeated.
+        /// Called when a membership entry is applied, including old ones replayed after a start.
         void configurationApplied(long index);
 
-        /// This member can apply nothing any more.
+        /// Called when this member can no longer write or apply the log.
         void halted(DatabaseException cause);
     }
 }

@@ -1,11 +1,11 @@
 package dev.pileus.database.raft;
 
-/// What a member is to the replicated database.
+/// A member's role in the replicated database.
 public enum RaftRole {
     /// Has a replica and a vote.
     VOTER,
     /// Has a replica without a vote, ready to become a voter.
     STANDBY,
-    /// Has no replica: asks members that have one.
+    /// Has no replica, and reads through members that have one.
     SPARE
 }

@@ -7,11 +7,11 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/// What a replicated database needs from its surroundings.
+/// The configuration and dependencies of a replicated database.
 ///
-/// @param member this member's id, never another's before or after
-/// @param folder belongs to the database alone; created when missing
-/// @param random for ids that no other member may have by chance: a SecureRandom
+/// @param member this member's id, which must never be used for another member
+/// @param folder used only by the database; created when missing
+/// @param random generates ids that must not collide between members: a SecureRandom
 public record RaftSettings(
         long member,
         Path folder,
@@ -21,6 +21,7 @@ public record RaftSettings(
         RaftTiming timing,
         RandomGenerator random,
         LogKeeping log) {
+    /// Creates settings with the default log retention.
     public RaftSettings(
             long member,
             Path folder,
@@ -32,31 +33,33 @@ public record RaftSettings(
         this(member, folder, migrations, transport, peers, timing, random, LogKeeping.DEFAULT);
     }
 
-    /// How much of the log stays on the disk.
+    /// The retention policy of the Raft log.
     ///
-    /// @param snapshotEvery after so many entries a snapshot is made, and the log cut
-    /// @param keptEntries so many stay before the cut, for members that were away a moment; who
-    ///   missed more gets a snapshot
-    /// @param segmentBytes the log is cut in pieces of this size
+    /// @param snapshotEvery the number of entries after which a snapshot is taken and the log
+    ///   purged
+    /// @param keptEntries the number of entries that a purge keeps for briefly offline members; a
+    ///   member that missed more gets a snapshot
+    /// @param segmentBytes the maximum size of a log segment file
     public record LogKeeping(long snapshotEvery, long keptEntries, int segmentBytes) {
         public static final LogKeeping DEFAULT = new LogKeeping(10_000, 2_000, 8 << 20);
     }
 
-    /// Whom there is to talk to, as far as this member knows; it may be out of date.
+    /// Lists the cluster members known to this member; may be out of date.
     public interface PeerBook {
         /// The ids of all members of the cluster.
         Set<Long> members();
 
-        /// The ids of those with a replica. A member without one asks them.
+        /// Returns the ids of the members with a replica, to which a spare sends its requests.
         Set<Long> databaseMembers();
     }
 
-    /// How long to wait for what.
+    /// The election and request timeouts.
     ///
-    /// @param electionMin a follower that hears nothing for so long (and up to electionMax, at
-    ///   random) stands for election. Under 500 ms a busy machine never agrees on a leader. The
-    ///   leader speaks twice in that time, which is most of what an idle member does
-    /// @param timeout how long a read or write may look for a leader before it gives up
+    /// @param electionMin the minimum time without a message from the leader after which a follower
+    ///   starts an election; the actual time is random, up to electionMax. Below 500 ms a busy
+    ///   machine never elects a leader. The leader sends two heartbeats in this time, which is most
+    ///   of an idle member's work
+    /// @param timeout how long a read or write may search for a leader before it fails
     public record RaftTiming(Duration electionMin, Duration electionMax, Duration timeout) {
         public static final RaftTiming DEFAULT =
                 new RaftTiming(

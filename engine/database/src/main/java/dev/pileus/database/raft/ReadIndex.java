@@ -16,14 +16,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the log entry up to which a read has to look to see every acknowledged write: Raft's
-/// ReadIndex, which costs one round among the voters and no entry in the log.
+/// Implements Raft's ReadIndex: finds the log index that a read must wait for to see every
+/// acknowledged write. Costs one round trip to the voters and no log entry.
 ///
-/// The leader notes what is committed, then asks the voters for their terms. Once a majority has
-/// answered with its own term or an older one, nobody else had been elected when the question was
-/// asked, so nobody else can have acknowledged a write before it.
+/// The leader records its commit index, then requests the voters' terms. If a majority reports the
+/// leader's term or an older one, no other leader had been elected when the round began, so none
+/// can have acknowledged a write before it.
 ///
-/// (Ratis 3.3.0 has the same, but answered old data on a leader that was cut off.)
+/// Ratis 3.3.0 has its own ReadIndex, but it returned stale data on a partitioned leader.
 final class ReadIndex {
     private static final Duration ROUND = Duration.ofSeconds(4);
 
@@ -39,7 +39,7 @@ final class ReadIndex {
         this.calls = calls;
     }
 
-    /// Only the leader finds it.
+    /// Waits for the read index of the next round. Succeeds only on the leader.
     Submission await(Duration timeout) {
         try {
             var index = round.begin().get(timeout.toNanos(), TimeUnit.NANOSECONDS);
@@ -101,8 +101,8 @@ final class ReadIndex {
                 () -> calls.call(voter, RequestKind.TERM, new byte[0], ROUND).number());
     }
 
-    /// A call whose answer many wait for. Everybody gets the answer of a call that began after they
-    /// asked: all who ask while one is under way share the next.
+    /// Coalesces concurrent calls. Each caller gets the result of a call that began after its
+    /// request: callers that arrive while one is running share the next.
     static final class SharedCall<T> {
         private final String name;
         private final Callable<T> call;

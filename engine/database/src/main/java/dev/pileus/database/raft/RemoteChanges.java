@@ -9,8 +9,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Asks, on a member without a replica, what has changed: a call that a database member answers as
-/// soon as something does. Brings home who leads and who has which role as well.
+/// Long-polls a database member for table changes while this member has no readable replica. Each
+/// reply also reports the leader and the membership.
 final class RemoteChanges implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RemoteChanges.class);
     private static final Duration MARGIN = Duration.ofSeconds(4);
@@ -45,13 +45,13 @@ final class RemoteChanges implements AutoCloseable {
         Thread.ofVirtual().name("database-changes").start(this::run);
     }
 
-    /// As a database member has told it last.
+    /// Returns the membership last reported by a database member.
     GroupConfiguration membership() {
         return membership;
     }
 
-    /// The newest entry that this member has been told of, or has had itself. A copy that has not
-    /// come so far may be older than what it was told.
+    /// Returns the highest log index of a change that this member has been notified of or has
+    /// applied. A read from a replica below that index could miss the change.
     long newest() {
         return Math.max(heard.get(), changes.newest());
     }
@@ -62,7 +62,7 @@ final class RemoteChanges implements AutoCloseable {
         signal.raise();
     }
 
-    /// Waits until the changes up to an entry have been told here.
+    /// Waits until the changes up to a log index have been published to the local listeners.
     void catchUp(long wanted, Deadline deadline) {
         var since = seen.get();
         if (since < wanted) {
@@ -100,7 +100,7 @@ final class RemoteChanges implements AutoCloseable {
         var status = ReplicaStatus.decode(in.nested());
         learn(status);
         heard.accumulateAndGet(newest, Math::max);
-        // the first answer tells where things stand
+        // the first reply normally reports all tables, which invalidates every cache
         changes.publish(newest, tables);
         seen.accumulateAndGet(newest, Math::max);
     }

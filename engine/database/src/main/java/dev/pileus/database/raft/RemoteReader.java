@@ -40,7 +40,7 @@ final class RemoteReader {
         this.timeout = new RequestTimeout(settings.timing());
     }
 
-    /// Until when a read that begins now may look for a member with a replica.
+    /// Returns the deadline for finding a database member, for a read that starts at this instant.
     Deadline deadline() {
         return timeout.begin();
     }
@@ -56,14 +56,15 @@ final class RemoteReader {
                 });
     }
 
-    /// Asks members with a replica, the one that answered last first.
+    /// Sends a request to the database members in turn until one answers, starting with the one
+    /// that answered last.
     ByteReader ask(RequestKind kind, byte[] content, Duration attempt, Deadline deadline) {
         var reason = "none is known";
         @Nullable IOException cause = null;
         do {
             for (var member : candidates()) {
                 if (cause != null && deadline.passed()) {
-                    // a call that may take no time closes a link that works
+                    // a call with a zero timeout would close a healthy channel
                     break;
                 }
                 try {

@@ -9,21 +9,21 @@ import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Notices when the group has gone on without this member: removed while it was away, it hears of
-/// no leader, and nobody tells it why. It asks around, and only a leader's committed membership
-/// counts as an answer.
+/// Detects that this member was removed from the group while it was offline, in which case no
+/// leader contacts it. After some seconds without a leader it polls the other members, and accepts
+/// only a leader's committed membership as proof of the removal.
 final class RemovalWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RemovalWatch.class);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final Duration CALL = Duration.ofSeconds(3);
 
-    /// The leader speaks several times a second.
+    /// Spans several heartbeats, which the leader sends every 650 ms by default.
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(3);
 
-    /// Longer than an election takes.
+    /// The number of leaderless checks before the others are polled; longer than an election.
     private static final int QUIET_LOOKS = 4;
 
-    /// Longer than the leader takes to add a member that has got ready for it.
+    /// The same for a new replica; longer than the leader takes to add it to the group.
     private static final int QUIET_LOOKS_OF_NEWCOMER = 60;
 
     private final RaftSettings settings;
@@ -32,7 +32,7 @@ final class RemovalWatch implements AutoCloseable {
     private final GroupSignal closing = new GroupSignal();
     private volatile boolean closed;
 
-    /// It is said once that nobody leads. Only for the thread that looks.
+    /// Whether the missing leader has been logged. Used only by the watch thread.
     private boolean missing;
 
     RemovalWatch(RaftSettings settings, RaftCalls calls, ReplicaLifecycle lifecycle) {

@@ -22,8 +22,8 @@ import java.util.Set;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.apache.ratis.server.protocol.TermIndex;
 
-/// This member's copy of the database: the live file, and how far in the log it has come, written
-/// in the same transactions. Only the applying thread writes; any thread reads.
+/// This member's copy of the database: the live SQLite file, which also stores its log position, in
+/// the same transactions as the data. Only the applier thread writes; any thread reads.
 final class Replica implements AutoCloseable {
     private static final String SCHEMA =
             """
@@ -58,7 +58,8 @@ final class Replica implements AutoCloseable {
 
     /// Opens or creates the live file in the folder.
     ///
-    /// @throws DatabaseException if it is damaged, or newer than this program: it is left as it is
+    /// @throws DatabaseException if the file is damaged or newer than this program; it is not
+    ///   modified
     static Replica open(Path folder, Migrations migrations, ChangeFeed changes) {
         var path = file(folder);
         var file = SqliteFile.open(path);
@@ -80,7 +81,7 @@ final class Replica implements AutoCloseable {
         return applied;
     }
 
-    /// The last entry that the file itself holds.
+    /// Returns the last log entry recorded in the file.
     TermIndex position() {
         return position;
     }
@@ -98,7 +99,7 @@ final class Replica implements AutoCloseable {
         return read(query, SqliteFile.LONGEST_READ);
     }
 
-    /// @param longest after it the question is given up
+    /// @param longest the time after which the query is aborted
     <T> T read(Query<T> query, Duration longest) {
         replacing.readLock().lock();
         try {
@@ -149,8 +150,8 @@ final class Replica implements AutoCloseable {
         return outcomes;
     }
 
-    /// An entry that was applied here cannot come again in a newer term: then this is another log,
-    /// and skipping it would make this replica differ from the others without a word.
+    /// Rejects an entry at an already applied index with a newer term. It belongs to a diverged
+    /// log, and skipping it would silently make this replica differ from the others.
     private void demandSameLog(TermIndex at) {
         if (at.getIndex() <= position.getIndex() && at.getTerm() > position.getTerm()) {
             throw new DatabaseException(
@@ -158,7 +159,7 @@ final class Replica implements AutoCloseable {
         }
     }
 
-    /// Puts a snapshot in place of the live file.
+    /// Replaces the live file with a copy of a snapshot.
     void restore(Path snapshot) throws IOException {
         var copy = path.resolveSibling(FILE + ".new");
         Files.copy(snapshot, copy, StandardCopyOption.REPLACE_EXISTING);
@@ -276,7 +277,7 @@ final class Replica implements AutoCloseable {
         return TermIndex.valueOf(row.number("term"), row.number("log_index"));
     }
 
-    /// An entry that a majority of the voters has, at its place in the log.
+    /// A committed log entry and its position.
     ///
     /// @param content as [dev.pileus.database.raft.codec.EntryCodec] writes it; not copied
     @SuppressWarnings("ArrayRecordComponent") // handed on once, compared never

@@ -14,10 +14,10 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/// What a member's folder says about itself: a small text file, for people to read as well.
+/// The content of the human-readable `identity` file in a member's database folder.
 ///
-/// @param roles of the whole group as last known here; only a hint, Raft's own files decide
-/// @param origin of a group that goes on after the loss of another one's majority
+/// @param roles the group's membership as last seen; only a hint, as Ratis' files are authoritative
+/// @param origin present if this member formed the group in a recovery from quorum loss
 record ReplicaIdentity(
         long member,
         UUID group,

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// This member's part in the group over time: none as a spare, one with a replica. Begins, mends
-/// and ends it when roles change, and keeps the folder's [ReplicaIdentity] in step.
+/// Starts, restarts and stops this member's replica and Raft server as its role changes or after a
+/// halt, and keeps the folder's [ReplicaIdentity] up to date. A spare has neither.
 final class ReplicaLifecycle implements NodeEvents, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaLifecycle.class);
 
@@ -36,7 +36,7 @@ final class ReplicaLifecycle implements NodeEvents, AutoCloseable {
     private OptionalLong loggedLeader = OptionalLong.empty();
     private volatile boolean closed;
 
-    /// Before the next attempt to go on after a halt.
+    /// The delay before the next attempt to resume after a halt.
     private Duration pause = Duration.ofSeconds(2);
 
     ReplicaLifecycle(
@@ -67,7 +67,7 @@ final class ReplicaLifecycle implements NodeEvents, AutoCloseable {
         return identity.origin();
     }
 
-    /// The roles of all as this member has last seen them, perhaps long ago.
+    /// Returns the membership last recorded in the identity file, which may be outdated.
     Map<Long, RaftRole> knownRoles() {
         return identity.roles();
     }
@@ -77,7 +77,7 @@ final class ReplicaLifecycle implements NodeEvents, AutoCloseable {
         return Optional.ofNullable(local);
     }
 
-    /// A replica that may be asked.
+    /// Returns the local replica if it may serve reads.
     Optional<LocalReplica> readable() {
         return current().filter(LocalReplica::isReadable);
     }
@@ -86,7 +86,7 @@ final class ReplicaLifecycle implements NodeEvents, AutoCloseable {
         return Optional.ofNullable(halted);
     }
 
-    /// @throws DatabaseException with the reason, once this member can apply nothing any more
+    /// @throws DatabaseException with the cause, while this member is halted
     void checkHealth() {
         var reason = halted;
         if (reason != null) {
@@ -114,7 +114,7 @@ final class ReplicaLifecycle implements NodeEvents, AutoCloseable {
         }
     }
 
-    /// Goes on with what is on the disk.
+    /// Starts the replica that is on disk, if this member has one.
     void reopen() {
         changing.lock();
         try {
@@ -126,8 +126,8 @@ final class ReplicaLifecycle implements NodeEvents, AutoCloseable {
         }
     }
 
-    /// Gets ready for the leader to add this member. Where there is a replica already it goes on,
-    /// also one that Ratis has ended meanwhile.
+    /// Starts an empty replica, so that the leader can add this member. An existing replica is
+    /// kept, and its server is restarted if Ratis has closed it.
     void startReplica() {
         changing.lock();
         try {
@@ -147,7 +147,7 @@ final class ReplicaLifecycle implements NodeEvents, AutoCloseable {
         signal.raise();
     }
 
-    /// Becomes a spare because the leader says so.
+    /// Deletes the replica and becomes a spare, on the leader's authority.
     ///
     /// @param proof a membership without this member; an outdated one is ignored
     void stopReplica(GroupConfiguration proof) {
@@ -171,9 +171,9 @@ final class ReplicaLifecycle implements NodeEvents, AutoCloseable {
         leaderChanged();
     }
 
-    /// Others know of an entry that this member has missed, and of a leader that it does not hear:
-    /// perhaps one that has joined meanwhile, whom it would refuse as a stranger. Until it has
-    /// caught up it reads what the others have.
+    /// Redirects reads to other members until the local replica has applied a log index that they
+    /// report. The leader may have joined while this member was offline; without the newer data
+    /// this member would refuse it as untrusted.
     void missed(long index) {
         current()
                 .filter(LocalReplica::isReadable)
@@ -186,7 +186,7 @@ final class ReplicaLifecycle implements NodeEvents, AutoCloseable {
                 });
     }
 
-    /// Takes part again, after Ratis has ended it, in a group that does want this member.
+    /// Restarts the Raft server if Ratis has closed it although the group wants this member.
     void revive() {
         changing.lock();
         try {
@@ -223,7 +223,8 @@ final class ReplicaLifecycle implements NodeEvents, AutoCloseable {
         leaderChanged();
     }
 
-    /// Leaves the group, and begins anew as a new daemon would: the disk may have room again.
+    /// Stops the Raft server after a halt, then tries to reopen the replica, with exponential
+    /// backoff, whenever the disk has free space.
     private void goOn() {
         leave();
         while (!signal.await(() -> closed, Deadline.in(pause))) {
@@ -237,7 +238,7 @@ final class ReplicaLifecycle implements NodeEvents, AutoCloseable {
         }
     }
 
-    /// Waits for whoever is just beginning anew: it is the new node that has to go.
+    /// Closes the Raft server. Waits for a restart in progress, so that the new server is closed.
     private void leave() {
         changing.lock();
         try {
@@ -252,7 +253,7 @@ final class ReplicaLifecycle implements NodeEvents, AutoCloseable {
         try {
             var present = local;
             halted = null;
-            // others may have taken its roles meanwhile, and with them its replica
+            // the leader may have made this member a spare meanwhile, deleting its replica
             if (!closed && present != null) {
                 present.close();
                 begin(start(), true);
@@ -294,7 +295,8 @@ final class ReplicaLifecycle implements NodeEvents, AutoCloseable {
         }
     }
 
-    /// Under the lock: a change of the group that is applied meanwhile waits for it.
+    /// Opens the replica and starts the Raft server. The caller must hold the lock, so that a
+    /// membership change applied meanwhile is handled afterwards.
     private void begin(RaftNode.Start start, boolean readable) {
         var replica = Replica.open(folder.prepareLive(), settings.migrations(), changes);
         try {
@@ -310,7 +312,7 @@ final class ReplicaLifecycle implements NodeEvents, AutoCloseable {
         signal.raise();
     }
 
-    /// A replica is never ahead of its log, unless somebody has lost files of that.
+    /// Fails if the replica is ahead of its log, which means that log files were lost.
     private void demandLog(RaftNode node, Replica replica) {
         try {
             var logged = node.view().lastLogged();
@@ -329,8 +331,8 @@ final class ReplicaLifecycle implements NodeEvents, AutoCloseable {
         }
     }
 
-    /// A change of the group is applied. Old ones are repeated after a start: only the current one
-    /// counts.
+    /// Adopts an applied membership: records it, makes a new replica readable, and rebuilds the
+    /// server if its role has changed. Ignores old memberships replayed after a start.
     private void settle(long index) {
         changing.lock();
         try {
@@ -344,7 +346,7 @@ final class ReplicaLifecycle implements NodeEvents, AutoCloseable {
             }
             remember(identity.with(membership.roles()));
             if (membership.lists(settings.member()) && !present.isReadable()) {
-                // others may have told more than has come here
+                // changes already reported by other members may not be applied here yet
                 present.lagsBehind(changes.newest());
                 present.becomeReadable();
                 changes.publish(index, ChangeFeed.EVERYTHING);

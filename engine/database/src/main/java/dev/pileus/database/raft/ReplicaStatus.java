@@ -4,11 +4,11 @@ import dev.pileus.database.raft.codec.ByteReader;
 import dev.pileus.database.raft.codec.ByteWriter;
 import java.util.OptionalLong;
 
-/// What a member tells others about its database.
+/// The database status that a member reports to other members.
 ///
-/// @param leads it is the leader and ready, and its membership is committed: the true one
-/// @param settled it works in the role that its membership gives it
-/// @param newestSchema the version its program knows
+/// @param leads whether it is the ready leader and its membership is committed, thus authoritative
+/// @param settled whether it runs in the role that its membership assigns
+/// @param newestSchema the newest schema version that its program supports
 record ReplicaStatus(
         boolean leads,
         boolean settled,

@@ -69,8 +69,8 @@ public final class ReplicatedDatabase implements Database {
         this.proposer = settings.random().nextLong();
     }
 
-    /// Begins a new database in an empty folder, with this member as its only voter, and brings it
-    /// to the newest version.
+    /// Creates a database in an empty folder, with this member as its only voter, and migrates it
+    /// to the newest schema version.
     ///
     /// @throws DatabaseException if the folder holds something already
     public static ReplicatedDatabase form(RaftSettings settings) {
@@ -95,10 +95,10 @@ public final class ReplicatedDatabase implements Database {
         }
     }
 
-    /// Comes to the database of others, in an empty folder: as a spare, until the leader assigns a
-    /// role.
+    /// Joins an existing database as a spare, until the leader assigns a role.
     ///
-    /// @param group as [#group] of any member tells
+    /// @param group the id returned by [#group] on any member
+    /// @throws DatabaseException if the folder is not empty
     public static ReplicatedDatabase join(RaftSettings settings, UUID group) {
         var folder = new DatabaseFolder(settings.folder());
         folder.create();
@@ -108,10 +108,10 @@ public final class ReplicatedDatabase implements Database {
         return open(settings, identity);
     }
 
-    /// Goes on with what the folder holds, in whatever role this member had.
+    /// Reopens the database in the folder, in the role that this member last had.
     ///
-    /// @throws DatabaseException if there is nothing, or it is damaged, another member's, or newer
-    ///   than this program: it is left as it is
+    /// @throws DatabaseException if the database is missing, in use, damaged, another member's, or
+    ///   newer than this program; it is not modified
     public static ReplicatedDatabase reopen(RaftSettings settings) {
         var folder = new DatabaseFolder(settings.folder());
         var identity =
@@ -140,15 +140,15 @@ public final class ReplicatedDatabase implements Database {
         }
     }
 
-    /// Whether a folder holds a database, of whatever state, to be reopened.
+    /// Returns whether a folder holds a completely created database. Does not check its integrity.
     public static boolean isIn(Path folder) {
         return ReplicaIdentity.read(folder).isPresent()
                 && !new DatabaseFolder(folder).isUnfinished();
     }
 
-    /// Takes over a stream that another member has opened to this one; returns at once.
+    /// Serves requests on a channel that another member has opened; returns immediately.
     ///
-    /// @param from who that is, authenticated
+    /// @param from the authenticated id of that member
     public void accept(long from, PeerChannel channel) {
         answering.accept(from, channel);
     }
@@ -172,7 +172,7 @@ public final class ReplicatedDatabase implements Database {
                 .orElseGet(() -> remoteChanges.membership().roles());
     }
 
-    /// Where this member supposes the leader.
+    /// Returns the id of the presumed leader, if one is known.
     public OptionalLong leader() {
         return lifecycle
                 .readable()
@@ -180,7 +180,7 @@ public final class ReplicatedDatabase implements Database {
                 .orElseGet(leaderClient::leader);
     }
 
-    /// This member is the leader, elected and ready.
+    /// Returns whether this member is the leader and ready to serve requests.
     public boolean leads() {
         return lifecycle.current().map(local -> local.node().view().leads()).orElse(false);
     }
@@ -195,33 +195,36 @@ public final class ReplicatedDatabase implements Database {
         return lifecycle.current().orElseThrow().node().view().lastLogged();
     }
 
-    /// Where a recovered database comes from; empty for others, and for members that have followed
-    /// it.
+    /// Returns the group and log position from which this member recovered the database. Empty if
+    /// there was no recovery, and on members that joined the recovered group.
     public Optional<DatabaseOrigin> origin() {
         return lifecycle.origin();
     }
 
-    /// Whether a recovered database goes on from this one, and lacks nothing that this member has.
+    /// Returns whether a recovered database descends from this one and has all its local writes.
     public boolean isContinuedBy(DatabaseOrigin recovered) {
         return lifecycle.isContinuedBy(recovered);
     }
 
-    /// Calls the listener when the leader or a role may have changed: it looks at [#leader],
-    /// [#leads] and [#roles], and returns at once.
+    /// Calls the listener when the leader or a role may have changed. The listener should query
+    /// [#leader], [#leads] and [#roles], and must not block.
     public ChangeSubscription watchLeadership(Runnable listener) {
         lifecycle.watchLeadership(listener);
         return () -> lifecycle.ignoreLeadership(listener);
     }
 
-    /// Gives members their roles, step by step. Only on the leader.
+    /// Changes the members' roles, one voter at a time. Must be called on the leader.
     ///
-    /// @param wanted members that it does not name become spares
-    /// @throws DatabaseException if a step fails; asking again goes on from there
+    /// @param wanted the roles by member id; members not listed become spares
+    /// @throws DatabaseException if no voter is listed or a step fails; another call resumes the
+    ///   change
     public void assign(Map<Long, RaftRole> wanted) {
         roles.assign(wanted);
     }
 
-    /// Makes another voter the leader. Only on the leader.
+    /// Makes another voter the leader.
+    ///
+    /// @throws DatabaseException if this member is not the leader, or the transfer fails
     public void transferLeadership(long to) {
         roles.transferLeadership(to);
     }
@@ -234,7 +237,7 @@ public final class ReplicatedDatabase implements Database {
                         .number("user_version"));
     }
 
-    /// Whether the tables that this member holds are older than its program.
+    /// Returns whether the local replica's schema is older than this program's; false on a spare.
     public boolean hasOlderTables() {
         return lifecycle
                 .readable()
@@ -242,10 +245,10 @@ public final class ReplicatedDatabase implements Database {
                 .isPresent();
     }
 
-    /// Brings the schema to the newest version that the programs of all members know. A member that
-    /// does not answer is taken to know no more than there is.
+    /// Migrates the schema to the newest version that all members support. If a member does not
+    /// answer, the schema stays at its current version.
     ///
-    /// @return the version the database has now
+    /// @return the resulting schema version
     public int migrate() {
         var others = new HashSet<>(settings.peers().members());
         others.addAll(roles().keySet());
@@ -253,8 +256,9 @@ public final class ReplicatedDatabase implements Database {
         return schema.bringForward(schemaVersion(), others);
     }
 
-    /// Why this member can apply nothing any more, if that has happened: its disk failed, or the
-    /// cluster has moved to a newer program. Only a new start helps; [#watchLeadership] tells.
+    /// Returns why this member has halted, if it has: for example a disk failure, or a schema that
+    /// needs a newer program. The member retries periodically. Listeners of [#watchLeadership] are
+    /// notified when it halts or resumes.
     public Optional<DatabaseException> failure() {
         return lifecycle.failure();
     }
@@ -306,8 +310,8 @@ public final class ReplicatedDatabase implements Database {
         return changes.watch(listener);
     }
 
-    /// Hands leadership over where there is somebody to take it, then stops. What is on the disk
-    /// stays.
+    /// Transfers leadership to a reachable voter if this member leads, then stops. The files on
+    /// disk are kept.
     @Override
     public void close() {
         roles.handOverBeforeStop();

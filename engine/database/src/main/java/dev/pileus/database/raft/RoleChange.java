@@ -15,7 +15,7 @@ import org.apache.ratis.protocol.exceptions.NotLeaderException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Gives members their roles; runs on the leader.
+/// Changes the members' database roles; runs on the leader.
 final class RoleChange {
     private static final Logger LOG = LoggerFactory.getLogger(RoleChange.class);
     private static final Duration READY = Duration.ofSeconds(5);
@@ -40,8 +40,8 @@ final class RoleChange {
         this.signal = signal;
     }
 
-    /// Brings the group to the wanted roles, step by step. After a failure some steps may have been
-    /// made; asking again goes on from there.
+    /// Changes the membership to the wanted roles, step by step. A failure may leave some steps
+    /// done; another call resumes from there.
     ///
     /// @param wanted members it does not name become spares
     void assign(Map<Long, RaftRole> wanted) {
@@ -63,7 +63,7 @@ final class RoleChange {
     void transferLeadership(long to) {
         try {
             var node = leading();
-            // Ratis itself would wait for one that has just stopped
+            // probe first: Ratis would wait for a member that has just stopped
             calls.call(to, RequestKind.STATUS, new byte[0], ANSWER);
             node.transferLeadership(to, TRANSFER);
         } catch (IOException e) {
@@ -72,7 +72,8 @@ final class RoleChange {
         }
     }
 
-    /// Makes a voter that answers the leader, if this member is it: sparing the others an election.
+    /// Transfers leadership to a reachable voter if this member leads, to avoid an election
+    /// timeout.
     void handOverBeforeStop() {
         var node = lifecycle.current().map(LocalReplica::node).filter(it -> it.view().leads());
         if (node.isEmpty()) {
@@ -96,8 +97,8 @@ final class RoleChange {
         }
     }
 
-    /// A voter that takes up its role pauses, and with few voters the leader may lose its majority
-    /// over it: if it is elected again it goes on.
+    /// Runs the change, and retries if this member loses leadership and is elected again. A voter
+    /// pauses when it takes up its role, which in a small group can cost the leader its majority.
     private void changePatiently(Map<Long, RaftRole> goal) throws IOException {
         for (var attempt = 1; ; attempt++) {
             try {
@@ -133,11 +134,11 @@ final class RoleChange {
         var before = node.view().membership().roles();
         for (var member : goal.keySet()) {
             if (!before.containsKey(member)) {
-                // before anything is changed
+                // check that every new member is reachable before anything is changed
                 calls.call(member, RequestKind.STATUS, new byte[0], CALL);
             }
         }
-        // the leader can only leave as one of the others: it grows first, then hands over
+        // a leader cannot demote itself: it makes the other changes, then transfers leadership
         var mine = goal.get(self) == RaftRole.VOTER ? goal : keeping(goal);
         for (var step : RoleSteps.between(before, mine)) {
             make(node, step);
@@ -171,9 +172,9 @@ final class RoleChange {
         }
     }
 
-    /// A member that takes up a new role may pause for a second. The next step must not need it
-    /// meanwhile: with two voters the leader would lose its majority. Who does not answer is not
-    /// waited for long.
+    /// Waits up to 5 seconds for a member to run in its new role. It may pause for a second, and
+    /// the next step must not depend on it meanwhile: with two voters the leader would lose its
+    /// majority.
     private void awaitSettled(long member, GroupConfiguration membership) {
         var deadline = Deadline.in(SETTLING);
         while (!isSettled(member, membership) && !deadline.passed()) {
@@ -220,7 +221,7 @@ final class RoleChange {
                 if (deadline.passed()) {
                     throw e;
                 }
-                // elected, but not ready yet
+                // the new leader may not be ready yet
                 signal.await(deadline.atMost(PAUSE));
             }
         }
@@ -232,13 +233,14 @@ final class RoleChange {
         try {
             calls.call(member, RequestKind.STOP_REPLICA, proof.toBytes(), CALL);
         } catch (IOException e) {
-            // it finds out by itself when it comes back
+            // its RemovalWatch detects the removal when it returns
             LOG.info("Member {} has no role any more, but does not answer", member);
         }
     }
 
-    /// Who has just been elected takes a moment to be ready: a member that stops hands over to it
-    /// and asks at once, and gives up its vote only if it is heard.
+    /// Returns the Raft server, waiting up to 5 seconds for this member to be a ready leader. A
+    /// member that shuts down transfers leadership and immediately asks the new leader to demote
+    /// it; it would stay a voter if that request were refused.
     private RaftNode leading() {
         lifecycle.checkHealth();
         if (!signal.await(this::leads, Deadline.in(READY))) {
@@ -251,14 +253,15 @@ final class RoleChange {
         return lifecycle.current().filter(local -> local.node().view().leads()).isPresent();
     }
 
-    /// The way from one membership to another: voters come and go one at a time, so that any two
-    /// majorities overlap (and Ratis refuses anything else). Nobody is a voter in one membership
-    /// and a stand-by in the next: it leaves in between. A leader that is elected while both
-    /// memberships count would make two connections to it, at which Ratis 3.3.0 gives up, for good.
+    /// Plans the steps between two memberships. Voters are added and removed one at a time, so that
+    /// consecutive majorities overlap (Ratis refuses anything else). A member never switches
+    /// directly between voter and stand-by, but leaves the group in between. A leader elected
+    /// during such a transition would open two connections to it, after which Ratis 3.3.0 fails
+    /// permanently.
     static final class RoleSteps {
         private RoleSteps() {}
 
-        /// Every membership on the way, in order, without the one there is.
+        /// Returns the memberships to commit, in order, excluding the current one.
         static List<Map<Long, RaftRole>> between(
                 Map<Long, RaftRole> current, Map<Long, RaftRole> wanted) {
             var steps = new ArrayList<Map<Long, RaftRole>>();

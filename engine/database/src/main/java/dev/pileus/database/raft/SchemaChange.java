@@ -12,7 +12,7 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Moves the schema forward, through the log like any other write, when all programs know how.
+/// Migrates the schema through the Raft log, once all members support the new version.
 final class SchemaChange {
     private static final Logger LOG = LoggerFactory.getLogger(SchemaChange.class);
     private static final Duration STATUS = Duration.ofSeconds(3);
@@ -27,9 +27,9 @@ final class SchemaChange {
         this.propose = propose;
     }
 
-    /// Goes as far as everybody can.
+    /// Migrates to the newest version that all members support.
     ///
-    /// @return the version there is then
+    /// @return the resulting schema version
     int bringForward(int version, Set<Long> others) {
         var agreed =
                 others.stream()
@@ -41,7 +41,7 @@ final class SchemaChange {
         return Math.max(agreed, version);
     }
 
-    /// Steps that were made already change nothing.
+    /// Proposes every step up to a version. Steps that are already applied have no effect.
     void bringTo(int version) {
         for (var step : migrations.steps().subList(0, version)) {
             var outcome = propose.apply(new Entry.Migrate(step));

@@ -14,8 +14,8 @@ import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 import org.apache.ratis.util.MD5FileUtil;
 import org.jspecify.annotations.Nullable;
 
-/// Complete copies of the replica in Ratis' own folder. The log is cut only up to one of them, so
-/// each is on the disk, for sure, before Ratis learns of it.
+/// Manages snapshots: complete copies of the replica in Ratis' storage folder. The log is purged up
+/// to a snapshot, so each one is synced to disk before it is reported to Ratis.
 final class Snapshots {
     private final Replica replica;
     private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
@@ -30,15 +30,15 @@ final class Snapshots {
         return storage;
     }
 
-    /// The newest snapshot; null when there is none. Ratis asks with every heartbeat, and its own
-    /// storage would look into the folder each time.
+    /// Returns the newest snapshot, or null. Cached, because Ratis calls this for every heartbeat
+    /// and its own storage would list the folder each time.
     @Nullable SingleFileSnapshotInfo latest() {
         return latest;
     }
 
-    /// Finds the newest snapshot.
+    /// Loads the newest snapshot, and restores it if the live file is older.
     ///
-    /// @return where Ratis begins to repeat the log
+    /// @return the position after which Ratis replays the log
     TermIndex open(RaftStorage raft) throws IOException {
         storage.init(raft);
         var found = storage.loadLatestSnapshot();
@@ -53,13 +53,13 @@ final class Snapshots {
         return found.getTermIndex();
     }
 
-    /// Waits for a snapshot that is being made, and has none made until [#installed]: Ratis puts
-    /// another folder in place of the one they lie in.
+    /// Waits for a snapshot in progress and suspends new ones until [#installed], because Ratis is
+    /// about to replace the snapshot folder.
     synchronized void pause() {
         paused = true;
     }
 
-    /// A snapshot of the leader has arrived in the folder.
+    /// Restores the replica from the snapshot that the leader has sent, and resumes snapshots.
     synchronized TermIndex installed() throws IOException {
         var sent = storage.loadLatestSnapshot();
         if (sent == null) {
@@ -73,7 +73,7 @@ final class Snapshots {
 
     /// Makes a snapshot, unless the newest one is up to date.
     ///
-    /// @return the index of the last entry in it; none, which is negative, after [#pause]
+    /// @return the index of its last entry; negative after [#pause]
     synchronized long take() throws IOException {
         if (paused) {
             return RaftLog.INVALID_LOG_INDEX;

@@ -31,8 +31,9 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
-/// What Ratis drives: hands committed entries to the [Applier], snapshots to [Snapshots], and news
-/// of the group to its owner. Lives as long as one RaftServer; the replica outlives it.
+/// The Ratis state machine. Passes committed entries to the [Applier], snapshot work to
+/// [Snapshots], and group events to its owner. Lives as long as one RaftServer; the replica
+/// outlives it.
 final class SqliteStateMachine extends BaseStateMachine {
     private final NodeEvents events;
     private final Applier applier;
@@ -133,11 +134,10 @@ final class SqliteStateMachine extends BaseStateMachine {
         return Message.valueOf(UnsafeByteOperations.unsafeWrap(out.toBytes()));
     }
 
-    /// The one thread that writes to a replica. Whatever has gathered while it was busy becomes the
-    /// next transaction: that is where throughput comes from.
+    /// The only thread that writes to a replica. Entries that queue up while it is busy are applied
+    /// in one transaction, which provides the throughput.
     ///
-    /// Once an entry could not be applied, none after it ever is: a gap would make this replica
-    /// differ from the others.
+    /// After an entry fails, no later entry is applied: a gap would make this replica diverge.
     private static final class Applier implements AutoCloseable {
         private static final int GROUP = 512;
 
@@ -164,8 +164,8 @@ final class SqliteStateMachine extends BaseStateMachine {
             queue.add(new Work.Afterwards(action));
         }
 
-        /// Says that the replica has come to an entry that changes nothing in it. One that has
-        /// halted stays where it is: others rely on what it says.
+        /// Advances the applied index past an entry that changes no data. A halted replica keeps
+        /// its index, because readers rely on it.
         void advance(long index) {
             afterwards(() -> {
                 if (failure == null) {

@@ -6,13 +6,13 @@ import dev.pileus.database.raft.codec.ByteWriter;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 
-/// Submissions as bytes, for a member that asked another one.
+/// Encodes and decodes the reply to a proposal or read index request from another member.
 final class SubmissionCodec {
     private static final long NOBODY = -1;
 
     private SubmissionCodec() {}
 
-    /// @param leader whom the asker should ask next
+    /// @param leader the member that the caller should try next
     static byte[] encode(Submission submission, OptionalLong leader) {
         var out = new ByteWriter();
         switch (submission) {

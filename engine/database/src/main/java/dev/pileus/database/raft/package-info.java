@@ -1,4 +1,4 @@
-/// The database of a cluster: SQLite on several members, kept alike by Raft (Apache Ratis). See
+/// The database of a cluster: SQLite on several members, replicated by Raft (Apache Ratis). See
 /// `DESIGN.md` in this module.
 @NullMarked
 package dev.pileus.database.raft;
