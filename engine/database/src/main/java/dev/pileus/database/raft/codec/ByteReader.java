@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// Reads what a [ByteWriter] has written.
+/// Reads what a [ByteWriter] has written. Truncated or malformed input throws [DatabaseException].
 public final class ByteReader {
     private final byte[] content;
     private int position;
@@ -14,6 +14,7 @@ public final class ByteReader {
         this.content = content;
     }
 
+    /// Reads one unsigned byte.
     public int octet() {
         if (position >= content.length) {
             throw new DatabaseException("a message ends too early, after " + position + " bytes");
@@ -25,6 +26,7 @@ public final class ByteReader {
         return octet() != 0;
     }
 
+    /// Reads a ZigZag-encoded variable-length integer.
     public long number() {
         var value = 0L;
         for (var shift = 0; shift < 64; shift += 7) {
@@ -37,7 +39,7 @@ public final class ByteReader {
         throw new DatabaseException("a message holds a number of more than 64 bits");
     }
 
-    /// A number that was an int when it was written.
+    /// Reads a variable-length integer that must fit an int.
     public int small() {
         var number = number();
         if (number != (int) number) {
@@ -46,7 +48,7 @@ public final class ByteReader {
         return (int) number;
     }
 
-    /// One of the names of an enum.
+    /// Reads an enum constant by its name.
     public <E extends Enum<E>> E constant(Class<E> type) {
         var name = text();
         return Arrays.stream(type.getEnumConstants())
@@ -57,7 +59,7 @@ public final class ByteReader {
                                 "there is no %s called %s".formatted(type.getSimpleName(), name)));
     }
 
-    /// A number that counts something: never negative, never more than there are bytes left.
+    /// Reads a length or element count, which must be between 0 and the number of bytes left.
     public int count() {
         var number = number();
         if (number < 0 || number > content.length - position) {
@@ -66,6 +68,7 @@ public final class ByteReader {
         return (int) number;
     }
 
+    /// Reads a long as eight big-endian bytes.
     public long eight() {
         var value = 0L;
         for (var i = 0; i < Long.BYTES; i++) {
@@ -74,7 +77,7 @@ public final class ByteReader {
         return value;
     }
 
-    /// A message within this one.
+    /// Reads a length-prefixed message and returns a reader for it.
     public ByteReader nested() {
         return new ByteReader(bytes());
     }
@@ -89,6 +92,7 @@ public final class ByteReader {
         return Arrays.copyOfRange(content, position - length, position);
     }
 
+    /// Reads a type-tagged SQL value: null, Long, Double, String or byte array.
     public @Nullable Object value() {
         var type = octet();
         return switch (type) {

@@ -4,7 +4,8 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/// Builds a message; numbers take as many bytes as they need.
+/// Builds a binary message. Integers have variable length; strings (UTF-8) and byte arrays are
+/// prefixed with their length.
 public final class ByteWriter {
     static final int NULL = 0;
     static final int NUMBER = 1;
@@ -14,6 +15,7 @@ public final class ByteWriter {
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
+    /// Writes the low eight bits as one byte.
     public ByteWriter octet(int value) {
         out.write(value);
         return this;
@@ -23,7 +25,8 @@ public final class ByteWriter {
         return octet(value ? 1 : 0);
     }
 
-    /// Seven bits for each byte, sign in the lowest bit.
+    /// Writes a ZigZag-encoded variable-length integer: seven bits per byte, sign in the lowest
+    /// bit.
     public ByteWriter number(long value) {
         var rest = (value << 1) ^ (value >> 63);
         while ((rest & ~0x7fL) != 0) {
@@ -34,7 +37,7 @@ public final class ByteWriter {
         return this;
     }
 
-    /// Eight bytes, for numbers that are random anyway.
+    /// Writes eight big-endian bytes, for random values that variable length would not shorten.
     public ByteWriter eight(long value) {
         for (var shift = 56; shift >= 0; shift -= 8) {
             out.write((int) (value >>> shift));
@@ -52,7 +55,9 @@ public final class ByteWriter {
         return this;
     }
 
-    /// What a column or an argument can hold.
+    /// Writes a type-tagged SQL value: null, Long, Double, String or byte array.
+    ///
+    /// @throws IllegalArgumentException for any other type
     public ByteWriter value(@Nullable Object value) {
         return switch (value) {
             case null -> octet(NULL);

@@ -3,18 +3,19 @@ package dev.pileus.database.raft.codec;
 import dev.pileus.database.Batch;
 import dev.pileus.database.migration.Migrations.Migration;
 
-/// What the log holds.
+/// An entry of the Raft log.
 public sealed interface Entry {
     /// A batch to apply, once.
     ///
-    /// @param proposer who wants it: a random number for each running database
-    /// @param call counted by the proposer; a repetition has the same
-    /// @param floor every lower call of this proposer is settled: answered, or given up
+    /// @param proposer identifies the sender: a random number drawn each time a database is opened
+    /// @param call the proposer's sequence number; a retry has the same number
+    /// @param floor all lower calls of this proposer are settled: answered or abandoned
     record Write(long proposer, long call, long floor, Batch batch) implements Entry {}
 
-    /// Changes nothing. Earlier versions wrote it before they read the newest state.
+    /// A no-op. Never written, but may occur in the logs of earlier versions, which wrote it before
+    /// reading the latest state.
     record Barrier() implements Entry {}
 
-    /// Brings the schema one version further; nothing where it is there already.
+    /// Migrates the schema by one version; has no effect if that version is already applied.
     record Migrate(Migration step) implements Entry {}
 }

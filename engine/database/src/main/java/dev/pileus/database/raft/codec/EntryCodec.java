@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
-/// Log entries as bytes.
+/// Encodes and decodes log entries.
 public final class EntryCodec {
     private static final int WRITE = 1;
     private static final int BARRIER = 2;
@@ -32,7 +32,7 @@ public final class EntryCodec {
 
     /// Reads an entry.
     ///
-    /// @throws DatabaseException if no version of this program has written it
+    /// @throws DatabaseException if it is malformed or of an unknown type
     public static Entry decode(byte[] bytes) {
         var in = new ByteReader(bytes);
         var type = in.octet();

@@ -4,7 +4,7 @@ import dev.pileus.database.DatabaseException;
 import dev.pileus.database.WriteOutcome;
 import java.util.ArrayList;
 
-/// Outcomes of writes as bytes.
+/// Encodes and decodes the outcomes of writes.
 public final class OutcomeCodec {
     private static final int APPLIED = 0;
     private static final int OVERTAKEN = 1;

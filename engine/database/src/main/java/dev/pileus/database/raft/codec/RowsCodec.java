@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Answers of the database as bytes.
+/// Encodes and decodes query results.
 public final class RowsCodec {
     private RowsCodec() {}
 

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Lists of what columns and arguments can hold.
+/// Encodes and decodes lists of SQL values: the columns of a row or the arguments of a statement.
 public final class Values {
     private Values() {}
 

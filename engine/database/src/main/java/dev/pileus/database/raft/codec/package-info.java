@@ -1,5 +1,5 @@
-/// How log entries, outcomes, questions and answers look as bytes. Compact, versioned by the first
-/// byte, and read without trust: anything unexpected is a [dev.pileus.database.DatabaseException].
+/// Compact binary encodings of log entries, outcomes, queries and results, versioned by the first
+/// byte. Input is validated: anything unexpected throws [dev.pileus.database.DatabaseException].
 @NullMarked
 package dev.pileus.database.raft.codec;
 
