@@ -7,18 +7,19 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
-/// Files that are on the disk for sure.
+/// File operations that survive a power loss.
 public final class SyncedFiles {
     private SyncedFiles() {}
 
+    /// Forces a file's content and metadata to disk.
     public static void sync(Path file) throws IOException {
         try (var channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             channel.force(true);
         }
     }
 
-    /// Puts a complete file in place of another: whoever looks sees either the old or the new one,
-    /// after a loss of power as well.
+    /// Atomically replaces a file with a completely written one, and syncs it and its folder.
+    /// Readers see either the old or the new content, even after a power loss.
     public static void replace(Path fresh, Path file) throws IOException {
         sync(fresh);
         Files.move(

@@ -1,4 +1,4 @@
-/// Files that outlast a loss of power.
+/// File operations that survive a power loss.
 @NullMarked
 package dev.pileus.database.raft.disk;
 
