@@ -9,9 +9,9 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The thread that writes the log of a Ratis server. In Ratis 3.3.0 it looks only once a second
-/// whether it shall end, and whoever closes the server waits for it: at every stop, every join and
-/// every new role of a member. There is no other way to it than by reflection.
+/// Stops the log writer thread of a Ratis server promptly. In Ratis 3.3.0 that thread checks for
+/// shutdown only once a second, and closing the server waits for it, which delays every stop, join
+/// and role change. The thread is accessible only by reflection.
 public final class LogWriter {
     private static final Logger LOG = LoggerFactory.getLogger(LogWriter.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -22,8 +22,8 @@ public final class LogWriter {
         this.log = log;
     }
 
-    /// Waits until the server is being closed, and ends the thread as soon as it has nothing to
-    /// write.
+    /// Waits until the server is closing, then interrupts the thread as soon as it is idle. Gives
+    /// up after 5 seconds.
     public void endWithServer() {
         var begin = System.nanoTime();
         try {
@@ -41,7 +41,8 @@ public final class LogWriter {
         }
     }
 
-    /// The lock keeps the thread where it waits, if it does.
+    /// Interrupts the thread if it waits on its empty queue, and returns whether it is ending.
+    /// Holding the queue's lock keeps it from starting a write meanwhile.
     private static boolean endIdle(Object worker) throws ReflectiveOperationException {
         var threads = (ExecutorService) get(worker, "workerThreadExecutor");
         var queue = get(worker, "queue");

@@ -28,31 +28,34 @@ import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.ProtoUtils;
 import org.apache.ratis.util.function.CheckedSupplier;
 
-/// Votes for a candidate where Ratis cannot. Raft has every server vote that is asked, whether it
-/// knows itself as a voter or not: who asks counts the vote only if the newest membership gives it.
-/// Ratis 3.3.0 lets no stand-by vote, and nobody who is in no membership that it has seen. A group
-/// that stops while a voter is being added could then never elect a leader again, since the one
-/// vote that it needs is that of a member that does not know of its vote yet.
+/// Answers vote requests when Ratis cannot. In Raft every server answers them, whether or not it
+/// knows that it is a voter; the candidate counts the vote only if its own membership lists that
+/// voter. Ratis 3.3.0 does not vote as a stand-by, nor before it has seen a membership that lists
+/// it. A group that stops while a voter is being added could then never elect a leader, because it
+/// needs the vote of a member that has not learned of its promotion.
 ///
-/// What is voted here is kept in a file of its own. Ratis does not know of the term in which that
-/// was, so it is kept from all that a server in that term would not do: vote for others, stand for
-/// election or hear a leader in older ones.
+/// Votes granted here are stored in a separate file. Ratis does not know their term, so this class
+/// blocks what a server in that term must not do: vote for another candidate or start an election
+/// in that term or an older one, or accept a leader of an older term.
 public final class VoteResponder {
     private static final String FILE = "vote";
 
     private final Path folder;
     private volatile Optional<Vote> given;
 
-    /// @param folder holds what was voted
-    /// @throws DatabaseException if that is damaged: forgetting a vote could give two leaders
+    /// Loads the stored vote, if there is one.
+    ///
+    /// @param folder the database folder, which holds the vote file
+    /// @throws DatabaseException if the file is damaged: losing a vote could allow two leaders
     public VoteResponder(Path folder) {
         this.folder = folder;
         this.given = read(folder.resolve(FILE));
     }
 
-    /// Deletes what was voted, for a member that goes to another group: terms begin anew there.
+    /// Deletes the stored vote of a member that moves to another group, whose terms are
+    /// independent.
     ///
-    /// @param folder as above
+    /// @param folder the database folder, which holds the vote file
     public static void forget(Path folder) throws IOException {
         Files.deleteIfExists(folder.resolve(FILE));
     }
@@ -69,7 +72,8 @@ public final class VoteResponder {
         }
     }
 
-    /// Answers a candidate.
+    /// Answers a serialized vote request, delegating to Ratis if it can vote and no stored vote
+    /// conflicts.
     public synchronized byte[] answer(RaftServer server, RaftGroupId group, byte[] content)
             throws IOException {
         var request = RequestVoteRequestProto.parseFrom(content);
@@ -95,16 +99,16 @@ public final class VoteResponder {
         return reply(request, request.getCandidateTerm(), division, true);
     }
 
-    /// The newest term that this member has voted in or heard of.
+    /// Returns the highest term that this member has voted in or seen.
     public long newest(RaftServer.Division division) {
         return Math.max(division.getInfo().getCurrentTerm(), given.map(Vote::term).orElse(0L));
     }
 
-    /// Lets Ratis hear a leader; one of an older term than this member has voted in is told so, and
-    /// steps down.
+    /// Passes a leader's request to Ratis, unless its term is older than the stored vote. Such a
+    /// leader is rejected with the newer term, which makes it step down.
     ///
-    /// @param kind an appended entry or a snapshot
-    /// @param ratis answers as Ratis does
+    /// @param kind APPEND_ENTRIES or INSTALL_SNAPSHOT
+    /// @param ratis passes the request to Ratis and returns its reply
     public byte[] hear(
             RaftServer.Division division,
             RequestKind kind,
@@ -115,7 +119,7 @@ public final class VoteResponder {
             return hearUnlessOlder(division, kind, content, ratis);
         }
         synchronized (this) {
-            // nothing may be added between a look at the log and a vote
+            // the log must not grow between a vote's log comparison and the vote itself
             return hearUnlessOlder(division, kind, content, ratis);
         }
     }
@@ -153,8 +157,10 @@ public final class VoteResponder {
         return ratis.get();
     }
 
-    /// Ratis asks for votes, and has its own already: not in a term in which this member has voted,
-    /// or an older one. It asks again in the next.
+    /// Checks an outgoing vote request, for which Ratis has already voted for itself. If it is
+    /// refused, Ratis retries in the next term. Pre-votes always pass.
+    ///
+    /// @throws WireException if the stored vote is for the same or a newer term
     public void demandFree(RequestVoteRequestProto own) throws WireException {
         var vote = given;
         if (!own.getPreVote() && vote.isPresent() && own.getCandidateTerm() <= vote.get().term()) {
@@ -169,7 +175,7 @@ public final class VoteResponder {
                 && info.getCurrentRole() != RaftPeerRole.LISTENER;
     }
 
-    /// Somebody else has this member's vote in that term, or one in a newer term.
+    /// Returns whether the stored vote is for another candidate in that term, or for a newer term.
     private boolean isBound(RequestVoteRequestProto request) {
         var asked = new Vote(request.getCandidateTerm(), candidate(request));
         return !request.getPreVote()
@@ -187,7 +193,7 @@ public final class VoteResponder {
         return TermIndex.valueOf(request.getCandidateLastEntry()).compareTo(last(division)) < 0;
     }
 
-    /// The newest entry that this member has, in its log or in what it made of it.
+    /// Returns the newest entry in this member's log or state machine.
     private static TermIndex last(RaftServer.Division division) {
         return Stream.of(
                         division.getRaftLog().getLastEntryTermIndex(),
@@ -201,7 +207,7 @@ public final class VoteResponder {
         return request.getServerRequest().getRequestorId().toStringUtf8();
     }
 
-    /// For sure on the disk before anybody is told.
+    /// Syncs the vote to disk, which must happen before the reply is sent.
     private void keep(Vote vote) throws IOException {
         var fresh = folder.resolve(FILE + ".new");
         Files.writeString(fresh, vote.term() + " " + vote.candidate() + "\n");
