@@ -17,8 +17,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The asking side of a channel: any number of calls at a time, answered in any order. A link that
-/// has failed once is of no use any more.
+/// The client side of a channel. Multiplexes concurrent calls, whose replies may arrive in any
+/// order. Cannot be reused after a timeout or an I/O error.
 final class ChannelClient {
     private static final Logger LOG = LoggerFactory.getLogger(ChannelClient.class);
 
@@ -60,7 +60,7 @@ final class ChannelClient {
             }
             return frame.content();
         } catch (TimeoutException e) {
-            // perhaps half open: the next call finds out with a new one
+            // the connection may be half-open: the next call opens a new one
             close();
             throw new WireException(
                     "member %d did not answer %s within %s".formatted(member, request, timeout), e);

@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/// The links to all other members, opened when first needed and again after a failure.
+/// Keeps the outgoing channels to other members, opening each on first use and after a failure.
 public final class ChannelClients implements AutoCloseable {
     private final PeerTransport transport;
     private final Map<Key, Slot> slots = new ConcurrentHashMap<>();
@@ -20,16 +20,16 @@ public final class ChannelClients implements AutoCloseable {
         this.transport = transport;
     }
 
-    /// Asks a member and waits for its answer.
+    /// Sends a request to a member and returns the reply's payload.
     ///
-    /// @throws WireException if there is none in time, or a refusal
+    /// @throws WireException if the call times out, the connection is lost, or the member refuses
     public byte[] call(long member, Lane lane, RequestKind kind, byte[] content, Duration timeout)
             throws IOException {
         var slot = slots.computeIfAbsent(new Key(member, lane), Slot::new);
         return slot.link().call(kind, content, timeout);
     }
 
-    /// Ends the links to one member, as when its address has changed.
+    /// Closes the channels to one member, so that the next call connects again.
     public void drop(long member) {
         for (var lane : Lane.values()) {
             var slot = slots.get(new Key(member, lane));
@@ -45,7 +45,7 @@ public final class ChannelClients implements AutoCloseable {
         slots.values().forEach(Slot::close);
     }
 
-    /// What may not wait behind what: heartbeats do not queue behind somebody's large answer.
+    /// Selects one of two channels per member, so that heartbeats never queue behind a large reply.
     public enum Lane {
         RAFT,
         CALLS
@@ -95,13 +95,13 @@ public final class ChannelClients implements AutoCloseable {
         }
     }
 
-    /// Opens streams to other members. Where a member lives is the transport's business: this room
-    /// knows members by their ids only, so that a changed address is not a change of the group.
+    /// Opens streams to other members. Only the transport knows addresses; the database identifies
+    /// members by id, so an address change is not a membership change.
     @FunctionalInterface
     public interface PeerTransport {
-        /// Blocks for a few seconds at most.
+        /// Connects to a member, blocking for a few seconds at most.
         ///
-        /// @throws IOException if the member is unknown, out of reach or not trusted; never an
+        /// @throws IOException if the member is unknown, unreachable or not trusted; never an
         ///   InterruptedIOException, which would end replication to that member
         PeerChannel connect(long member) throws IOException;
     }

@@ -12,11 +12,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The answering side of all channels that other members have opened to this one.
+/// The server side of all channels that other members have opened to this one.
 public final class ChannelServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ChannelServer.class);
 
-    /// Bytes.
+    /// The maximum payload of a reply, in bytes.
     public static final int LARGEST_ANSWER = Frame.MAX - Frame.HEADER;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -29,7 +29,7 @@ public final class ChannelServer implements AutoCloseable {
         this.handler = handler;
     }
 
-    /// Takes the channel over until either side closes it; returns at once.
+    /// Serves requests on the channel until either side closes it; returns immediately.
     public void accept(long from, PeerChannel channel) {
         channels.add(channel);
         if (closed) {
@@ -104,7 +104,7 @@ public final class ChannelServer implements AutoCloseable {
     public interface RequestHandler {
         /// Answers one request.
         ///
-        /// @throws IOException is a refusal: its message goes to who asked
+        /// @throws IOException to refuse the request; its message is sent to the caller
         byte[] answer(long from, RequestKind kind, byte[] content) throws IOException;
     }
 }

@@ -13,13 +13,13 @@ import java.util.concurrent.locks.ReentrantLock;
 /// One message on a stream: length (4 bytes, of what follows), kind, call (8 bytes), content.
 ///
 /// @param kind a request's [RequestKind] code, or [#REPLY] or [#REFUSAL]
-/// @param call joins a reply to its request; counted by who asks
+/// @param call the sequence number, assigned by the caller, that matches a reply to its request
 @SuppressWarnings("ArrayRecordComponent") // handed on once, compared never
 record Frame(int kind, long call, byte[] content) {
     static final int REPLY = 0x80;
     static final int REFUSAL = 0x81;
     static final int HEADER = 1 + Long.BYTES;
-    // far above what anybody sends (log batches and snapshot chunks of a few MB)
+    // in bytes; far above the size of log batches and snapshot chunks (a few MB)
     static final int MAX = 32 << 20;
 
     static Frame read(DataInputStream in) throws IOException {
@@ -47,9 +47,9 @@ record Frame(int kind, long call, byte[] content) {
         out.flush();
     }
 
-    /// Lets many threads write frames to one channel. A peer that no longer reads must not hold
-    /// them for ever: whoever has waited too long closes the channel, which ends the blocked write
-    /// as well.
+    /// Serializes the writes of many threads to one channel. So that a peer that stops reading
+    /// cannot block them forever, a thread that times out waiting for the lock closes the channel,
+    /// which also aborts the blocked write.
     static final class FrameWriter {
         private static final int BUFFER = 64 << 10;
 

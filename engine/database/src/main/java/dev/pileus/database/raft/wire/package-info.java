@@ -1,5 +1,5 @@
-/// Calls between members over duplex streams: frames, and many calls at a time on one stream. Knows
-/// nothing of Raft.
+/// Calls between members over duplex streams: framing, and multiplexing of concurrent calls on one
+/// stream. Contains no Raft logic.
 @NullMarked
 package dev.pileus.database.raft.wire;
 
