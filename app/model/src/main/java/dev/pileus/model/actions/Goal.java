@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Where one instance should be after a plan ran, and in which state.
+/// The expected location and power state of one instance after a plan has run.
 ///
-/// @param from the member that holds it before
-/// @param to members that are right; empty when any is
-/// @param upBefore whether it was up just before the plan ran
-/// @param power what it should be afterwards
+/// @param from the instance's member before the run
+/// @param to the acceptable members afterwards; empty if any member is acceptable
+/// @param upBefore whether the instance was up just before the run
+/// @param power the expected power state afterwards
 record Goal(InstanceKey key, String from, Set<String> to, boolean upBefore, Power power) {
     Goal {
         to = Set.copyOf(to);
@@ -38,7 +38,7 @@ record Goal(InstanceKey key, String from, Set<String> to, boolean upBefore, Powe
         }
     }
 
-    /// In the order in which the server handles them.
+    /// Returns the goals of a plan, in the order in which the server handles the instances.
     static List<Goal> of(Plan plan) {
         var member = plan.member();
         return switch (plan) {
@@ -99,7 +99,7 @@ record Goal(InstanceKey key, String from, Set<String> to, boolean upBefore, Powe
         return to.isEmpty() || to.contains(member);
     }
 
-    /// Whether it should be elsewhere, or in another state, than before.
+    /// Returns whether the location or the power state may differ from that before the run.
     boolean changesSomething() {
         return !isRightPlace(from) || power == Power.ANY || Power.of(upBefore) != power;
     }

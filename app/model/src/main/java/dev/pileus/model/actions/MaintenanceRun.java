@@ -17,12 +17,12 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Carries out a plan. Its progress is that of the server's operation, which the live image shows
-/// to everybody (see [PlanProgress]); here is how it ends.
+/// Runs an evacuation or restore plan and reports its result. The progress is read separately, from
+/// the server's operation in the live cluster image (see [PlanProgress]).
 public final class MaintenanceRun {
     private static final Logger LOG = LoggerFactory.getLogger(MaintenanceRun.class);
 
-    /// How long all members may be silent. The restart of a daemon takes less.
+    /// How long all members may be unreachable before the wait ends. Longer than a daemon restart.
     private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(2);
 
     private final ServerApi server;
@@ -37,9 +37,10 @@ public final class MaintenanceRun {
         this.silence = silence;
     }
 
-    /// Blocks until the plan has ended; an interrupt ends the waiting, not the server's work.
+    /// Runs the plan and blocks until it has ended. An interrupt ends the wait, not the server's
+    /// operation.
     ///
-    /// @throws IllegalArgumentException when the plan says that it cannot run
+    /// @throws IllegalArgumentException if the plan has obstacles
     public PlanResult carryOut(Plan plan) {
         if (!plan.canRun()) {
             throw new IllegalArgumentException("Cannot run: " + plan.obstacles());
@@ -47,7 +48,7 @@ public final class MaintenanceRun {
         return result(plan, ending(plan));
     }
 
-    /// A step that is not done ends the plan.
+    /// Runs the steps in order and stops at the first one that does not succeed.
     private Ending ending(Plan plan) {
         for (var step : plan.steps()) {
             var ending = new Request(server, step, silence).run();
@@ -71,12 +72,12 @@ public final class MaintenanceRun {
         }
     }
 
-    /// Sends the request of one step and follows the server's work to its end, over the loss of
-    /// single members, and for a while over the loss of all.
+    /// Sends the request of one step and waits for its operation to end. Tolerates the loss of
+    /// single members, and for a limited time the loss of all.
     ///
-    /// @param silence how long all members may be silent
+    /// @param silence how long all members may be unreachable
     private record Request(ServerApi server, PlanStep step, Duration silence) {
-        /// The work itself may take hours, but news of it come this often.
+        /// The timeout of one wait request. The operation itself may take hours.
         private static final Duration NEWS = Duration.ofMinutes(1);
 
         private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
@@ -110,7 +111,8 @@ public final class MaintenanceRun {
             return new Ending.NotBegun(e.request(), e.endpoint().toString(), e.failure());
         }
 
-        /// The answer was lost: another member may know whether the work has begun.
+        /// Searches the running operations after a lost response, since the request may have been
+        /// accepted.
         private Ending find(ClientException lost) {
             try {
                 return server.operations().list().stream()
@@ -162,7 +164,8 @@ public final class MaintenanceRun {
             }
         }
 
-        /// As far as the others say.
+        /// Returns whether the cluster reports the step's member as offline; false if the query
+        /// fails.
         private boolean isOffline() {
             try {
                 return server.members().get(step.sentence().member()).value().condition()

@@ -41,8 +41,8 @@ final class PlanCheck {
         return new PlanResult(plan, seen(ending, results), results);
     }
 
-    /// What nobody saw the end, or even the beginning, of is done when everything is as it should
-    /// be.
+    /// Treats an `Unseen` or `NotBegun` ending as `Done` if the member has the expected status and
+    /// no instance needs further action.
     private Ending seen(Ending ending, List<InstanceResult> results) {
         boolean unsure = ending instanceof Ending.Unseen || ending instanceof Ending.NotBegun;
         boolean allDone = memberIsAsWanted() && results.stream().noneMatch(InstanceResult::isOpen);
@@ -85,7 +85,8 @@ final class PlanCheck {
         return goal.isRightPlace(instance.location()) ? Verdict.AS_PLANNED : Verdict.ELSEWHERE;
     }
 
-    /// What is stopped on an evacuated member starts again when that is restored.
+    /// Returns whether a stopped instance needs a manual start. One that was planned to stop on an
+    /// evacuated member does not, because the restore starts it.
     private boolean isMissed(Goal goal, Instance stopped) {
         return goal.power() == Goal.Power.UP
                 || (goal.upBefore() && members.get(stopped.location()) != MemberStatus.EVACUATED);

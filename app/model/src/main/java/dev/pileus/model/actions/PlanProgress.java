@@ -14,14 +14,15 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// How far a running plan is with each instance, read from one image.
+/// The progress of a running plan for each instance, derived from one cluster image.
 ///
 /// @param stages in the plan's order
 public record PlanProgress(SequencedMap<InstanceKey, Stage> stages) {
-    /// Key in the metadata of the operation, for restores as well.
+    /// The metadata key of the operation's progress text. Restores use the same key.
     private static final String TEXT = "evacuation_progress";
 
-    /// E.g. `Migrating "i3" in project "default" to "m1"`; newer servers append how far a copy is.
+    /// Matches e.g. `Migrating "i3" in project "default" to "m1"`; newer servers append the
+    /// transfer progress.
     private static final Pattern FORM =
             Pattern.compile("(Stopping|Migrating|Starting) \"([^\"]+)\" in project \"([^\"]+)\".*");
 
@@ -29,7 +30,7 @@ public record PlanProgress(SequencedMap<InstanceKey, Stage> stages) {
         stages = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(stages));
     }
 
-    /// How far the server is with one instance.
+    /// The processing stage of one instance.
     public enum Stage {
         WAITING,
         STOPPING,
@@ -38,8 +39,10 @@ public record PlanProgress(SequencedMap<InstanceKey, Stage> stages) {
         DONE
     }
 
-    /// Servers handle one instance after the other: those before the present one are done, whatever
-    /// became of them. All are, or wait still, when nothing runs.
+    /// Derives the stages from the progress text of the member's operation. Servers handle
+    /// instances sequentially, so those before the current one count as done, whatever their
+    /// outcome. Any other instance is done once its planned change is visible, and waiting until
+    /// then.
     public static PlanProgress of(Plan plan, ClusterImage image) {
         var present = present(plan.member(), image);
         var goals = Goal.of(plan);
@@ -65,7 +68,7 @@ public record PlanProgress(SequencedMap<InstanceKey, Stage> stages) {
         return new PlanProgress(stages);
     }
 
-    /// How many instances the server is through with.
+    /// Returns the number of instances that the server has finished processing.
     public int done() {
         return (int) stages.values().stream().filter(Stage.DONE::equals).count();
     }

@@ -5,7 +5,7 @@ import dev.pileus.model.plan.Plan;
 import dev.pileus.model.store.InstanceKey;
 import java.util.List;
 
-/// What was done and what was not.
+/// The result of running a plan: how the run ended, and the outcome for each instance.
 ///
 /// @param instances in the plan's order; empty when they could not be read afterwards
 public record PlanResult(Plan plan, Ending ending, List<InstanceResult> instances) {
@@ -17,14 +17,14 @@ public record PlanResult(Plan plan, Ending ending, List<InstanceResult> instance
         return ending instanceof Ending.Done;
     }
 
-    /// Instances that somebody must start by hand.
+    /// Returns the instances that must be started manually.
     public List<InstanceResult> leftStopped() {
         return instances.stream()
                 .filter(one -> one.verdict() == InstanceResult.Verdict.LEFT_STOPPED)
                 .toList();
     }
 
-    /// Instances that were handled, as planned or in another way.
+    /// Returns the number of instances that were handled, on the planned member or on another.
     public long handled() {
         return instances.stream()
                 .filter(one -> one.verdict() != InstanceResult.Verdict.GONE)
@@ -36,45 +36,47 @@ public record PlanResult(Plan plan, Ending ending, List<InstanceResult> instance
     public sealed interface Ending {
         record Done() implements Ending {}
 
-        /// The server took the request and failed on the way.
+        /// The server accepted the request, but the operation failed.
         ///
-        /// @param request that began the work, e.g. `POST /1.0/cluster/members/m3/state`
-        /// @param words the server's own
+        /// @param request the request that started the operation, e.g. `POST
+        ///   /1.0/cluster/members/m3/state`
+        /// @param words the server's error message
         record Failed(String request, String words) implements Ending {}
 
-        /// The request itself did not get through, or was refused: nothing was begun, unless the
-        /// connection broke while it was under way.
+        /// The request was not delivered or was refused. No operation was started, unless the
+        /// connection broke during the request.
         record NotBegun(String request, String endpoint, Failure failure) implements Ending {}
 
-        /// The member itself stopped answering in the middle.
+        /// The member being evacuated or restored went offline during the operation.
         record MemberLost(String request) implements Ending {}
 
-        /// It was begun, but its end was not seen: contact was lost, or it takes longer than we
-        /// wait.
+        /// The end of the operation was not observed: the connection was lost, or the wait was
+        /// given up.
         record Unseen(String request) implements Ending {}
     }
 
-    /// What became of one instance, seen after the run.
+    /// The state of one instance after the run.
     ///
-    /// @param location member that holds it now; empty when it is gone
-    /// @param running whether it runs now, perhaps frozen
+    /// @param location the instance's member; empty if the instance no longer exists
+    /// @param running whether the instance is running or frozen
     public record InstanceResult(
             InstanceKey instance, Verdict verdict, String location, boolean running) {
-        /// Compared with the plan.
+        /// How the state of an instance compares with the plan.
         public enum Verdict {
             AS_PLANNED,
-            /// On another member than foreseen, otherwise fine.
+            /// Moved, but to another member than predicted.
             ELSEWHERE,
-            /// Where it was, untouched.
+            /// Still on its original member and not handled.
             NOT_MOVED,
-            /// Stopped, though it was meant to run, or ran before and nothing will start it again:
-            /// somebody must.
+            /// Stopped and in need of a manual start: it was planned to run, or it ran before and
+            /// no restore will start it.
             LEFT_STOPPED,
             /// There is no such instance any more.
             GONE
         }
 
-        /// Whether something is left to do.
+        /// Returns whether the instance needs further action: it was not moved, or was left
+        /// stopped.
         public boolean isOpen() {
             return verdict == Verdict.NOT_MOVED || verdict == Verdict.LEFT_STOPPED;
         }

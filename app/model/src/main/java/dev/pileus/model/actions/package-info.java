@@ -1,4 +1,4 @@
-/// Plans carried out: what is sent, how it ends, and what was done and what not.
+/// Runs evacuation and restore plans, and reports their progress and results.
 @NullMarked
 package dev.pileus.model.actions;
 
