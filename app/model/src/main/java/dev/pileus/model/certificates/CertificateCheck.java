@@ -18,60 +18,63 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// One thing that has to be so before a certificate can become that of a cluster.
+/// The result of one check that a certificate must pass to become the cluster certificate.
 public sealed interface CertificateCheck {
-    /// Kinds of names, as Java numbers them.
+    /// The type of a DNS subject alternative name, as numbered by the JDK.
     int DNS_NAME = 2;
 
     int IP_ADDRESS = 7;
 
-    /// The purpose of presenting it as a server.
+    /// The OID of the extended key usage for TLS server authentication.
     String SERVER = "1.3.6.1.5.5.7.3.1";
 
     String ANY = "2.5.29.37.0";
 
     Verdict verdict();
 
-    /// Whether it holds.
+    /// The outcome of a check.
     enum Verdict {
         HOLDS,
-        /// It works, and somebody may be surprised.
+        /// The certificate works, but deserves a warning.
         DOUBTFUL,
-        /// The cluster would fall apart, or nobody could connect.
+        /// The certificate must not be installed, e.g. because members or clients could not
+        /// connect.
         FAILS
     }
 
-    /// When it is good.
+    /// Checks the validity period. Doubtful if it ends within 30 days.
     record Dates(Verdict verdict, Instant from, Instant until) implements CertificateCheck {}
 
-    /// Members connect to each other by a DNS name of the certificate, whichever; without one, by
-    /// their addresses. People connect by those of the members.
+    /// Checks the subject alternative names. Members verify each other by any DNS name of the
+    /// certificate or, if it has none, by their addresses. Clients use the members' names or
+    /// addresses.
     ///
-    /// @param missing members of which neither name nor address stands in it
+    /// @param missing members whose name and address are both absent from the certificate
     record Names(Verdict verdict, int members, List<String> missing) implements CertificateCheck {
         public Names {
             missing = List.copyOf(missing);
         }
     }
 
-    /// Some certificates are for clients or for signing only.
+    /// Checks the extended key usage: some certificates are for clients or for signing only.
     record Usage(Verdict verdict) implements CertificateCheck {}
 
-    /// A member that misses the change refuses the others afterwards.
+    /// Checks that all members are online: one that misses the change rejects the others
+    /// afterwards.
     ///
-    /// @param silent members that do not answer
+    /// @param silent the offline members
     record Online(Verdict verdict, List<String> silent) implements CertificateCheck {
         public Online {
             silent = List.copyOf(silent);
         }
     }
 
-    /// How hard its key is to guess.
+    /// Checks the key size: at least 2048 bits for RSA, 256 for EC.
     ///
-    /// @param kind e.g. `EC 384`
+    /// @param kind algorithm and size in bits, e.g. `EC 384`
     record Strength(Verdict verdict, String kind) implements CertificateCheck {}
 
-    /// All checks of a certificate.
+    /// Runs all checks on a certificate.
     static List<CertificateCheck> of(X509Certificate certificate, ClusterImage image, Instant now) {
         return List.of(
                 dates(certificate, now),
@@ -122,7 +125,8 @@ public sealed interface CertificateCheck {
         }
     }
 
-    /// The host names and IP addresses that a certificate is for.
+    /// Returns the DNS names and IP addresses among the subject alternative names; empty if they
+    /// cannot be parsed.
     public static Set<String> names(X509Certificate certificate) {
         return names(certificate, Set.of(DNS_NAME, IP_ADDRESS));
     }
@@ -144,7 +148,7 @@ public sealed interface CertificateCheck {
         }
     }
 
-    /// IPv6 addresses can be written in several ways.
+    /// Normalises an IPv6 literal, which has several spellings. Returns other hosts unchanged.
     private static String canonical(String host) {
         try {
             return host.contains(":") ? InetAddress.ofLiteral(host).getHostAddress() : host;
@@ -153,7 +157,8 @@ public sealed interface CertificateCheck {
         }
     }
 
-    /// The host of a member's URL, an IPv6 address without its brackets.
+    /// Returns the host of a member's URL, an IPv6 address without brackets; empty if the URL is
+    /// invalid.
     public static Optional<String> host(MemberImage member) {
         try {
             return Optional.ofNullable(URI.create(member.member().url()).getHost())
@@ -163,7 +168,7 @@ public sealed interface CertificateCheck {
         }
     }
 
-    /// What key it has, e.g. `EC 384`.
+    /// Returns the algorithm and size of the public key, e.g. `EC 384`.
     static String kind(X509Certificate certificate) {
         return strength(certificate).kind();
     }

@@ -16,11 +16,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/// Gives a cluster another certificate under an open connection, which stays open.
+/// Replaces the cluster certificate while keeping the console's connection open.
 public final class CertificateReplacement {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
 
-    /// What all members together get to take it over.
+    /// The total time allowed for all members to present the new certificate.
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final ClusterConnection connection;
@@ -29,7 +29,7 @@ public final class CertificateReplacement {
     public enum Presented {
         NEW,
         OLD,
-        /// It could not be reached from here.
+        /// The member could not be reached from this computer.
         UNKNOWN
     }
 
@@ -37,12 +37,13 @@ public final class CertificateReplacement {
         this.connection = connection;
     }
 
-    /// Replaces it, and looks at what each member presents then; blocks. Throws [ClientException]
-    /// when the cluster refuses; nothing has changed then. The same if there was no answer and no
-    /// member presents the new one; the connection goes on even if they do so later.
+    /// Replaces the certificate, then polls which certificate each member presents; blocks.
     ///
-    /// @param before what the cluster presents now
-    /// @return what each member presents, by its name
+    /// @param before the fingerprint of the current cluster certificate
+    /// @return the certificate that each member presents, by member name
+    /// @throws ClientException if the cluster refuses, in which case nothing has changed; also if
+    ///   the response was lost and no member presents the new certificate, in which case the
+    ///   connection keeps accepting both certificates
     public Map<String, Presented> run(Fingerprint before, ClientIdentity next, ClusterImage image) {
         var now = next.fingerprint();
         connection.expect(Set.of(before, now));
@@ -74,7 +75,8 @@ public final class CertificateReplacement {
         return presented;
     }
 
-    /// Members take it over one after the other. Each is asked at least once.
+    /// Polls a member until it presents the new certificate or the deadline passes, since members
+    /// switch one after the other. Polls at least once.
     private static Presented presentedBy(MemberImage member, Fingerprint wanted, long end) {
         var latest = Presented.UNKNOWN;
         do {
@@ -86,7 +88,7 @@ public final class CertificateReplacement {
                 }
                 latest = Presented.OLD;
             } catch (ClientException | IllegalArgumentException notNow) {
-                // it may be opening its port anew
+                // retry: the member may be restarting its listener
             }
         } while (System.nanoTime() < end && Pause.of(POLL_INTERVAL));
         return latest;

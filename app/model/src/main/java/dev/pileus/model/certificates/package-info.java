@@ -1,5 +1,4 @@
-/// The certificate that all members of a cluster present: what a new one has to be like, and how
-/// the old one is replaced.
+/// Validates and replaces the cluster certificate, which all members present.
 @NullMarked
 package dev.pileus.model.certificates;
 
