@@ -15,7 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/// An open connection to a server that trusts us.
+/// An open connection to a server that trusts this console.
 public final class ClusterConnection implements AutoCloseable {
     private final SavedConnection connection;
     private final ServerClient client;
@@ -23,7 +23,7 @@ public final class ClusterConnection implements AutoCloseable {
     private final Server server;
     private volatile ConnectionMark mark;
 
-    /// @param trust what the client expects of the servers
+    /// @param trust the server certificates that the client accepts
     ClusterConnection(
             SavedConnection connection,
             ServerClient client,
@@ -37,28 +37,29 @@ public final class ClusterConnection implements AutoCloseable {
         client.protect(mark.readOnly());
     }
 
-    /// How careful the console is with this cluster.
+    /// Returns the purpose and the read-only flag of this connection.
     public ConnectionMark mark() {
         return mark;
     }
 
-    /// Is another kind of cluster from now on. Saving it is the caller's business.
+    /// Sets the purpose and the read-only flag, which applies at once. Does not save them.
     public void mark(ConnectionMark other) {
         mark = other;
         client.protect(other.readOnly());
     }
 
-    /// As it was opened.
+    /// Returns the settings with which the connection was opened.
     public SavedConnection connection() {
         return connection;
     }
 
-    /// What the server said of itself when it was opened.
+    /// Returns the server information that was read when the connection was opened.
     public Server server() {
         return server;
     }
 
-    /// Whether anybody has answered when it was opened.
+    /// Returns whether a server responded when the connection was opened; false for a cluster that
+    /// was opened for repair.
     public boolean isAnswered() {
         return server.isTrusted();
     }
@@ -67,19 +68,19 @@ public final class ClusterConnection implements AutoCloseable {
         return client;
     }
 
-    /// Accepts these certificates of the servers from now on, and no others but those that an
-    /// authority vouches for, if one does for this cluster.
+    /// Replaces the set of accepted server certificates. If the cluster was trusted through a
+    /// certificate authority, certificates signed by an authority stay accepted too.
     public void expect(Set<Fingerprint> certificates) {
         trust.expect(certificates);
     }
 
-    /// Begins to read the cluster. Close the result before this connection.
+    /// Starts reading the cluster. Close the result before this connection.
     public LiveCluster live(Intervals intervals, InstantSource time) {
         return LiveCluster.open(new ClientSource(client), intervals, time);
     }
 
-    /// The connection with the addresses of all members learned meanwhile, worth saving: the next
-    /// start then succeeds though the first address is dead.
+    /// Returns the settings extended by the member addresses learned since opening. Saving them
+    /// lets the next start succeed even if the first address is unreachable.
     public SavedConnection withLearnedAddresses() {
         var endpoints = new LinkedHashSet<Endpoint>(connection.endpoints());
         endpoints.addAll(client.endpoints());

@@ -29,15 +29,15 @@ public final class ConnectionBook {
         this.file = file;
     }
 
-    /// Reads the book of a directory, which need not exist.
+    /// Loads the saved connections from a directory, which need not exist.
     public static ConnectionBook in(Path directory) throws IOException {
         var book = new ConnectionBook(new ConnectionFile(directory.resolve("connections.json")));
         book.load();
         return book;
     }
 
-    /// Where a damaged file was put, if there was one since the book was opened: the user must know
-    /// that the connections in it are missing here.
+    /// Returns where a damaged file was moved, if one was found since loading. The user must be
+    /// warned that its connections are missing.
     public synchronized Optional<Path> setAside() {
         return setAside;
     }
@@ -50,7 +50,7 @@ public final class ConnectionBook {
         return connections.stream().filter(each -> each.name().equals(name)).findFirst();
     }
 
-    /// The first connection that was saved with this address.
+    /// Returns the first saved connection that has this address.
     public synchronized Optional<SavedConnection> at(Endpoint endpoint) {
         return connections.stream().filter(each -> each.endpoints().contains(endpoint)).findFirst();
     }
@@ -62,7 +62,7 @@ public final class ConnectionBook {
         write(document);
     }
 
-    /// Renames a connection, which keeps its place; one that is gone stays gone.
+    /// Renames a connection and keeps its position in the list. Does nothing if it does not exist.
     ///
     /// @throws IllegalArgumentException if another connection has that name
     public synchronized void rename(String name, String other) throws IOException {
@@ -116,8 +116,8 @@ public final class ConnectionBook {
         return entries.addObject();
     }
 
-    /// The JSON file under [ConnectionBook]: read whole, written whole or not at all, for its owner
-    /// only. A file that is no JSON object is moved aside, never overwritten.
+    /// The JSON file of a [ConnectionBook]: read whole, written atomically, accessible to its owner
+    /// only. A file that is not a JSON object is moved aside, never overwritten.
     static final class ConnectionFile {
         static final JsonMapper JSON =
                 JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
@@ -128,8 +128,8 @@ public final class ConnectionBook {
             this.file = file;
         }
 
-        /// @param document what the file holds; an empty object when there is none
-        /// @param setAside where a damaged file was put
+        /// @param document the file's content; an empty object if the file is missing or damaged
+        /// @param setAside where a damaged file was moved
         record Content(ObjectNode document, Optional<Path> setAside) {}
 
         Content read() throws IOException {
@@ -141,7 +141,7 @@ public final class ConnectionBook {
                     return new Content(document, Optional.empty());
                 }
             } catch (JacksonException | CharacterCodingException damaged) {
-                // moved aside below, like JSON of another kind
+                // moved aside below, like valid JSON that is not an object
             }
             return new Content(JSON.createObjectNode(), Optional.of(setAside()));
         }

@@ -13,14 +13,14 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/// One connection as JSON.
+/// Converts a saved connection to and from JSON.
 ///
 /// ```json
 /// {"name": "prod", "endpoints": ["https://10.0.0.1:8443"], "fingerprint": "64 hex digits",
 ///  "identity": {"certificate": "/path/client.crt", "key": "/path/client.key"}, "project": "default"}
 /// ```
 ///
-/// Without `identity` it is the console's own. Keys that we do not know stay as they are.
+/// Without `identity`, the console's own client certificate is used. Unknown keys are preserved.
 final class ConnectionEntry {
     private static final String NAME = "name";
     private static final String ENDPOINTS = "endpoints";
@@ -42,7 +42,7 @@ final class ConnectionEntry {
         entry.put(NAME, name);
     }
 
-    /// Empty for an entry that this version cannot read; it stays in the file.
+    /// Parses an entry. Returns empty if this version cannot read it; the entry stays in the file.
     static Optional<SavedConnection> read(JsonNode entry) {
         try {
             return Optional.of(
@@ -84,7 +84,7 @@ final class ConnectionEntry {
         }
     }
 
-    /// A purpose that a later version knows is none to us.
+    /// Reads the purpose and the read-only flag. Unknown purposes are read as `UNKNOWN`.
     private static ConnectionMark mark(JsonNode entry) {
         var purpose =
                 Stream.of(Purpose.values())

@@ -26,9 +26,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Opens connections step by step, for the connect wizard and the command line alike: what is
-/// meant, whether it answers, whether it is who it should be, whether it trusts us. Every method
-/// blocks; none throws for what a user or a network may do. Thread-safe.
+/// Opens connections for the connect wizard and the command line: resolves the target, reaches the
+/// server, verifies its certificate, and checks that it trusts the console. Every method blocks.
+/// Invalid input and network failures are returned as results, not thrown. Thread-safe.
 public final class Connector {
     private final Directory directory;
     private final OwnIdentity own;
@@ -36,7 +36,7 @@ public final class Connector {
 
     /// Makes a connector.
     ///
-    /// @param remotes looks for the remotes of the stock clients; asked each time
+    /// @param remotes loads the remotes of the stock clients; called for each lookup
     public Connector(
             ConnectionBook book,
             Supplier<FoundRemotes> remotes,
@@ -47,18 +47,18 @@ public final class Connector {
         this.time = time;
     }
 
-    /// Finds out what a target means; sends nothing.
+    /// Resolves a target to connection settings, without network access.
     public Resolution resolve(Target target) {
         return directory.resolve(target);
     }
 
-    /// How a stock client connects to one of its remotes.
+    /// Converts a stock client's remote to connection settings.
     public static SavedConnection connection(Remote remote) {
         return Directory.connection(remote);
     }
 
-    /// A connection that nothing but a token is known of: it names the addresses and vouches for
-    /// the certificate. Empty when the text is no token with addresses.
+    /// Builds connection settings from the addresses and the fingerprint in a trust token. Returns
+    /// empty if the text is not a token or the token has no usable address.
     public static Optional<SavedConnection> connection(String token) {
         try {
             var read = ReadToken.read(token);
@@ -70,7 +70,7 @@ public final class Connector {
         }
     }
 
-    /// Reaches the server and looks whether both sides trust each other.
+    /// Connects to the server and checks that both sides trust each other.
     public Opening open(SavedConnection connection) {
         try {
             return open(connection, identity(connection));
@@ -79,8 +79,8 @@ public final class Connector {
         }
     }
 
-    /// Opens a cluster of which nobody answers, so that it can be repaired. It is read as soon as
-    /// somebody does.
+    /// Opens a connection without contacting a server, so that an unreachable cluster can be
+    /// repaired. The cluster is read as soon as a member responds.
     public Opening openUnanswered(SavedConnection connection) {
         try {
             var trust = ServerTrust.renewable(connection.pin());
@@ -92,7 +92,8 @@ public final class Connector {
         }
     }
 
-    /// Becomes trusted by a token, then opens.
+    /// Adds the console's certificate to the server's trust store with a trust token, then opens
+    /// the connection.
     public Opening openWithToken(SavedConnection connection, String token) {
         ReadToken read;
         try {
@@ -117,9 +118,10 @@ public final class Connector {
                 : opening;
     }
 
-    /// Becomes trusted by the trust password of an LXD up to 5, then opens.
+    /// Adds the console's certificate to the server's trust store with the trust password (LXD up
+    /// to 5), then opens the connection.
     ///
-    /// @param name of this console in the server's trust list
+    /// @param name the name of this console in the trust store
     public Opening openWithPassword(SavedConnection connection, String name, String password) {
         return introduce(
                 connection,
@@ -127,7 +129,8 @@ public final class Connector {
                 client -> client.certificates().addWithPassword(name, password));
     }
 
-    /// Some servers know only tokens that they issued themselves.
+    /// Puts the token's addresses first: some servers accept only tokens that they issued
+    /// themselves.
     private static List<Endpoint> issuersFirst(ReadToken token, SavedConnection connection) {
         var endpoints = new LinkedHashSet<>(token.endpoints());
         endpoints.addAll(connection.endpoints());
@@ -192,7 +195,8 @@ public final class Connector {
                 : new Opening.CertificateUnknown(connection, presented);
     }
 
-    /// None for a unix socket: being allowed to open it is all the trust there is.
+    /// Loads the client certificate. Returns null for a unix socket, where file permissions are the
+    /// only authentication.
     private @Nullable ClientIdentity identity(SavedConnection connection) throws IOException {
         if (connection.endpoints().stream().noneMatch(Endpoint.Https.class::isInstance)) {
             return null;
@@ -210,14 +214,14 @@ public final class Connector {
         return ServerClient.open(ClientSettings.https(endpoints, trust, identity));
     }
 
-    /// A trust token that was taken apart and makes sense.
+    /// A decoded and validated trust token.
     ///
-    /// @param text as it is sent; secret
-    /// @param issuer what the servers of its cluster present
-    /// @param endpoints where it was issued
+    /// @param text the encoded token as it is sent; secret
+    /// @param issuer the fingerprint of the issuing cluster's certificate
+    /// @param endpoints the addresses of the issuing server
     record ReadToken(
             String text, Fingerprint issuer, List<Endpoint> endpoints, TrustToken content) {
-        /// Takes a token apart. Blanks and line breaks from copying do no harm.
+        /// Decodes a token. Ignores spaces and line breaks, which copying may introduce.
         static ReadToken read(String text) throws UnusableTokenException {
             try {
                 var content = TrustToken.decode(text);
@@ -243,7 +247,7 @@ public final class Connector {
             return content.toString();
         }
 
-        /// One unusable address among several is no reason to give up.
+        /// Parses an address; skips an invalid one, since the token may have others.
         private static Stream<Endpoint> endpoint(String address) {
             try {
                 return Stream.of(Endpoint.parse(address));
@@ -252,7 +256,7 @@ public final class Connector {
             }
         }
 
-        /// Says in English what is wrong; never repeats the token.
+        /// Reports an invalid token. The message is in English and never contains the token.
         static final class UnusableTokenException extends Exception {
             private static final long serialVersionUID = 1L;
 

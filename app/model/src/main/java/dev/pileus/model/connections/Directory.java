@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Finds out what a target means: a saved connection first, then a remote of the stock clients.
+/// Resolves a target: to a saved connection first, then to a remote of the stock clients.
 final class Directory {
     private final ConnectionBook book;
     private final Supplier<FoundRemotes> remotes;
@@ -50,7 +50,7 @@ final class Directory {
                 remote.project());
     }
 
-    /// An address that is known already brings its pin and its identity.
+    /// Resolves an address. A known one reuses its pinned fingerprint and client certificate.
     private Resolution byAddress(Endpoint endpoint) {
         return book.at(endpoint)
                 .map(Directory::saved)
@@ -67,7 +67,7 @@ final class Directory {
                 .findFirst();
     }
 
-    /// A connection that nothing but addresses is known of.
+    /// Creates settings for new addresses: nothing pinned, and the console's own certificate.
     static SavedConnection fresh(Endpoint named, List<Endpoint> endpoints) {
         var name =
                 switch (named) {

@@ -2,11 +2,12 @@ package dev.pileus.model.connections;
 
 import dev.pileus.trust.IdentityFiles;
 
-/// Which certificate the console shows a server.
+/// Selects the client certificate that the console presents to a server.
 public sealed interface IdentityChoice {
-    /// The console's own.
+    /// The console's own certificate.
     record Own() implements IdentityChoice {}
 
-    /// A pair in files that belong to somebody else, usually a stock client. Only read.
+    /// A certificate and key in the files of another program, usually a stock client. Never
+    /// written.
     record Files(IdentityFiles files) implements IdentityChoice {}
 }

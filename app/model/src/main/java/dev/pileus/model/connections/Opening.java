@@ -8,12 +8,12 @@ import java.io.IOException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 
-/// How far opening a connection came. Whatever is missing is in the hands of the user; with that,
-/// try again with the connection in hand, changed where needed.
+/// The result of an attempt to open a connection. Every case but `Opened` needs action by the user;
+/// then retry with the result's connection settings, changed where needed.
 public sealed interface Opening {
     SavedConnection connection();
 
-    /// Connected and trusted. The receiver closes the cluster connection.
+    /// Connected and trusted. The caller closes the cluster connection.
     record Opened(ClusterConnection cluster) implements Opening {
         @Override
         public SavedConnection connection() {
@@ -21,52 +21,54 @@ public sealed interface Opening {
         }
     }
 
-    /// First contact: a person has to compare the fingerprint. Then open
+    /// No certificate is pinned yet: the user must verify the fingerprint. Then open
     /// `connection.pinned(fingerprint)`.
     record CertificateUnknown(SavedConnection connection, X509Certificate presented)
             implements Opening {}
 
-    /// The server presents another certificate than before: it was replaced, or somebody listens
-    /// in. Nothing was sent.
+    /// The server's certificate differs from the pinned one: it was replaced, or the connection is
+    /// intercepted. Nothing was sent.
     record CertificateChanged(
             SavedConnection connection, Fingerprint pinned, X509Certificate presented)
             implements Opening {}
 
-    /// The server does not trust our certificate yet: a token, a password, or an admin who adds it
-    /// there helps.
+    /// The server does not trust the client certificate yet. A trust token, a trust password or an
+    /// administrator can add it to the trust store.
     ///
-    /// @param shown the certificate that it does not trust
-    /// @param server what it tells strangers
+    /// @param shown the untrusted client certificate
+    /// @param server the server information that untrusted clients receive
     record NotTrusted(SavedConnection connection, ClientIdentity shown, Server server)
             implements Opening {
         private static final String ONLY_INCUS = "auth_tls_jwt";
         private static final String NEWER_LXD = "explicit_trust_token";
 
-        /// Whether a trust password may help: LXD up to 5. Servers do not tell strangers what they
-        /// are, but what they can do.
+        /// Returns whether the server may accept a trust password (LXD up to 5). Untrusted clients
+        /// see the API extensions, but not the product or version.
         public boolean passwordMayHelp() {
             return !isIncus() && !server.has(NEWER_LXD);
         }
 
-        /// Whether the commands for its admin are those of Incus; else those of LXD. Incus 7 shows
-        /// an untrusted client no extensions at all.
+        /// Returns whether the server appears to be Incus rather than LXD, which selects the
+        /// commands shown for its administrator. Incus 7 shows an untrusted client no extensions at
+        /// all.
         public boolean isIncus() {
             return server.has(ONLY_INCUS) || server.apiExtensions().isEmpty();
         }
     }
 
-    /// Our key pair cannot be read or made. An [dev.pileus.trust.IdentityException] says more.
+    /// The client key pair cannot be read or created. An [dev.pileus.trust.IdentityException] gives
+    /// details.
     record IdentityUnusable(SavedConnection connection, IOException problem) implements Opening {}
 
-    /// No answer, or not the right one.
+    /// The server did not respond, or responded with an error or unexpected content.
     record Failed(SavedConnection connection, Trouble trouble) implements Opening {}
 
-    /// The text is no trust token.
+    /// The text is not a trust token.
     ///
-    /// @param problem in English; never repeats the text
+    /// @param problem in English; never contains the text
     record TokenUnreadable(SavedConnection connection, String problem) implements Opening {}
 
-    /// The token's time is over; nothing was sent.
+    /// The token has expired; nothing was sent.
     record TokenExpired(SavedConnection connection, Instant since) implements Opening {}
 
     /// The token was issued by another cluster; it was not sent.
@@ -76,6 +78,6 @@ public sealed interface Opening {
 
     /// The server does not accept the token or password.
     ///
-    /// @param words the server's own
+    /// @param words the server's error message
     record SecretRefused(SavedConnection connection, String words) implements Opening {}
 }

@@ -7,26 +7,31 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// The console's own certificate: made when it is needed first, then kept. Thread-safe.
+/// The console's own client certificate, created on first use and stored on disk. Thread-safe.
 public final class OwnIdentity {
     private final IdentityFiles files;
     private final ClientCertificates maker;
     private final String commonName;
 
-    /// @param directory of the console's configuration
-    /// @param commonName what people see in the servers' trust lists, usually `user@host`
+    /// Creates the accessor without reading or writing any file.
+    ///
+    /// @param directory the console's configuration directory
+    /// @param commonName the name shown in the servers' trust stores, usually `user@host`
     public OwnIdentity(Path directory, ClientCertificates maker, String commonName) {
         this.files = IdentityFiles.in(directory);
         this.maker = maker;
         this.commonName = commonName;
     }
 
-    /// Where the pair lies, whether it exists or not.
+    /// Returns the paths of the certificate and the key, which need not exist yet.
     public IdentityFiles files() {
         return files;
     }
 
-    /// A half or damaged pair is an error, never replaced: servers may trust it.
+    /// Loads the certificate and the key, or creates them if neither file exists.
+    ///
+    /// @throws IOException if a file cannot be read or written. An incomplete or damaged pair is
+    ///   never replaced, because servers may trust it.
     public synchronized ClientIdentity get() throws IOException {
         if (!Files.exists(files.certificate()) && !Files.exists(files.key())) {
             var made = maker.create(commonName);

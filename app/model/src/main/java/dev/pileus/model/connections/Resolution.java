@@ -3,26 +3,26 @@ package dev.pileus.model.connections;
 import dev.pileus.client.remotes.Remote;
 import java.util.List;
 
-/// What a target turned out to be.
+/// The result of resolving a target to connection settings.
 public sealed interface Resolution {
-    /// Where and as whom to connect.
+    /// The target was resolved.
     ///
-    /// @param origin how the console knows it
+    /// @param origin where the settings come from
     record Found(SavedConnection connection, Origin origin) implements Resolution {}
 
-    /// Nothing has that name.
+    /// No saved connection or remote has that name.
     ///
-    /// @param known names that there are
+    /// @param known the existing names, sorted
     record UnknownName(String name, List<String> known) implements Resolution {
         public UnknownName {
             known = List.copyOf(known);
         }
     }
 
-    /// A stock client signs on to it in a way that the console cannot.
+    /// The remote uses single sign-on, which the console does not support.
     record SingleSignOn(Remote remote) implements Resolution {}
 
-    /// How the console knows a connection.
+    /// The source of a connection's settings.
     enum Origin {
         SAVED,
         STOCK_REMOTE,

@@ -5,12 +5,12 @@ import dev.pileus.trust.Fingerprint;
 import java.util.List;
 import java.util.Optional;
 
-/// A cluster that the console remembers.
+/// The settings for connecting to one cluster.
 ///
-/// @param name unique, for people
+/// @param name the unique display name
 /// @param endpoints tried in this order; other members are learned after connecting
-/// @param pin what every member must present; empty for unix sockets and for servers that an
-///   authority of this machine vouches for
+/// @param pin the fingerprint of the certificate that every member must present; empty for unix
+///   sockets and for certificates signed by an authority that this machine trusts
 /// @param project shown first; `default` when empty
 public record SavedConnection(
         String name,
@@ -29,7 +29,7 @@ public record SavedConnection(
         }
     }
 
-    /// Without a mark.
+    /// Creates a writable connection without a purpose.
     public SavedConnection(
             String name,
             List<Endpoint> endpoints,
@@ -47,24 +47,24 @@ public record SavedConnection(
         return new SavedConnection(other, endpoints, pin, identity, project, mark);
     }
 
-    /// With the certificate that the servers present now.
+    /// Returns a copy that pins the given server certificate.
     public SavedConnection pinned(Fingerprint fingerprint) {
         return new SavedConnection(
                 name, endpoints, Optional.of(fingerprint), identity, project, mark);
     }
 
-    /// What a cluster is for, and how careful this console is with it.
+    /// The purpose of a cluster, and whether the console may change it.
     ///
-    /// @param readOnly whether nothing may be changed over this connection
+    /// @param readOnly whether changes over this connection are refused
     public record ConnectionMark(Purpose purpose, boolean readOnly) {
         public static final ConnectionMark NONE = new ConnectionMark(Purpose.UNKNOWN, false);
 
-        /// Shown as a colour.
+        /// The environment that a cluster belongs to; shown as a colour.
         public enum Purpose {
             UNKNOWN,
             TEST,
             STAGING,
-            /// Whoever changes something is asked twice.
+            /// Changes need an additional confirmation.
             PRODUCTION
         }
 

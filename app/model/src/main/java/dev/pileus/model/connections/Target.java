@@ -23,7 +23,7 @@ public sealed interface Target {
         }
     }
 
-    /// A remote of one of the stock clients, where both have one of that name.
+    /// A remote qualified by its stock client, for when both clients have a remote of that name.
     record RemoteOf(StockClient client, String name) implements Target {
         @Override
         public String toString() {
@@ -33,10 +33,10 @@ public sealed interface Target {
 
     Pattern HOST_AND_PORT = Pattern.compile("(\\[[0-9A-Fa-f:.]+]|[^:/\\s]+):\\d+");
 
-    /// Reads `unix:PATH`, `https://HOST[:PORT]`, `HOST:PORT`, a name, `incus:NAME` or `lxc:NAME`. A
-    /// colon after a name, as the stock clients write it, does no harm.
+    /// Parses `unix:PATH`, `https://HOST[:PORT]`, `HOST:PORT`, a name, `incus:NAME` or `lxc:NAME`.
+    /// Ignores a trailing colon after a name, as the stock clients write it.
     ///
-    /// @throws IllegalArgumentException for anything else; the message is for people, in English
+    /// @throws IllegalArgumentException for anything else, with an English message for the user
     static Target parse(String text) {
         var trimmed = text.strip();
         if (trimmed.startsWith("unix:")

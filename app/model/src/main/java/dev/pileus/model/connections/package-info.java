@@ -1,5 +1,5 @@
-/// Clusters that the console knows or is told of, and how a connection to one is opened step by
-/// step: address, certificate, trust.
+/// Stores connection settings and opens connections: resolves the address, verifies the server
+/// certificate, and establishes trust.
 @NullMarked
 package dev.pileus.model.connections;
 
