@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Which configuration keys storage pools and networks have.
+/// Lists the configuration keys of storage pools and networks.
 public final class ConfigOptions {
     private static final String PER_MEMBER = "local";
     private static final String MARK = "*";
@@ -21,7 +21,7 @@ public final class ConfigOptions {
     private static final List<String> USUAL_NETWORKS =
             List.of("bridge", "macvlan", "sriov", "physical", "ovn");
 
-    /// What servers describe beside the types of networks.
+    /// Network entities in the server's configuration metadata that are not network types.
     private static final Set<String> NO_NETWORKS =
             Set.of(
                     "acl",
@@ -34,8 +34,8 @@ public final class ConfigOptions {
                     "zone",
                     "zone-record");
 
-    /// For servers that do not tell them (Incus 6.0, LXD 5.0, ours). A star marks those that differ
-    /// per member.
+    /// Fallback keys for servers without configuration metadata (Incus 6.0, LXD 5.0, the Pileus
+    /// engine). A star marks member-specific keys.
     private static final Map<String, String> KNOWN =
             Map.ofEntries(
                     entry("storage-dir", "source* rsync.bwlimit rsync.compression"),
@@ -84,7 +84,8 @@ public final class ConfigOptions {
 
     private ConfigOptions() {}
 
-    /// The types of networks that a server has: those whose keys it tells, else the usual ones.
+    /// Returns the network types in the server's configuration metadata, or the common types if it
+    /// lists none.
     public static List<String> networkTypes(ConfigKeys told) {
         var types =
                 told.configs().keySet().stream()
@@ -100,15 +101,15 @@ public final class ConfigOptions {
         return types.isEmpty() ? USUAL_NETWORKS : types;
     }
 
-    /// The keys that can be set when it is created.
+    /// Returns the keys that can be set when a storage pool or network is created.
     ///
-    /// @param told what the server says; may be empty
+    /// @param told the server's configuration metadata; may be empty
     /// @param kind `storage` or `network`
     /// @param type driver of a pool, type of a network
     public static List<ConfigOption> of(ConfigKeys told, String kind, String type) {
         var known = known(kind + "-" + type);
         var options = told(told, kind, type);
-        // not every server that tells its keys says which of them differ
+        // not every server's metadata marks the member-specific keys
         var own = known.stream().filter(ConfigOption::perMember).map(ConfigOption::key).toList();
         return options.isEmpty()
                 ? known
@@ -117,8 +118,8 @@ public final class ConfigOptions {
                         .toList();
     }
 
-    /// Incus calls the group `common`, LXD `pool-conf` and `network-conf`. Beside it stand the keys
-    /// of volumes and buckets.
+    /// Extracts the settable keys from the metadata. Incus calls their group `common`, LXD
+    /// `pool-conf` and `network-conf`. Other groups hold the keys of volumes and buckets.
     private static List<ConfigOption> told(ConfigKeys told, String kind, String type) {
         return Stream.of(kind + "_" + type, kind + "-" + type)
                 .map(told.configs()::get)
@@ -143,7 +144,7 @@ public final class ConfigOptions {
                 told.summary().replace("`", ""));
     }
 
-    /// Placeholders stand for many keys, and `volatile` ones are the server's own.
+    /// Excludes key patterns with placeholders, and `volatile` keys, which the server manages.
     private static boolean isSettable(String key) {
         return !key.startsWith("volatile.") && !key.contains("*") && !key.contains("NAME");
     }
@@ -158,10 +159,11 @@ public final class ConfigOptions {
 
     /// A configuration key of a storage pool or network.
     ///
-    /// @param perMember whether each member has a value of its own
-    /// @param type of its values, as the server tells it: `bool`, `integer`, others; may be empty
-    /// @param usual what the server takes when it is not set; may be empty
-    /// @param summary what it means, as the server tells it; may be empty
+    /// @param perMember whether the key is member-specific
+    /// @param type the value type from the server's metadata: `bool`, `integer`, others; may be
+    ///   empty
+    /// @param usual the server's default value; may be empty
+    /// @param summary the description from the server's metadata; may be empty
     public record ConfigOption(
             String key, boolean perMember, String type, String usual, String summary) {
         private static final Set<String> BOOLEANS =
@@ -177,7 +179,8 @@ public final class ConfigOptions {
             return new ConfigOption(key, true, type, usual, summary);
         }
 
-        /// Whether a value is of the type that the server tells.
+        /// Returns whether a value is valid for the key's type. Checks booleans, integers and CIDR
+        /// addresses, and accepts any value of other types.
         public boolean fits(String value) {
             return switch (type) {
                 case "bool" -> BOOLEANS.contains(value.toLowerCase(Locale.ROOT));
@@ -204,7 +207,8 @@ public final class ConfigOptions {
             }
         }
 
-        /// Whether it is either on or off.
+        /// Returns whether the key is `source.wipe` or a `force_reuse` key, which are on/off
+        /// switches.
         public boolean isSwitch() {
             return key.equals("source.wipe") || key.endsWith(".force_reuse");
         }

@@ -12,19 +12,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
-/// The disks and interfaces of a member, and what its storage pools were made of.
+/// The disks and network interfaces of a member, and the sources of its storage pools.
 ///
-/// @param poolSources disks, folders and files. Servers list a disk that holds a pool like an empty
-///   one.
+/// @param poolSources the disks, directories and files that back pools. Needed because servers list
+///   a disk that holds a pool like an empty one.
 public record MemberDevices(HostDevices devices, Set<String> poolSources) {
-    /// Members that are asked at the same time.
+    /// The maximum number of members queried concurrently.
     private static final int AT_ONCE = 16;
 
     public MemberDevices {
         poolSources = Set.copyOf(poolSources);
     }
 
-    /// Blocks until all have answered, or no longer can; those that do not tell are missing.
+    /// Reads the devices of the members concurrently, and blocks until every request has ended. A
+    /// member whose request fails is omitted from the result.
     ///
     /// @param pools names of the pools whose sources are read
     public static Map<String, MemberDevices> read(
@@ -45,12 +46,13 @@ public record MemberDevices(HostDevices devices, Set<String> poolSources) {
                             .collect(Collectors.toSet());
             return Optional.of(Map.entry(member, new MemberDevices(devices, sources)));
         } catch (ClientException untold) {
-            // then nothing is offered there
+            // no devices are suggested for this member
             return Optional.empty();
         }
     }
 
-    /// ZFS and LVM replace the disk in `source` by the name of what they have made on it.
+    /// Returns a pool's current and initial source: ZFS and LVM replace the disk in `source` by the
+    /// name of the zpool or volume group created on it.
     private static Stream<String> sources(ServerApi server, String member, String pool) {
         try {
             var config = server.storagePools().getAt(member, pool).config();

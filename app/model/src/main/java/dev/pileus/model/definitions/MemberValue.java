@@ -7,16 +7,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// What is to be said of a value that one member gets.
+/// The result of validating a member-specific configuration value.
 ///
-/// @param kind names the text
+/// @param kind the suffix of the message key for the result
 /// @param about the disk's size in bytes, or 0
 public record MemberValue(Verdict verdict, String kind, long about) {
     private static final Pattern SIZE = Pattern.compile("\\d+(\\.\\d+)? ?([kMGTPE]i?)?B?");
     private static final String DEVICES = "/dev/";
     private static final Set<String> NEED_PARENT = Set.of("macvlan", "sriov", "physical");
 
-    /// Whether the server will take it.
+    /// Whether the server is expected to accept the value.
     public enum Verdict {
         FINE,
         DOUBTFUL,
@@ -27,12 +27,12 @@ public record MemberValue(Verdict verdict, String kind, long about) {
         return verdict == Verdict.REFUSED;
     }
 
-    /// Looks at the value of a key.
+    /// Validates the value of a member-specific key.
     ///
     /// @param type driver of a pool, type of a network
-    /// @param devices what the member has; empty when it does not tell
-    /// @param wipes whether what is on the disk may go
-    /// @return empty when there is nothing to say
+    /// @param devices the member's disks and interfaces; empty if unknown
+    /// @param wipes whether the disk's content may be erased
+    /// @return empty if there is nothing to report
     public static Optional<MemberValue> check(
             String type, String key, String value, Optional<HostDevices> devices, boolean wipes) {
         return switch (key) {

@@ -8,12 +8,14 @@ import dev.pileus.model.store.ClusterImage;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What lies on a storage pool besides instances and images, of all projects. Not every server
-/// tells that at once.
+/// Lists the custom volumes and buckets of a storage pool across all projects. Queries each project
+/// where the server cannot list them in one request.
 ///
-/// @param image of the cluster that the server belongs to
+/// @param image the cluster image of the server's cluster
 public record PoolVolumes(ServerApi server, ClusterImage image) {
-    /// The custom volumes; blocks.
+    /// Returns the custom volumes of a pool; blocks.
+    ///
+    /// @throws ClientException if a request fails
     public List<StorageVolume> custom(String pool) {
         return image.server().has("storage_volumes_all_projects")
                 ? server.volumes().listAll(pool)
@@ -22,7 +24,9 @@ public record PoolVolumes(ServerApi server, ClusterImage image) {
                         .toList();
     }
 
-    /// The same with the buckets; blocks.
+    /// Returns the custom volumes and the buckets of a pool; blocks.
+    ///
+    /// @throws ClientException if a request fails
     public List<StorageVolume> all(String pool) {
         var buckets =
                 image.server().has("storage_buckets")
@@ -32,7 +36,7 @@ public record PoolVolumes(ServerApi server, ClusterImage image) {
         return Stream.concat(custom(pool).stream(), buckets).toList();
     }
 
-    /// None where the pool cannot have any.
+    /// Returns a project's buckets; none if the pool does not support buckets (status 400).
     private List<StorageVolume> buckets(String project, String pool) {
         try {
             return server.volumes().buckets(project, pool);
@@ -44,7 +48,7 @@ public record PoolVolumes(ServerApi server, ClusterImage image) {
         }
     }
 
-    /// The projects that have something of their own.
+    /// Returns the names of the projects that have the feature enabled.
     private Stream<String> having(String feature) {
         return image.definitions().projects().stream()
                 .filter(project -> project.hasOwn(feature))

@@ -1,5 +1,5 @@
-/// Storage pools and networks before they exist: which configuration keys they have, and what is
-/// wrong with their values.
+/// Supports the creation of storage pools and networks: lists their configuration keys and
+/// validates the values.
 @NullMarked
 package dev.pileus.model.definitions;
 
