@@ -18,7 +18,8 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
-/// The newest entries of one cluster since the console opened it. Thread-safe.
+/// A bounded in-memory log of what happened in one cluster since the console opened it.
+/// Thread-safe.
 public final class History implements AutoCloseable {
     private final Observer observer = new Observer();
     private final Deque<HistoryEntry> entries = new ArrayDeque<>();
@@ -35,9 +36,9 @@ public final class History implements AutoCloseable {
         this.capacity = capacity;
     }
 
-    /// Follows a cluster until closed.
+    /// Records the lifecycle events and state changes of a cluster until closed.
     ///
-    /// @param capacity older entries are forgotten
+    /// @param capacity the maximum number of entries; older ones are dropped
     public static History of(LiveCluster cluster, InstantSource time, int capacity) {
         var history = new History(time, capacity);
         history.images = cluster.subscribe(history::look);
@@ -45,12 +46,12 @@ public final class History implements AutoCloseable {
         return history;
     }
 
-    /// Newest first.
+    /// Returns the entries, newest first.
     public synchronized List<HistoryEntry> entries() {
         return List.copyOf(entries);
     }
 
-    /// Tells every further entry, one by one.
+    /// Registers a subscriber for each entry that is added after this call.
     public Subscription subscribe(Consumer<HistoryEntry> subscriber) {
         subscribers.add(subscriber);
         return () -> subscribers.remove(subscriber);
@@ -116,12 +117,12 @@ public final class History implements AutoCloseable {
         subscribers.forEach(subscriber -> subscriber.accept(entry));
     }
 
-    /// One line of the history.
+    /// One entry of the history.
     ///
-    /// @param number counts up by one; tells lines apart
-    /// @param at by the server's clock for what a server told, else by ours
-    /// @param location member where it happened; empty where that is not known
-    /// @param by who asked for it, where the server told
+    /// @param number a unique sequence number
+    /// @param at by the server's clock for lifecycle events, otherwise by the console's
+    /// @param location the member where it happened; empty if unknown
+    /// @param by the requestor, if the lifecycle event names one
     public record HistoryEntry(
             long number,
             Instant at,
@@ -130,10 +131,10 @@ public final class History implements AutoCloseable {
             HistorySubject subject,
             String location,
             Optional<Lifecycle.Requestor> by) {
-        /// How much a line asks for attention.
+        /// The severity of an entry.
         public enum Severity {
             INFO,
-            /// Something is well again.
+            /// A recovery, or a member that has joined.
             GOOD,
             WARNING,
             ERROR
@@ -142,25 +143,25 @@ public final class History implements AutoCloseable {
 
     /// What kind of thing happened.
     public sealed interface Occurrence {
-        /// A server said so.
+        /// The server sent a lifecycle event.
         ///
         /// @param action e.g. `instance-migrated`; the list is open
         record Told(String action) implements Occurrence {}
 
-        /// A member's status became another.
+        /// A member's status changed.
         ///
-        /// @param message the server's words about it, e.g. since when it is silent
+        /// @param message the server's status message, e.g. the time of the last heartbeat
         record StatusChanged(MemberStatus before, MemberStatus after, String message)
                 implements Occurrence {}
 
-        /// Another member leads the database now.
+        /// Another member became the database leader.
         ///
         /// @param before name of the old leader, empty when unknown
         record LeaderMoved(String before) implements Occurrence {}
 
-        /// An operation ended badly.
+        /// An operation failed.
         ///
-        /// @param error the server's own words
+        /// @param error the server's error message
         record OperationFailed(OperationWork work, String error) implements Occurrence {}
 
         /// The console cannot read the cluster any more.

@@ -8,12 +8,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 
-/// What something happened to.
+/// The entity that a history entry is about.
 ///
-/// @param project empty for things outside of projects
-/// @param name as people call it; for things within things with a slash, e.g. `pool/volume`
+/// @param project empty for entities that belong to no project
+/// @param name the display name; nested entities have a slash, e.g. `pool/volume`
 public record HistorySubject(Kind kind, String project, String name) {
-    /// The kinds of things that have a name.
+    /// The type of the entity.
     public enum Kind {
         MEMBER,
         GROUP,

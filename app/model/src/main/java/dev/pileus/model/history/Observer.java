@@ -19,13 +19,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Notices in the images what no event tells. For one thread.
+/// Detects changes that no lifecycle event reports, by comparing cluster images. Not thread-safe.
 final class Observer {
     private final Set<String> failedOperations = new HashSet<>();
     private Optional<String> leader = Optional.empty();
     private @Nullable Link link;
 
-    /// Something noticed, not yet numbered.
+    /// A detected change, before it gets its sequence number and time.
     record Notice(Severity severity, Occurrence occurrence, HistorySubject subject) {}
 
     List<Notice> look(ClusterUpdate update) {
@@ -62,7 +62,8 @@ final class Observer {
         };
     }
 
-    /// Maintenance is told by events of its own, while they arrive.
+    /// Returns whether a lifecycle event reports this status change: evacuations and restores have
+    /// their own events while the event stream is connected.
     private static boolean isTold(Change<MemberImage> change, ClusterImage image) {
         var live = image.link() instanceof Link.Connected connected && connected.live();
         return live
@@ -85,7 +86,7 @@ final class Observer {
                 HistorySubject.member(change.after().name()));
     }
 
-    /// A cluster is without leader for a moment while the leader moves.
+    /// Detects a new leader. Ignores images without one, which occur briefly during an election.
     private Optional<Notice> leader(ClusterImage image) {
         var now = image.leader().map(MemberImage::name);
         if (now.isEmpty() || now.equals(leader)) {

@@ -1,5 +1,5 @@
-/// What happened in a cluster while the console looked, who did it, and what the console noticed by
-/// itself. Servers keep no such record.
+/// Records a cluster's lifecycle events with their requestors, and the changes that the console
+/// detects itself, while it is connected. Servers keep no such record.
 @NullMarked
 package dev.pileus.model.history;
 
