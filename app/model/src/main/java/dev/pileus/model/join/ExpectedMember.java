@@ -8,20 +8,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// A server that may join the cluster, or has begun to.
+/// A server that has a join token, or has begun to join the cluster.
 ///
-/// @param failureDomain where it will stand
-/// @param token with which it can join; empty once it was used
+/// @param failureDomain the failure domain that it will be assigned to
+/// @param token its join token; empty once the token was used
 public record ExpectedMember(
         String name, String failureDomain, List<String> groups, Optional<JoinToken> token) {
-    /// What servers call the failure domain and the group of a newcomer.
+    /// The failure domain and the cluster group that servers assign to a new member.
     public static final String DEFAULT = "default";
 
     public ExpectedMember {
         groups = List.copyOf(groups);
     }
 
-    /// All of a cluster, by name.
+    /// Returns the servers that are expected to join and are not members yet, sorted by name.
     public static List<ExpectedMember> of(ClusterImage image) {
         var expected = new ArrayList<ExpectedMember>();
         var placements =

@@ -10,10 +10,10 @@ import java.util.stream.Collectors;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.Yaml;
 
-/// What to type on a server so that it joins.
+/// The command and the input with which a server joins the cluster.
 ///
 /// @param token the join token, encoded
-/// @param config the server's own values of the cluster's per-member keys
+/// @param config the server's values for the cluster's member-specific keys
 public record JoinInstructions(Product product, String token, List<MemberConfigKey> config) {
     private static final int NO_WRAPPING = 1_000_000;
 
@@ -25,7 +25,7 @@ public record JoinInstructions(Product product, String token, List<MemberConfigK
         return command(product);
     }
 
-    /// What asks the questions of a new server.
+    /// Returns the product's interactive initialisation command.
     public static String command(Product product) {
         return switch (product) {
             case INCUS, UNKNOWN -> "incus admin init";
@@ -34,7 +34,8 @@ public record JoinInstructions(Product product, String token, List<MemberConfigK
         };
     }
 
-    /// What the questions of [#command()] ask for that is not the same for every server.
+    /// Returns the member-specific answers to the questions of [#command()], each as `description:
+    /// value`.
     public List<String> answers() {
         var answers = new ArrayList<String>();
         config.stream()
@@ -44,9 +45,9 @@ public record JoinInstructions(Product product, String token, List<MemberConfigK
         return answers;
     }
 
-    /// The same as a file for `--preseed`.
+    /// Returns the join settings as YAML for `--preseed`.
     ///
-    /// @param address `host:port` at which the others will reach the server
+    /// @param address `host:port` at which the other members will reach the server
     public String preseed(String address) {
         Map<String, Object> cluster = new LinkedHashMap<>();
         cluster.put("enabled", true);
@@ -76,7 +77,7 @@ public record JoinInstructions(Product product, String token, List<MemberConfigK
         return entry;
     }
 
-    /// Never tells the token.
+    /// Omits the token, which is a secret.
     @Override
     public String toString() {
         return "JoinInstructions[" + product + "]";

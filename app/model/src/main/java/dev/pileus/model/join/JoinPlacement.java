@@ -14,13 +14,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 
-/// Where a server belongs once it has joined. A join token cannot say that, so it is kept in the
-/// cluster's configuration, where every console sees it.
+/// The failure domain and cluster groups to assign to a server once it has joined. A join token
+/// cannot carry them, so they are stored in the cluster's configuration, visible to every console.
 ///
-/// @param expiresAt when the token ends that was issued with it
-/// @param older fingerprints of the certificates under that name which were there before: of a
-///   member that has another name now, or of a join that has failed
-/// @param settings the server's own keys that have a value
+/// @param expiresAt the expiry of the join token that was issued with this placement
+/// @param older fingerprints of the certificates that had this name before the token was issued:
+///   from a member that was renamed since, or from a failed join
+/// @param settings the member-specific keys that have a value
 public record JoinPlacement(
         String name,
         String failureDomain,
@@ -37,7 +37,7 @@ public record JoinPlacement(
         settings = List.copyOf(settings);
     }
 
-    /// The value under its [#key()].
+    /// The JSON stored under [#key()].
     private record Value(
             String failureDomain,
             List<String> groups,
@@ -45,22 +45,23 @@ public record JoinPlacement(
             @Nullable List<String> older,
             @Nullable List<MemberConfigKey> settings) {}
 
-    /// With which a server that joins becomes trusted by the others. A join that fails leaves it
-    /// behind.
+    /// Returns the certificate that the joining server has added to the trust store, if any. A
+    /// failed join leaves it behind.
     public Optional<Certificate> certificate(List<Certificate> trusted) {
         return certificates(trusted, name)
                 .filter(one -> !older.contains(one.fingerprint()))
                 .findFirst();
     }
 
-    /// Those of servers that had a name when they joined.
+    /// Returns the trusted server certificates with this name, which is a member's name at the time
+    /// it joined.
     public static Stream<Certificate> certificates(List<Certificate> trusted, String name) {
         return trusted.stream()
                 .filter(one -> one.type().equals(SERVER_CERTIFICATE))
                 .filter(one -> one.name().equals(name));
     }
 
-    /// All that are kept in a configuration.
+    /// Returns all placements stored in the server's configuration; skips malformed ones.
     public static List<JoinPlacement> in(Server server) {
         return server.config().entrySet().stream()
                 .filter(entry -> entry.getKey().startsWith(KEY))
@@ -89,19 +90,20 @@ public record JoinPlacement(
         }
     }
 
-    /// What a placement is good for once its server is among the members.
+    /// When to apply a placement to a server that is listed as a member.
     public enum Use {
-        /// The member is still on its way in, or silent.
+        /// The member is still joining, or is offline.
         LATER,
-        /// Nobody has given the member a place yet.
+        /// The member still has the default failure domain and group.
         NOW,
-        /// The member has another place already.
+        /// The member was assigned another failure domain or other groups already.
         NEVER
     }
 
-    /// Incus lists a member a moment before it gives it to the first group.
+    /// Decides when to apply a placement. A member without groups is still joining: Incus lists a
+    /// member shortly before it adds it to the default group.
     ///
-    /// @param grouped whether members of this cluster belong to groups
+    /// @param grouped whether the server supports cluster groups
     public static Use useFor(ClusterMember member, boolean grouped) {
         if (member.condition() == MemberStatus.OFFLINE || (grouped && member.groups().isEmpty())) {
             return Use.LATER;
@@ -112,12 +114,12 @@ public record JoinPlacement(
         return fresh ? Use.NOW : Use.NEVER;
     }
 
-    /// The key of the cluster's configuration that keeps where a server belongs.
+    /// Returns the configuration key under which a server's placement is stored.
     public static String key(String name) {
         return KEY + name;
     }
 
-    /// What is kept there.
+    /// Returns the JSON to store under that key.
     public String value() {
         return Json.mapper()
                 .writeValueAsString(new Value(failureDomain, groups, expiresAt, older, settings));

@@ -8,25 +8,25 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.Set;
 
-/// What a server goes through to become a member, as far as the cluster shows it.
+/// The steps of a join, as far as the cluster's API shows them.
 public enum JoinStep {
     /// A token was issued.
     INVITED,
-    /// It has shown the token, and is trusted.
+    /// The server has presented the token, and its certificate is trusted.
     TRUSTED,
-    /// The cluster has compared versions, pools and networks, and taken it.
+    /// The cluster has compared versions, pools and networks, and has accepted the server.
     ACCEPTED,
-    /// It has the database, and answers.
+    /// The member is connected to the database and is not offline.
     ONLINE,
-    /// It has its failure domain and its groups.
+    /// The member has its planned failure domain and cluster groups.
     DESCRIBED,
-    /// It has its role in the database, or none is left.
+    /// The member has a database role, or all roles are taken.
     BALANCED;
 
-    /// As `cluster.max_standby` is when nobody has set it.
+    /// The default of `cluster.max_standby`.
     public static final int DEFAULT_MAX_STANDBY = 2;
 
-    /// The steps that are done.
+    /// Returns the steps that the server of a placement has completed.
     public static Set<JoinStep> reached(ClusterImage image, JoinPlacement placement) {
         var reached = EnumSet.of(INVITED);
         if (placement.certificate(image.certificates()).isPresent()) {

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/// What a server that stands alone needs to become the first member of a cluster.
+/// The settings with which a standalone server becomes the first member of a cluster.
 ///
 /// @param name of the member
 /// @param address `host:port` of the API
-/// @param clusterAddress `host:port` for the other members; empty: the same
+/// @param clusterAddress `host:port` for the other members; empty to use the API's address
 /// @param pool driver of a new storage pool `default`; empty for none
-/// @param root pool on which the default profile puts instances from now on; empty: as it says
+/// @param root pool for the default profile's root disk; empty to leave that device unchanged
 /// @param bridge name of a new network for instances; empty for none
 public record NewCluster(
         String name,
@@ -22,16 +22,16 @@ public record NewCluster(
         String bridge) {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*");
 
-    /// What the pool is called, as the stock client does it.
+    /// The name of the new storage pool, the same as the stock client uses.
     public static final String POOL = "default";
 
-    /// Whether a member can have this name: every server accepts it, and every shell and URL
-    /// carries it as it is.
+    /// Returns whether a member name is accepted by every server and needs no escaping in a shell
+    /// or a URL.
     public static boolean canBeCalled(String member) {
         return NAME.matcher(member).matches();
     }
 
-    /// The server's configuration for it.
+    /// Returns the server configuration keys that set the addresses.
     public Map<String, String> config() {
         var config = new LinkedHashMap<String, String>();
         config.put("core.https_address", address);
@@ -41,7 +41,7 @@ public record NewCluster(
         return config;
     }
 
-    /// What instances get through the default profile.
+    /// Returns the devices to add to the default profile.
     public Map<String, Map<String, String>> devices() {
         var devices = new LinkedHashMap<String, Map<String, String>>();
         if (!root.isEmpty()) {
@@ -53,7 +53,7 @@ public record NewCluster(
         return devices;
     }
 
-    /// The same as a file for `init --preseed`.
+    /// Returns these settings as YAML for `init --preseed`.
     public String preseed() {
         var document = new LinkedHashMap<String, Object>();
         document.put("config", config());
@@ -76,7 +76,7 @@ public record NewCluster(
         return JoinInstructions.yaml(document);
     }
 
-    /// Keys and values, in this order.
+    /// Builds a map from alternating keys and values, preserving their order.
     private static Map<String, String> sorted(String... pairs) {
         var map = new LinkedHashMap<String, String>();
         for (int index = 0; index < pairs.length; index += 2) {

@@ -1,4 +1,5 @@
-/// Servers on their way into a cluster: who is expected, how far each is, what to type on it.
+/// Tracks servers that join a cluster: pending tokens, the progress of each join, and the commands
+/// to run on the server.
 @NullMarked
 package dev.pileus.model.join;
 
