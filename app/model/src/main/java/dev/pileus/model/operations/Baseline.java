@@ -9,18 +9,18 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/// Which instances an evacuation or restore has to do with, as far as they were seen; comparing
-/// them with a later image tells how far it came, which no server tells.
+/// The instances affected by an evacuation or restore, as observed so far. Comparing them with a
+/// later cluster image gives the progress, which servers do not report.
 sealed interface Baseline {
-    /// What was seen so far and what this image shows: the reading of instances may lag behind the
-    /// beginning of the work.
+    /// Returns this baseline plus the affected instances in a newer image, since the instance list
+    /// may lag behind the start of the operation.
     Baseline seeing(ClusterImage now);
 
     Count compare(ClusterImage now);
 
-    /// What is to leave a member.
+    /// The instances that are to leave a member.
     ///
-    /// @param concerned all that were seen there
+    /// @param concerned all instances observed on the member
     record Evacuation(String member, Set<InstanceKey> concerned) implements Baseline {
         private static final String STOP = "stop";
 
@@ -28,7 +28,8 @@ sealed interface Baseline {
             this(member, Set.of());
         }
 
-        /// What had left before the console looked is recognised by its origin.
+        /// Adds the instances that left before the first image was read, recognised by their
+        /// evacuation origin.
         Evacuation underway(ClusterImage now) {
             return with(keys(now, one -> comesFrom(one, member)));
         }
@@ -48,15 +49,17 @@ sealed interface Baseline {
             return new Evacuation(member, union(concerned, more));
         }
 
-        /// `stop`, `force-stop` and `stateful-stop` leave it here.
+        /// Returns whether an instance on the member is still pending. With `stop`, `force-stop`
+        /// and `stateful-stop` it stays there, and is done once stopped.
         private static boolean isToBeDone(Instance instance) {
             return instance.isRunning() || !instance.setting(Instance.EVACUATE).endsWith(STOP);
         }
     }
 
-    /// What is to come back to a member.
+    /// The instances that a restore returns to a member or starts there.
     ///
-    /// @param concerned all that were seen elsewhere, or here and stopped by the evacuation
+    /// @param concerned all instances observed on other members, or on this one and stopped by the
+    ///   evacuation
     record Restore(String member, Set<InstanceKey> concerned) implements Baseline {
         Restore(String member) {
             this(member, Set.of());

@@ -21,16 +21,18 @@ public final class OperationBoard implements AutoCloseable {
         this.subscription = cluster.subscribe(this::update);
     }
 
+    /// Tracks the operations of a cluster until closed.
     public static OperationBoard of(LiveCluster cluster, InstantSource time) {
         return new OperationBoard(cluster, time);
     }
 
-    /// Newest first.
+    /// Returns the operations, newest first.
     public List<RunningOperation> operations() {
         return operations;
     }
 
-    /// Tells all rows whenever one of them changes, on the thread of the cluster's updates.
+    /// Registers a subscriber that receives the whole list whenever an operation changes, on the
+    /// thread of the cluster's updates.
     public Subscription subscribe(Consumer<List<RunningOperation>> subscriber) {
         subscribers.add(subscriber);
         return () -> subscribers.remove(subscriber);

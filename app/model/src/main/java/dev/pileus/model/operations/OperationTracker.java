@@ -14,12 +14,14 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import org.jspecify.annotations.Nullable;
 
-/// Makes rows of operations, and remembers of each how things were when it began. For one thread.
+/// Converts operations to rows with progress, keeping the initial state of each as a baseline. Not
+/// thread-safe.
 final class OperationTracker {
     private final Map<String, Track> tracks = new HashMap<>();
     private @Nullable ClusterImage before;
 
-    /// Newest first. Tokens are operations for servers only and are left out.
+    /// Returns the rows for a new image, newest first. Omits token operations, which represent no
+    /// work.
     List<RunningOperation> look(ClusterImage image, Instant now) {
         var work =
                 image.operations().stream()
@@ -43,8 +45,8 @@ final class OperationTracker {
                 OperationStage.of(operation));
     }
 
-    /// The first sight of an operation may come together with the first instance it has dealt with,
-    /// so what the cluster was like at the last look counts as well.
+    /// Starts tracking an operation. The baseline comes from the previous image, because the first
+    /// image that shows the operation may show an instance as handled already.
     private Track begin(Operation operation, ClusterImage image) {
         var work = OperationWork.of(operation);
         var earlier = before == null ? image : before;
@@ -116,13 +118,13 @@ final class OperationTracker {
         }
     }
 
-    /// Estimates the time left from the progress since the first look. Only our own clock counts:
-    /// that of the server may differ.
+    /// Estimates the remaining time from the progress since the first observation. Uses the
+    /// console's clock only, since the server's may differ.
     ///
-    /// @param from when it was looked at first
-    /// @param share how far it was then, 0 to 1
+    /// @param from the time of the first observation
+    /// @param share the progress at that time, 0 to 1
     record Pace(Instant from, double share) {
-        /// Sooner, an estimate would jump about.
+        /// The minimum observation time; earlier estimates would fluctuate.
         private static final Duration TOO_SOON = Duration.ofSeconds(3);
 
         Optional<Duration> left(Instant now, double shareNow) {

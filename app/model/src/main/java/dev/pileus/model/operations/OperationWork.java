@@ -13,22 +13,22 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
-/// What an operation does, where we know it; the desktop has a sentence for each.
+/// The kind of work that an operation does. The desktop has a localised text for each kind.
 public sealed interface OperationWork {
     record Evacuating(String member) implements OperationWork {}
 
     record Restoring(String member) implements OperationWork {}
 
-    /// Moves what ran on lost members elsewhere.
+    /// Cluster healing: moves the instances of offline members to other members.
     record Healing() implements OperationWork {}
 
     /// Work on one instance.
     record OnInstance(Verb verb, InstanceKey instance) implements OperationWork {}
 
-    /// Anything else, in the server's words.
+    /// An unrecognised operation, with the server's description.
     record Other(String description) implements OperationWork {}
 
-    /// What an operation does, by the server's description of it.
+    /// Classifies an operation by the server's description of it.
     static OperationWork of(Operation operation) {
         return WorkReader.read(operation);
     }
@@ -51,24 +51,24 @@ public sealed interface OperationWork {
         RESTORING
     }
 
-    /// How far an operation came.
+    /// The progress of an operation.
     ///
-    /// @param share 0 to 1; empty where nothing tells
-    /// @param count instances done and in all, for evacuations and restores
-    /// @param step the server's own words for what it does at the moment, perhaps empty
-    /// @param bytesPerSecond of a transfer
-    /// @param left an estimate from the pace so far; empty until there is a pace
+    /// @param share 0 to 1; empty if unknown
+    /// @param count finished and total instances, for evacuations and restores
+    /// @param step the server's text for the current step; may be empty
+    /// @param bytesPerSecond the rate of a transfer
+    /// @param left the remaining time at the rate so far; empty until a rate is known
     record OperationProgress(
             OptionalDouble share,
             Optional<Count> count,
             String step,
             OptionalLong bytesPerSecond,
             Optional<Duration> left) {
-        /// So many of so many.
+        /// The number of finished instances and their total number.
         public record Count(int done, int all) {}
     }
 
-    /// Where an operation is in its life.
+    /// The lifecycle state of an operation.
     public sealed interface OperationStage {
         record Running() implements OperationStage {}
 
@@ -80,7 +80,7 @@ public sealed interface OperationWork {
 
         /// Ended without success.
         ///
-        /// @param error the server's own words
+        /// @param error the server's error message
         record Failed(String error) implements OperationStage {}
 
         static OperationStage of(Operation operation) {

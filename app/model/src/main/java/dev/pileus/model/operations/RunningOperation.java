@@ -6,8 +6,8 @@ import java.time.Instant;
 
 /// One row of the activity pane: an operation that runs or has just ended.
 ///
-/// @param member that does the work; `none` on a standalone server
-/// @param since by the server's clock
+/// @param member the member that runs the operation; `none` on a standalone server
+/// @param since the creation time, by the server's clock
 /// @param cancellable whether the server would cancel it now
 public record RunningOperation(
         String id,

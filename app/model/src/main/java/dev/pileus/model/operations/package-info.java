@@ -1,5 +1,5 @@
-/// What runs in a cluster right now, for people: which work, how far, how long still, and how it
-/// ended.
+/// Describes a cluster's operations for display: kind of work, progress, remaining time and
+/// outcome.
 @NullMarked
 package dev.pileus.model.operations;
 
