@@ -9,19 +9,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// Decides what an evacuation does with an instance, as the servers do: what the request says, else
-/// the instance's own setting; else it moves, unless one of its devices belongs to the member.
+/// Decides the evacuation action of an instance as the servers do: by the request's mode, else by
+/// the instance's `cluster.evacuate`; else it migrates, unless a device is local to the member.
 ///
-/// A bridge that a network device names as its `parent` is taken for the host's own; few name a
-/// managed one that way.
+/// A bridge that a network device names as its `parent` is assumed to be unmanaged, since managed
+/// networks are rarely referenced that way.
 ///
-/// @param pools those that are known; a disk on any other pool may or may not move
+/// @param pools the known storage pools; for a disk on any other pool the action is uncertain
 record ActionRule(ServerRules rules, List<StoragePool> pools) {
     static final String STATEFUL_MIGRATION = "migration.stateful";
 
     private static final String AUTO = "auto";
 
-    /// Disks that the server makes itself, on every member.
+    /// Sources of the disks that the server generates on every member.
     private static final Set<String> SPECIAL_SOURCES = Set.of("cloud-init:config", "agent:config");
 
     ActionRule(ServerRules rules) {
@@ -53,8 +53,8 @@ record ActionRule(ServerRules rules, List<StoragePool> pools) {
                 : new Decision(EvacuationAction.MIGRATE, new Reason.Automatic());
     }
 
-    /// Whether the server's daemon falls over this instance. It asks the devices before it looks at
-    /// the mode of the request.
+    /// Returns whether evacuating or restoring this instance crashes the daemon. The request's mode
+    /// makes no difference, because the daemon inspects the devices first.
     boolean crashes(Instance instance) {
         return rules.fallsOverHostDisks()
                 && decidesByDevices(instance)
@@ -72,8 +72,8 @@ record ActionRule(ServerRules rules, List<StoragePool> pools) {
                 && text(device, "pool").isEmpty();
     }
 
-    /// A stopped instance cannot move live; a word that the server takes but does not know ends in
-    /// a plain stop.
+    /// Maps an action name to the effective action. A stopped instance is migrated cold; a name
+    /// that the server accepts but does not know results in a plain stop.
     private static EvacuationAction possible(Instance instance, String word) {
         for (var action : EvacuationAction.values()) {
             if (action.word().equals(word)) {
@@ -125,7 +125,7 @@ record ActionRule(ServerRules rules, List<StoragePool> pools) {
     public enum EvacuationAction {
         MIGRATE("migrate"),
         LIVE_MIGRATE("live-migrate"),
-        /// Copied while it runs, stopped only for the last difference.
+        /// Copies the instance while it runs, and stops it only for the final incremental copy.
         REFRESH_MIGRATE("refresh-migrate"),
         STOP("stop"),
         STATEFUL_STOP("stateful-stop"),
@@ -137,12 +137,12 @@ record ActionRule(ServerRules rules, List<StoragePool> pools) {
             this.word = word;
         }
 
-        /// As in `cluster.evacuate`.
+        /// Returns the action's value in `cluster.evacuate`.
         public String word() {
             return word;
         }
 
-        /// Whether the instance leaves the member, given that some member fits.
+        /// Returns whether the instance leaves the member, provided that a target exists.
         public boolean moves() {
             return this == MIGRATE || this == LIVE_MIGRATE || this == REFRESH_MIGRATE;
         }

@@ -5,13 +5,13 @@ import dev.pileus.model.plan.ServerRules.NoTargetRule;
 import dev.pileus.model.store.InstanceKey;
 import java.util.List;
 
-/// What the user should know before saying yes.
+/// A warning to show before the user confirms a plan.
 public sealed interface Caution {
-    /// Instances that should move, but nobody can take them.
+    /// Instances that should migrate but have no eligible target member.
     ///
-    /// @param rule what this server does then
-    /// @param stoppedByFailure what ends stopped on the member and must be started by hand, under
-    ///   [NoTargetRule#FAILS]
+    /// @param rule how this server handles such instances
+    /// @param stoppedByFailure instances that end up stopped on the member and must be started
+    ///   manually, under [NoTargetRule#FAILS]
     record NoTarget(
             List<InstanceKey> instances, NoTargetRule rule, List<InstanceKey> stoppedByFailure)
             implements Caution {
@@ -42,37 +42,37 @@ public sealed interface Caution {
         }
     }
 
-    /// Running instances with which the server cannot do what is asked. It then gives up.
+    /// Running instances for which the server refuses the action, which aborts the evacuation.
     record Refused(List<InstanceKey> instances, Refusal why) implements Caution {
         public Refused {
             instances = List.copyOf(instances);
         }
     }
 
-    /// Why the server cannot.
+    /// Why the server refuses an action.
     enum Refusal {
-        /// Containers move live with CRIU only, which hardly any host has.
+        /// Live migration of containers needs CRIU, which few hosts have.
         LIVE_CONTAINER,
-        /// Moving live and stopping with state need `migration.stateful`.
+        /// Live migration and stateful stop need `migration.stateful`.
         NOT_STATEFUL
     }
 
-    /// Nobody else is left that takes instances by itself.
+    /// No other member is online to receive instances.
     record LastOnlineMember() implements Caution {}
 
     /// The cluster has no other member at all.
     record SingleMember() implements Caution {}
 
-    /// Other members are evacuated or being evacuated: targets are fewer, and their instances may
-    /// be here.
+    /// Other members are evacuated, evacuating or restoring: there are fewer targets, and their
+    /// instances may be on this member.
     record OthersInMaintenance(List<String> members) implements Caution {
         public OthersInMaintenance {
             members = List.copyOf(members);
         }
     }
 
-    /// Instances that came here from another evacuated member: restoring this member does not bring
-    /// them back here, they belong to the other one.
+    /// Instances that were evacuated to this member from another one. They belong to that origin,
+    /// so restoring this member does not bring them back.
     record OriginElsewhere(List<InstanceKey> instances, String origin) implements Caution {
         public OriginElsewhere {
             instances = List.copyOf(instances);
@@ -82,17 +82,17 @@ public sealed interface Caution {
     /// The database has no voter to spare now, or will have none once the member is down.
     record WoundedQuorum(QuorumForecast quorum) implements Caution {}
 
-    /// Some targets cannot be foreseen.
+    /// The target of some instances cannot be predicted.
     record NotPredictable(List<InstanceKey> instances, Destination.Cause cause) implements Caution {
         public NotPredictable {
             instances = List.copyOf(instances);
         }
     }
 
-    /// Part of what the plan is computed from could not be read or is old.
+    /// Parts of the cluster image could not be read, so the plan may rest on outdated data.
     record StaleImage() implements Caution {}
 
-    /// Restore: the members that hold them do not answer, so these cannot come back and the restore
+    /// Restore: these instances are on an offline member, so they cannot return and the restore
     /// will fail.
     record HolderOffline(List<InstanceKey> instances, String holder) implements Caution {
         public HolderOffline {
@@ -107,7 +107,7 @@ public sealed interface Caution {
         }
     }
 
-    /// Restore: stopped by the evacuation of the member that holds them now; they come back
+    /// Restore: these instances were stopped by the evacuation of their current member, and return
     /// stopped.
     record ComeBackStopped(List<InstanceKey> instances) implements Caution {
         public ComeBackStopped {

@@ -7,7 +7,7 @@ import java.util.List;
 public sealed interface Destination {
     record MovesTo(String member) implements Destination {}
 
-    /// The server decides between equals in a way that cannot be foreseen.
+    /// The target is one of several members; the server's choice cannot be predicted.
     ///
     /// @param members at least two, in the server's order
     record OneOf(List<String> members) implements Destination {
@@ -16,52 +16,54 @@ public sealed interface Destination {
         }
     }
 
-    /// It is stopped in place.
+    /// The instance stays on the evacuated member.
     record StaysHere() implements Destination {}
 
-    /// It is ephemeral: once it stops it is gone.
+    /// The instance is ephemeral and is deleted when it stops.
     record Deleted() implements Destination {}
 
-    /// It should move, but nobody can take it.
+    /// The instance should migrate, but no member is eligible.
     ///
-    /// @param misfits why each other member cannot, in the server's order; empty when there is none
+    /// @param misfits why each other member is not, in the server's order; empty if there is no
+    ///   other member
     record NoMemberFits(List<Misfit> misfits) implements Destination {
         public NoMemberFits {
             misfits = List.copyOf(misfits);
         }
     }
 
-    /// The server gives up before it comes to this instance.
+    /// The evacuation fails before the server reaches this instance.
     record NotReached() implements Destination {}
 
     record NotPredictable(Cause cause) implements Destination {}
 
     /// Why another member cannot take the instance.
     ///
-    /// @param detail the group or architecture meant, else empty
+    /// @param detail the required cluster group or architecture, otherwise empty
     record Misfit(String member, Obstruction obstruction, String detail) {}
 
-    /// What speaks against a member as a target.
+    /// Why a member is not eligible as a target.
     enum Obstruction {
         OFFLINE,
-        /// Evacuated, or on the way there or back.
+        /// Evacuated, evacuating or restoring.
         IN_MAINTENANCE,
-        /// `scheduler.instance=manual`: takes only what is sent there by name.
+        /// `scheduler.instance=manual`: accepts only instances that target it by name.
         MANUAL_ONLY,
-        /// `scheduler.instance=group`: takes only what is placed by one of its groups.
+        /// `scheduler.instance=group`: accepts only instances that target one of its cluster
+        /// groups.
         GROUP_ONLY,
-        /// Outside the group that the instance was placed by.
+        /// Not in the cluster group that the instance targets.
         OUTSIDE_GROUP,
         ARCHITECTURE
     }
 
-    /// Why nobody can foresee the target.
+    /// Why the target cannot be predicted.
     enum Cause {
         /// `instances.placement.scriptlet` is set.
         PLACEMENT_SCRIPTLET,
         /// LXD's `placement.group` has its own rules.
         PLACEMENT_GROUP,
-        /// It depends on a disk of which the console does not know whether its pool is shared.
+        /// The instance has a disk on a pool that is not known to be either shared or local.
         POOL_KIND
     }
 
@@ -74,10 +76,10 @@ public sealed interface Destination {
         /// The console has no connection.
         record Disconnected(String reason) implements Obstacle {}
 
-        /// The request is executed by the member itself, so it must answer.
+        /// The member is offline, but has to execute the request itself.
         record MemberOffline(String member) implements Obstacle {}
 
-        /// A cluster keeps one member.
+        /// The last member of a cluster cannot be removed.
         record LastMember(String member) implements Obstacle {}
 
         record AlreadyEvacuated(String member) implements Obstacle {}
@@ -104,8 +106,8 @@ public sealed interface Destination {
         /// This server refuses to evacuate a voter that the database cannot spare.
         record VoterNeeded(Quorum quorum) implements Obstacle {}
 
-        /// The daemon of this server crashes over these instances: they have a disk from a path of
-        /// the host, and no `cluster.evacuate` that keeps the server from looking at it.
+        /// These instances would crash this server's daemon: they have a disk with a host path, and
+        /// no `cluster.evacuate` value that makes the server skip the device check.
         record DaemonWouldCrash(List<InstanceKey> instances) implements Obstacle {
             public DaemonWouldCrash {
                 instances = List.copyOf(instances);

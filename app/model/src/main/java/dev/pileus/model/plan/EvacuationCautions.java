@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What a user should know before an evacuation, the gravest first.
+/// Collects the warnings for an evacuation plan, the most serious first.
 final class EvacuationCautions {
     private final List<Caution> cautions = new ArrayList<>();
     private final EvacuationForecaster inputs;
@@ -142,7 +142,7 @@ final class EvacuationCautions {
         return forecasts.stream().filter(test).map(InstanceForecast::key).toList();
     }
 
-    /// What servers refuse to do with a running instance, and then give up.
+    /// Detects actions that servers refuse for a running instance, which aborts the evacuation.
     static final class RefusedActions {
         private RefusedActions() {}
 
@@ -159,7 +159,8 @@ final class EvacuationCautions {
             };
         }
 
-        /// Containers may have CRIU, which nobody can tell from outside.
+        /// Returns whether the refusal is certain. It is not for the live migration of a container:
+        /// the API does not show whether the host has CRIU.
         static boolean isCertain(Instance instance, EvacuationAction action) {
             return of(instance, action).filter(Refusal.NOT_STATEFUL::equals).isPresent();
         }

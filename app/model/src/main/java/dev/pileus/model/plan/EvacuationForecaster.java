@@ -41,7 +41,8 @@ record EvacuationForecaster(
         return runs.size() == 1 ? first : first.stream().map(one -> merged(one, runs)).toList();
     }
 
-    /// Where the outcome depends on an order that nobody knows, any of the targets may be the one.
+    /// Merges an instance's targets from all simulated runs, since the server's project order is
+    /// unknown.
     private InstanceForecast merged(InstanceForecast one, List<List<InstanceForecast>> runs) {
         Set<String> targets =
                 runs.stream()

@@ -1,9 +1,9 @@
 package dev.pileus.model.plan;
 
-/// What an evacuation request asks for all instances (contract 11.1).
+/// The mode of an evacuation request, which applies to all instances (contract 11.1).
 public enum EvacuationMode {
-    /// Each instance decides by its own `cluster.evacuate`. Sent as an empty mode: newest LXD
-    /// refuses the word `auto`.
+    /// Uses each instance's `cluster.evacuate`. Sent as an empty mode, because the newest LXD
+    /// rejects the value `auto`.
     AUTOMATIC(""),
     MIGRATE("migrate"),
     LIVE_MIGRATE("live-migrate"),
@@ -18,7 +18,7 @@ public enum EvacuationMode {
         this.word = word;
     }
 
-    /// As on the wire.
+    /// Returns the mode's value in the API request.
     public String word() {
         return word;
     }

@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/// What the evacuation of a member will do, foreseen from one image.
+/// The predicted effects of evacuating a member, computed from one cluster image.
 ///
-/// @param instances of the member, in the order in which the server handles them
-/// @param counts of every member, in the server's order; those with an uncertain target are counted
-///   at the first of the possible ones
+/// @param instances the member's instances, in the order in which the server handles them
+/// @param counts the instance counts of every member, in the server's order; an instance with
+///   several possible targets is counted at the first
 public record EvacuationPlan(
         String member,
         EvacuationMode mode,
@@ -34,12 +34,12 @@ public record EvacuationPlan(
         obstacles = List.copyOf(obstacles);
     }
 
-    /// Without the name of a stock remote in the commands.
+    /// Computes a plan whose stock client commands name no remote.
     public static EvacuationPlan of(ClusterImage image, String member, EvacuationMode mode) {
         return of(image, member, mode, "");
     }
 
-    /// With the commands for a cluster that the stock client knows by name.
+    /// Computes a plan whose stock client commands address the given remote.
     ///
     /// @param remote name of this cluster in the stock client, empty when it has none
     public static EvacuationPlan of(
@@ -48,8 +48,8 @@ public record EvacuationPlan(
         return new EvacuationForecaster(image, member, mode, remote, rules).plan();
     }
 
-    /// How many instances other members receive, e.g. for badges while dragging. Only members that
-    /// receive some.
+    /// Returns how many instances each member receives, e.g. for badges while dragging. Omits
+    /// members that receive none.
     public SequencedMap<String, Integer> arrivals() {
         SequencedMap<String, Integer> arrivals = new LinkedHashMap<>();
         counts.stream()
@@ -58,7 +58,7 @@ public record EvacuationPlan(
         return Collections.unmodifiableSequencedMap(arrivals);
     }
 
-    /// The modes that a server offers, the default first.
+    /// Returns the evacuation modes that the server supports, the default first.
     public static List<EvacuationMode> modesOf(ClusterImage image) {
         return ServerRules.of(image.server()).evacuationModes();
     }

@@ -9,7 +9,8 @@ import dev.pileus.model.store.ClusterImage;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Goes through the instances of a member one after the other, as the server does. For one run.
+/// Simulates an evacuation instance by instance, as the server performs it. Use it for one run
+/// only.
 final class EvacuationSimulation {
     private final ClusterImage image;
     private final EvacuationMode mode;
@@ -38,7 +39,7 @@ final class EvacuationSimulation {
         return forecasts;
     }
 
-    /// Whether the instance is gone as soon as it stops.
+    /// Returns whether the instance is up and ephemeral, so that this server deletes it on stop.
     private boolean isPassing(Instance instance) {
         return rules.deletesEphemeral() && instance.ephemeral() && instance.isUp();
     }
@@ -125,7 +126,8 @@ final class EvacuationSimulation {
         };
     }
 
-    /// Where the server goes on, it still stops one instance after the other, but moves none.
+    /// Returns the impact on an instance that comes after the failure. A server that continues
+    /// still stops the remaining instances, but migrates none.
     private UserImpact afterFailure(Instance instance, ActionRule.Decision decision) {
         if (!instance.isUp()) {
             return UserImpact.WAS_STOPPED;

@@ -9,18 +9,19 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 
-/// What goes when members fail at the same moment: one, or a whole failure domain.
+/// The predicted effects of members failing at the same time: one, or a whole failure domain.
 ///
-/// @param votes how many of those that vote are among them
-/// @param before the database's condition now
-/// @param after the same before anybody takes their place
-/// @param instances those that stop
-/// @param stopped how many lie there that do not run
-/// @param shared how many of all these lie on storage that other members reach, too
-/// @param images those that lie nowhere else, as far as the server tells
-/// @param imagesKnown whether it tells
-/// @param healing seconds after which the cluster starts elsewhere what lies on shared storage; 0:
-///   it does not
+/// @param votes the number of online voters among the failing members
+/// @param before the current quorum
+/// @param after the quorum after the failure, before other members are promoted
+/// @param instances the instances on those members that are up and would stop
+/// @param stopped the number of instances on those members that are not up
+/// @param shared how many instances on those members, up or not, have their root disk on shared
+///   storage
+/// @param images the images stored only on those members, as far as the server reports it
+/// @param imagesKnown whether the server reports where images are stored
+/// @param healing seconds after which cluster healing restarts the instances on shared storage
+///   elsewhere; 0 if healing is disabled
 public record FailureImpact(
         int votes,
         Quorum before,
@@ -38,7 +39,7 @@ public record FailureImpact(
         images = List.copyOf(images);
     }
 
-    /// Foresees it.
+    /// Predicts the effects of losing the named members.
     public static FailureImpact of(ClusterImage image, Collection<String> failing) {
         var members = new HashSet<>(failing);
         int votes =
@@ -85,7 +86,7 @@ public record FailureImpact(
                         .count();
     }
 
-    /// How many instances lie there.
+    /// Returns the number of instances on the failing members.
     public int all() {
         return instances.size() + stopped;
     }
@@ -102,7 +103,7 @@ public record FailureImpact(
         }
     }
 
-    /// Whether nothing could be changed any more.
+    /// Returns whether the failure would cost the database its quorum.
     public boolean stopsDatabase() {
         return before.holds() && !after.holds();
     }

@@ -5,7 +5,7 @@ import dev.pileus.model.store.InstanceKey;
 
 /// What an evacuation does with one instance.
 ///
-/// @param running before the evacuation
+/// @param running whether the instance is up before the evacuation
 public record InstanceForecast(
         String project,
         String instance,

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What a cluster would do with single instances.
+/// Predicts whether a single instance can migrate, and where a new one is placed.
 public final class InstancePrediction {
     private final ClusterImage image;
     private final ServerRules rules;
@@ -22,17 +22,17 @@ public final class InstancePrediction {
         this.evacuation = new ActionRule(rules, image.definitions().pools());
     }
 
-    /// The device or rule that keeps an instance from leaving its member, e.g. in an evacuation;
-    /// empty when it can move.
+    /// Returns the device or setting that keeps an instance from leaving its member, e.g. in an
+    /// evacuation; empty if it can migrate.
     public Optional<Reason> hindrance(Instance instance) {
         var decision = evacuation.decide(instance, EvacuationMode.AUTOMATIC);
         return decision.action().moves() ? Optional.empty() : Optional.of(decision.why());
     }
 
-    /// Where the server will put a new instance that nobody sends to a certain member.
+    /// Predicts where the server places a new instance that has no target member.
     ///
-    /// @param group that it has to live in; may be empty
-    /// @param architecture of its image; empty if unknown
+    /// @param group the target cluster group; may be empty
+    /// @param architecture the architecture of its image; empty if unknown
     public Destination destination(String project, String group, String architecture) {
         if (!image.server().config().getOrDefault("instances.placement.scriptlet", "").isEmpty()) {
             return new Destination.NotPredictable(Destination.Cause.PLACEMENT_SCRIPTLET);

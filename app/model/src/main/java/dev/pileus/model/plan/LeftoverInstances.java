@@ -8,12 +8,13 @@ import dev.pileus.model.store.MemberImage;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// What an evacuation or restore that went half way left behind on a member.
+/// The instances that an incomplete evacuation or restore of a member left in the wrong place or
+/// state.
 ///
-/// @param away the member is in service, but these of its evacuation are still elsewhere
-/// @param stopped the member is in service, but these were stopped for its evacuation and nobody
-///   started them again
-/// @param stranded the member is evacuated, but these run there nevertheless
+/// @param away instances of an online member that are still where its evacuation moved them
+/// @param stopped instances on an online member that its evacuation stopped and that were not
+///   started again
+/// @param stranded instances that are still up on an evacuated member
 public record LeftoverInstances(
         String member,
         List<InstanceKey> away,
@@ -25,8 +26,8 @@ public record LeftoverInstances(
         stranded = List.copyOf(stranded);
     }
 
-    /// Members with leftovers, in the server's order; none of those that are being evacuated or
-    /// restored.
+    /// Returns an entry for each member with leftovers, in the server's order. Skips members that
+    /// are being evacuated or restored.
     public static List<LeftoverInstances> of(ClusterImage image) {
         var here = image.instancesByMember();
         var away =
@@ -75,18 +76,20 @@ public record LeftoverInstances(
         return away.isEmpty() && stopped.isEmpty() && stranded.isEmpty();
     }
 
-    /// What servers start by themselves.
+    /// Determines which instances servers start automatically.
     static final class AutoStart {
         private static final String RUNNING = "RUNNING";
 
         private AutoStart() {}
 
-        /// Stopped, but not because a user wished so: a restore starts it where it is.
+        /// Returns whether the instance was stopped by the server rather than by a user. A restore
+        /// starts such an instance in place.
         static boolean isStoppedForNow(Instance instance) {
             return !instance.isUp() && wasUp(instance);
         }
 
-        /// Whether it starts with its member, or on the one that it is moved to.
+        /// Returns whether the instance starts automatically, when its member starts or after an
+        /// evacuation has moved it.
         static boolean startsByItself(Instance instance) {
             var autostart = instance.setting("boot.autostart");
             boolean asBefore = autostart.isEmpty() || autostart.equals("last-state");
@@ -98,21 +101,22 @@ public record LeftoverInstances(
         }
     }
 
-    /// Which member evacuated instances belong to.
+    /// Reads the evacuation origin of instances: the member that they were evacuated from.
     static final class Origins {
         private Origins() {}
 
-        /// Empty for an instance that was not evacuated.
+        /// Returns the instance's origin; empty if it was not evacuated.
         static String of(Instance instance) {
             return instance.volatileKey(Instance.EVACUATE_ORIGIN);
         }
 
-        /// Whether an instance belongs to a member and is elsewhere.
+        /// Returns whether the instance has an origin and is located on another member.
         static boolean isAway(Instance instance) {
             return !of(instance).isEmpty() && !of(instance).equals(instance.location());
         }
 
-        /// Instances that belong to a member but are elsewhere, in the server's order.
+        /// Returns the instances that were evacuated from a member and are still elsewhere, in the
+        /// server's order.
         static List<Instance> away(ClusterImage image, String member) {
             var away =
                     image.instances().stream()

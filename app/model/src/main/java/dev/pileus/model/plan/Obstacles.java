@@ -11,7 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Why a plan cannot run: what servers refuse at once, and what no server should be asked to do.
+/// Finds the reasons why a plan cannot run: requests that the server would reject at once, and
+/// requests that would harm it.
 record Obstacles(ClusterImage image, String member, ServerRules rules) {
     List<Obstacle> toEvacuation(EvacuationMode mode) {
         var obstacles = common();

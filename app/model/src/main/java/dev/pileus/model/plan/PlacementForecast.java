@@ -20,16 +20,16 @@ import java.util.Optional;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 
-/// Where the servers send instances: to the fitting member with the fewest instances, and of
-/// several equal ones to the first by internal id. Goes on counting with what it has placed; not
+/// Predicts automatic placement: servers choose the eligible member with the fewest instances, and
+/// break ties by the lowest internal id. Each prediction counts towards later ones; not
 /// thread-safe.
 final class PlacementForecast {
-    /// Incus sorts with an algorithm that keeps the order of equals only up to so many elements.
+    /// The largest number of candidates for which the sort that Incus uses is stable.
     private static final int STABLE_SORT = 12;
 
-    /// The servers go on counting a creation for five seconds after its end (seen on 6.0.4), and a
-    /// move is a creation where it ends: an instance that has just arrived weighs twice. No more
-    /// than so many small ones arrive in that time.
+    /// The maximum number of recent arrivals that are counted twice. Servers keep counting a create
+    /// operation for five seconds after its end (seen on 6.0.4), and a migration is a create
+    /// operation on its target. No more than this many small instances arrive in that time.
     private static final int LINGERING = 5;
 
     private final List<MemberImage> others;
@@ -37,11 +37,11 @@ final class PlacementForecast {
     private final boolean sorts;
     private final Map<String, Integer> loads = new HashMap<>();
 
-    /// Who received the instances that are placed already, the newest first.
+    /// The target members of the instances placed so far, newest first.
     private final Deque<String> arrivals = new ArrayDeque<>();
 
-    /// Members that were equally loaded, by that load, when it first became uncertain who of them
-    /// got an instance.
+    /// For each instance count, the members that were tied when that count was first the lowest.
+    /// Any of them may receive the instances placed at that count.
     private final Map<Integer, List<String>> rivals = new HashMap<>();
 
     PlacementForecast(ClusterImage image, String source, ServerRules rules) {
@@ -52,7 +52,8 @@ final class PlacementForecast {
                 rules);
     }
 
-    /// For new instances, which every server places in the group that was asked for.
+    /// Creates a forecast for new instances, which every server places in the requested cluster
+    /// group.
     static PlacementForecast ofCreation(
             ClusterImage image, List<MemberImage> candidates, ServerRules rules) {
         return new PlacementForecast(image, candidates, new Fit(true, true), rules);
@@ -69,7 +70,8 @@ final class PlacementForecast {
                 .forEach(operation -> loads.merge(operation.location(), 1, Integer::sum));
     }
 
-    /// The servers count an instance that is being created, even when its record is there already.
+    /// Returns whether the operation is creating an instance. Servers count it even if the
+    /// instance's database record exists already.
     private static boolean creates(Operation operation) {
         return operation.description().equals("Creating instance") && !operation.isFinished();
     }
@@ -98,7 +100,8 @@ final class PlacementForecast {
         return destination;
     }
 
-    /// At each pace one member is the lightest; only when they are all the same is it certain.
+    /// Finds the least loaded member for each possible number of double-counted arrivals. The
+    /// target is certain only if all results agree.
     private Destination byPace(List<String> fitting) {
         var possible =
                 paces().mapToObj(lingering -> lightest(fitting, lingering).getFirst())
@@ -114,8 +117,8 @@ final class PlacementForecast {
         return uncertain(fitting, equals, load(equals.getFirst()));
     }
 
-    /// How many of the newest arrivals may still be counted twice, the likeliest number first: the
-    /// last one has just ended when the next target is chosen, the one before it has not.
+    /// Returns the possible numbers of recent arrivals that are still counted twice. The likeliest,
+    /// one, comes first: only the last migration has just ended when the next target is chosen.
     private IntStream paces() {
         int most = Math.min(arrivals.size(), LINGERING);
         int likeliest = Math.min(most, 1);
@@ -124,7 +127,8 @@ final class PlacementForecast {
                 IntStream.rangeClosed(0, most).filter(pace -> pace != likeliest));
     }
 
-    /// The members with the fewest instances, in the server's order.
+    /// Returns the members with the fewest instances, in the server's order, counting the given
+    /// number of recent arrivals twice.
     private List<String> lightest(List<String> fitting, int lingering) {
         var newest = arrivals.stream().limit(lingering).toList();
         ToIntFunction<String> weight = name -> load(name) + Collections.frequency(newest, name);
@@ -144,8 +148,8 @@ final class PlacementForecast {
         return loads.getOrDefault(member, 0);
     }
 
-    /// Whether a member can take an instance in an evacuation. Restrictions of projects are not in
-    /// the image; Incus minds them from 7.2 on, LXD from 6.6.
+    /// Checks whether a member is an eligible target for an instance. Ignores project restrictions,
+    /// which evacuations respect from Incus 7.2 and LXD 6.6 on.
     record Fit(boolean honoursGroup, boolean reachesGroupOnly) {
         Fit(ServerRules rules) {
             this(rules.honoursGroup(), rules.reachesGroupOnly());
@@ -191,7 +195,7 @@ final class PlacementForecast {
                     : Optional.of(Obstruction.ARCHITECTURE);
         }
 
-        /// Which foreign instances a member's processor runs, as the servers see it.
+        /// The additional architectures that servers consider a member's processor able to run.
         static final class Architectures {
             private static final Map<String, List<String>> ALSO_RUNS =
                     Map.of(

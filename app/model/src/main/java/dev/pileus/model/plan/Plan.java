@@ -8,14 +8,14 @@ public sealed interface Plan permits EvacuationPlan, RestorePlan {
     /// The member that the change is about.
     String member();
 
-    /// What runs, in this order. Present for a plan that cannot run as well, to show what it would
-    /// have been.
+    /// Returns the requests in execution order. Also filled for a plan that cannot run, for
+    /// display.
     List<PlanStep> steps();
 
-    /// What the user should know before saying yes.
+    /// Returns the warnings to show before the user confirms the plan.
     List<Caution> cautions();
 
-    /// Why it cannot run; empty when it can.
+    /// Returns the reasons why the plan cannot run; empty if it can.
     List<Obstacle> obstacles();
 
     default boolean canRun() {

@@ -5,10 +5,10 @@ import java.nio.charset.StandardCharsets;
 
 /// One request of a plan.
 ///
-/// @param command the stock command that does the same, ready for a POSIX shell
+/// @param command the equivalent stock client command, quoted for a POSIX shell
 public record PlanStep(Sentence sentence, String command) {
 
-    /// What the step does, for the desktop to put into words.
+    /// The action of a step as data, from which the desktop builds a localised text.
     public sealed interface Sentence {
         String member();
 
@@ -17,7 +17,8 @@ public record PlanStep(Sentence sentence, String command) {
         record Restore(String member, RestoreMode mode) implements Sentence {}
     }
 
-    /// What begins it, such as `POST /1.0/cluster/members/m3/state`; the name is URL-encoded.
+    /// Returns the method and path of the step's request, such as `POST
+    /// /1.0/cluster/members/m3/state`; the member name is URL-encoded.
     public String request() {
         var name = URLEncoder.encode(sentence.member(), StandardCharsets.UTF_8);
         return "POST /1.0/cluster/members/" + name.replace("+", "%20") + "/state";

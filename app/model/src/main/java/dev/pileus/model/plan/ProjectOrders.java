@@ -6,15 +6,15 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
-/// The orders in which a server may go through instances: by the internal id of their project, then
-/// by name. `default` is always the first project; the ids of the others are not public, so each of
-/// them is tried in each place.
+/// Generates the orders in which a server may process instances: by the internal id of their
+/// project, then by name. `default` is always the first project; the API does not expose the ids of
+/// the others, so each of them is tried in each position.
 final class ProjectOrders {
     private static final String FIRST = "default";
 
     private ProjectOrders() {}
 
-    /// At least one; the first has the projects by name.
+    /// Returns at least one order; in the first, the other projects are sorted by name.
     static List<List<Instance>> of(List<Instance> instances) {
         var projects =
                 instances.stream()

@@ -3,21 +3,22 @@ package dev.pileus.model.plan;
 import dev.pileus.model.store.ClusterImage;
 import java.util.Optional;
 
-/// Whether the replicated database can go on, and how much it can lose.
+/// The quorum of the replicated database: whether it works, and how many failures it tolerates.
 ///
-/// @param online voters that answer
-/// @param voters all voters
-/// @param survives how many more voters may fail, one after the other without replacement
+/// @param online the number of voters that are online
+/// @param voters the number of all voters
+/// @param survives how many more voters may fail if none is replaced
 public record Quorum(State state, int online, int voters, int survives) {
     private static final String MAX_VOTERS = "cluster.max_voters";
     private static final int DEFAULT_MAX_VOTERS = 3;
 
+    /// Classifies a quorum by the number of failures that it tolerates.
     public enum State {
         /// Survives at least one more failure.
         SAFE,
-        /// Works, but survives none.
+        /// Works, but the next failure of a voter loses the quorum.
         NONE_TO_SPARE,
-        /// Nothing can be changed.
+        /// The quorum is lost, so nothing can be changed.
         LOST,
         /// The members could not be read.
         UNKNOWN,
@@ -25,13 +26,14 @@ public record Quorum(State state, int online, int voters, int survives) {
         STANDALONE
     }
 
+    /// Returns the current quorum of a cluster.
     public static Quorum of(ClusterImage image) {
         return QuorumReader.now(image);
     }
 
-    /// As it will be once the cluster has balanced its database roles.
+    /// Predicts the quorum after the cluster has rebalanced its database roles.
     ///
-    /// @param answering how many members there are then that answer
+    /// @param answering the number of members that are online then
     public static Quorum balanced(ClusterImage image, int answering) {
         int most = maxVoters(image);
         int voters = Math.clamp(answering, 1, most);
@@ -39,7 +41,7 @@ public record Quorum(State state, int online, int voters, int survives) {
         return counted(odd, odd);
     }
 
-    /// How many members vote at most: `cluster.max_voters`.
+    /// Returns `cluster.max_voters`, or its default of 3.
     public static int maxVoters(ClusterImage image) {
         try {
             return Math.max(
@@ -49,41 +51,42 @@ public record Quorum(State state, int online, int voters, int survives) {
         }
     }
 
-    /// How many voters must answer.
+    /// Returns the number of voters that a quorum needs.
     public int majority() {
         return voters / 2 + 1;
     }
 
-    /// Whether the database works.
+    /// Returns whether the database is known to have a quorum.
     public boolean holds() {
         return state == State.SAFE || state == State.NONE_TO_SPARE;
     }
 
-    /// How many more voters have to answer until the database works.
+    /// Returns how many more voters must come online to regain the quorum.
     public int missing() {
         return Math.max(0, voters / 2 + 1 - online);
     }
 
-    /// Of voters that somebody has counted.
+    /// Returns the quorum for the given numbers of online and total voters.
     public static Quorum counted(int online, int voters) {
         int spare = online - (voters / 2 + 1);
         var state = spare > 0 ? State.SAFE : spare == 0 ? State.NONE_TO_SPARE : State.LOST;
         return new Quorum(state, online, voters, Math.max(0, spare));
     }
 
-    /// How many instances, running or not, a member holds before and after.
+    /// The number of instances, running or not, on a member before and after a plan runs.
     public record MemberCount(String member, int before, int after) {
         public int change() {
             return after - before;
         }
     }
 
-    /// What an evacuation means for the database.
+    /// The predicted effect of an evacuation on the database quorum.
     ///
-    /// @param afterwards once the member is evacuated; same as now where evacuation leaves roles
-    ///   alone
-    /// @param ifDown when the member goes down after that, before anybody takes its place
-    /// @param promoted stand-by or spare that then becomes voter; empty when nobody can or needs to
+    /// @param afterwards the quorum once the member is evacuated; unchanged on servers whose
+    ///   evacuation keeps the database roles
+    /// @param ifDown the quorum if the member then goes down, before another member is promoted
+    /// @param promoted the stand-by or spare that then becomes a voter; empty if none is available
+    ///   or needed
     public record QuorumForecast(
             Quorum now,
             Quorum afterwards,

@@ -10,7 +10,7 @@ import dev.pileus.model.store.Trouble;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// Reads the database's condition from an image, now and after a member went.
+/// Computes the quorum from a cluster image, currently and after the loss of a member.
 final class QuorumReader {
     private QuorumReader() {}
 
@@ -27,7 +27,7 @@ final class QuorumReader {
         };
     }
 
-    /// What becomes of the database.
+    /// Predicts the quorum after a member is evacuated, and after it then goes down.
     ///
     /// @param handsOver whether an evacuation takes the member's database role away
     static QuorumForecast forecast(ClusterImage image, String name, boolean handsOver) {
@@ -58,7 +58,7 @@ final class QuorumReader {
                 .orElse(Leadership.UNKNOWN);
     }
 
-    /// The database of an evacuated member goes on working.
+    /// Counts the voters. Evacuated ones count as online, because their database keeps running.
     private static Quorum counted(ClusterImage image, Predicate<MemberImage> stays) {
         var voters = image.members().stream().filter(one -> one.member().isVoter()).toList();
         long online =

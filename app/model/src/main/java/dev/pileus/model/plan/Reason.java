@@ -1,36 +1,36 @@
 package dev.pileus.model.plan;
 
-/// Why an instance gets its action.
+/// Why an evacuation action was chosen for an instance.
 public sealed interface Reason {
-    /// The default rule: everything it has can move.
+    /// The default rule: all of the instance's devices can migrate.
     record Automatic() implements Reason {}
 
-    /// Its own `cluster.evacuate`, or that of a profile.
+    /// The `cluster.evacuate` key of the instance or of one of its profiles.
     ///
-    /// @param value as set, also when this server does not know it
+    /// @param value the configured value, even if this server does not support it
     record OwnSetting(String value) implements Reason {}
 
-    /// The mode of this request overrides what the instance says.
+    /// The mode of the request, which overrides the instance's setting.
     record RequestedMode(EvacuationMode mode) implements Reason {}
 
     /// A virtual machine with `migration.stateful`.
     record StatefulMigration() implements Reason {}
 
-    /// The default rule: a device ties it to the member.
+    /// The default rule: a device ties the instance to the member.
     ///
     /// @param device its name in the instance
     /// @param type of the device, e.g. `gpu`, `disk`, `nic`
-    /// @param tie what is meant, in detail
+    /// @param tie why the device cannot migrate
     record DeviceCannotMove(String device, String type, Tie tie) implements Reason {}
 
-    /// The default rule: it depends on a pool of which the console does not know whether it is
-    /// shared. The forecast takes it for local.
+    /// The default rule: a disk is on a pool that is not known to be either shared or local. The
+    /// action is chosen as for a local pool.
     record DiskMayMove(String device, String pool) implements Reason {}
 
     /// There is no other member in the cluster.
     record OnlyMember() implements Reason {}
 
-    /// What holds a device on its member.
+    /// Why a device cannot leave its member.
     enum Tie {
         /// Hardware or a host resource: GPU, USB, PCI, unix device, proxy, …
         HARDWARE,

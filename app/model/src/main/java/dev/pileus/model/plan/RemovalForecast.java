@@ -10,18 +10,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// What the removal of a member from its cluster means, foreseen from one image.
+/// The predicted effects of removing a member from its cluster, computed from one cluster image.
 ///
-/// @param answers false for a dead member: it can be removed by force only, and what lies on it is
-///   forgotten
-/// @param evacuation of what lives there, which comes first; empty when nothing has to leave
-/// @param staying instances that the evacuation would leave there: servers remove no member that
-///   holds any
-/// @param lost instances that go with a dead member
-/// @param isContact whether it is the member that answers this console
-/// @param successor takes over its vote; empty when it has none, or nobody can
-/// @param before the database's condition
-/// @param after the same, once the cluster has balanced its roles
+/// @param answers false for an offline member: it can only be removed by force, which drops the
+///   records of everything on it
+/// @param evacuation the evacuation that precedes the removal; empty if the member has no
+///   instances, is offline or is in maintenance
+/// @param staying instances that would remain on the member; servers refuse to remove a member that
+///   has any
+/// @param lost the instances of an offline member, which are lost with it
+/// @param isContact whether the console is connected to this member
+/// @param successor the member promoted to voter in its place; empty if it is not a voter or no
+///   member is eligible
+/// @param before the current quorum
+/// @param after the quorum once the cluster has rebalanced its database roles
 public record RemovalForecast(
         String member,
         boolean answers,
@@ -39,7 +41,7 @@ public record RemovalForecast(
         obstacles = List.copyOf(obstacles);
     }
 
-    /// Foresees it.
+    /// Predicts the effects of removing a member.
     ///
     /// @param remote name of this cluster in the stock client, empty when it has none
     public static RemovalForecast of(ClusterImage image, String member, String remote) {

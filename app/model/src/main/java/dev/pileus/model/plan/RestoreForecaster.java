@@ -40,7 +40,8 @@ record RestoreForecaster(
         return ProjectOrders.of(instances.toList()).getFirst();
     }
 
-    /// The mode of the evacuation is forgotten by now: only the instance's own action counts.
+    /// Predicts an instance's return from its own evacuation action, since servers do not remember
+    /// the mode of the evacuation.
     private ReturnForecast returning(Instance instance) {
         boolean up = instance.isRunning();
         var rule = new ActionRule(rules, image.definitions().pools());

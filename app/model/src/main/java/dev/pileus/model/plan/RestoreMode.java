@@ -1,6 +1,6 @@
 package dev.pileus.model.plan;
 
-/// What a restore request asks for (contract 11.3).
+/// The mode of a restore request (contract 11.3).
 public enum RestoreMode {
     /// Instances come back and start.
     EVERYTHING(""),
@@ -13,7 +13,7 @@ public enum RestoreMode {
         this.word = word;
     }
 
-    /// As on the wire.
+    /// Returns the mode's value in the API request.
     public String word() {
         return word;
     }

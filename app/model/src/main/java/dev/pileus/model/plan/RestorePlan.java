@@ -6,7 +6,7 @@ import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import java.util.List;
 
-/// What the restore of a member will do, foreseen from one image.
+/// The predicted effects of restoring a member, computed from one cluster image.
 ///
 /// @param returning instances that come back from other members, in the server's order
 /// @param starting instances on the member that start again
@@ -29,12 +29,12 @@ public record RestorePlan(
         obstacles = List.copyOf(obstacles);
     }
 
-    /// Without the name of a stock remote in the commands.
+    /// Computes a plan whose stock client commands name no remote.
     public static RestorePlan of(ClusterImage image, String member, RestoreMode mode) {
         return of(image, member, mode, "");
     }
 
-    /// With the commands for a cluster that the stock client knows by name.
+    /// Computes a plan whose stock client commands address the given remote.
     ///
     /// @param remote name of this cluster in the stock client, empty when it has none
     public static RestorePlan of(
@@ -43,14 +43,14 @@ public record RestorePlan(
         return new RestoreForecaster(image, member, mode, remote, rules).plan();
     }
 
-    /// The modes that a server offers, the default first.
+    /// Returns the restore modes that the server supports, the default first.
     public static List<RestoreMode> modesOf(ClusterImage image) {
         return ServerRules.of(image.server()).restoreModes();
     }
 
     /// An instance that a restore brings back.
     ///
-    /// @param from the member that holds it now
+    /// @param from the instance's current member
     /// @param meanwhile [UserImpact#RESTARTS], [UserImpact#STAYS_UP] or [UserImpact#WAS_STOPPED]
     public record ReturnForecast(
             String project, String instance, boolean running, String from, UserImpact meanwhile) {

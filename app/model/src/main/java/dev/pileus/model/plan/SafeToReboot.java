@@ -12,36 +12,37 @@ import dev.pileus.model.store.MemberImage;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Whether a member's host may be rebooted (the lamp of the inspector).
+/// Whether a member's host can be rebooted safely. The inspector shows it as a status indicator.
 ///
-/// @param grounds what speaks against it, or what will happen
-/// @param quorum the database, should the member go down
+/// @param grounds the reasons against a reboot, and its side effects
+/// @param quorum the effect on the database quorum if the member goes down
 public record SafeToReboot(Answer answer, List<Ground> grounds, QuorumForecast quorum) {
     public SafeToReboot {
         grounds = List.copyOf(grounds);
     }
 
+    /// When the host can be rebooted.
     public enum Answer {
         NOW,
         AFTER_EVACUATION,
-        /// Something is running that ends by itself.
+        /// After the operations that are running on the member have finished.
         WAIT,
         NO
     }
 
-    /// What speaks against a reboot, or happens with it.
+    /// A reason against a reboot, or a side effect of it.
     public sealed interface Ground {
         record RunningInstances(int count) implements Ground {}
 
-        /// Work that runs on the member.
+        /// An operation is running on the member.
         ///
-        /// @param description the server's own words, e.g. `Migrating instance`
+        /// @param description the server's description, e.g. `Migrating instance`
         record RunningOperation(String description) implements Ground {}
 
         /// The member is being evacuated or restored.
         record Underway() implements Ground {}
 
-        /// These stay on the member and are stopped by the evacuation.
+        /// These instances stay on the member and are stopped by the evacuation.
         record StoppedMeanwhile(List<InstanceKey> instances) implements Ground {
             public StoppedMeanwhile {
                 instances = List.copyOf(instances);
@@ -55,7 +56,7 @@ public record SafeToReboot(Answer answer, List<Ground> grounds, QuorumForecast q
             }
         }
 
-        /// An evacuation would not free the member of these: it fails, or leaves them running.
+        /// An evacuation would fail for these instances, or leave them running on the member.
         record EvacuationFails(List<InstanceKey> instances) implements Ground {
             public EvacuationFails {
                 instances = List.copyOf(instances);
@@ -64,20 +65,21 @@ public record SafeToReboot(Answer answer, List<Ground> grounds, QuorumForecast q
 
         record QuorumWouldBeLost() implements Ground {}
 
-        /// The database survives the reboot but nothing more during it.
+        /// The database keeps its quorum during the reboot, but tolerates no further failure.
         record NoVoterToSpare() implements Ground {}
 
         record QuorumUnknown() implements Ground {}
 
-        /// The database's leader is there; it hands over at an orderly stop.
+        /// The member is the database leader, and transfers the leadership on a clean shutdown.
         record LeadershipMoves() implements Ground {}
 
         record MemberOffline() implements Ground {}
 
-        /// The whole cluster is away meanwhile.
+        /// The cluster has no other member, so it is unavailable during the reboot.
         record OnlyMember() implements Ground {}
     }
 
+    /// Assesses a reboot of the named member. The answer is `NO` if it is offline or unknown.
     public static SafeToReboot of(ClusterImage image, String member) {
         return RebootReader.read(image, member);
     }
@@ -112,9 +114,9 @@ public record SafeToReboot(Answer answer, List<Ground> grounds, QuorumForecast q
             return answer(instances(grounds), grounds);
         }
 
-        /// An orderly stop hands the database's role over only where several voters are (seen on
-        /// Incus 6.0.4: of two members the stand-by does not take over), so it must survive without
-        /// the member.
+        /// Checks that the quorum holds without the member. A clean shutdown transfers the database
+        /// role only if there are several voters (seen on Incus 6.0.4: of two members the stand-by
+        /// does not take over).
         private Answer database(List<Ground> grounds) {
             if (image.members().size() == 1) {
                 grounds.add(new Ground.OnlyMember());

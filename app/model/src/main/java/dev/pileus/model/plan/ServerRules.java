@@ -5,21 +5,22 @@ import dev.pileus.api.Server;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What differs between servers in evacuation and restore. Told apart by API extensions, never by
-/// version; where a change came without an extension of its own, a neighbour from the same release
-/// stands in for it.
+/// The differences between servers in evacuation and restore. They are detected by API extensions,
+/// never by version; a change without an extension of its own is detected by another extension of
+/// the same release.
 ///
-/// @param honoursGroup targets keep to the group that an instance was placed by
-/// @param reachesGroupOnly members that take instances by group only are targets for what was
-///   placed by such a group
-/// @param startsStopped instances that were stopped start on their new member when they are set to
-///   start by themselves
-/// @param guardsVoters refuses to lose a needed voter, hands database roles over first, and allows
-///   one evacuation at a time (LXD 6.9)
+/// @param honoursGroup targets are limited to the cluster group that an instance was placed in
+/// @param reachesGroupOnly members with `scheduler.instance=group` are eligible for instances that
+///   were placed in one of their groups
+/// @param startsStopped stopped instances are started on their new member if they are set to start
+///   automatically
+/// @param guardsVoters refuses to evacuate a needed voter, transfers database roles first, and
+///   allows one evacuation at a time (LXD 6.9)
 /// @param stopsWhenSingle the only member of a cluster stops its instances
-/// @param movesSpecialDisks disks that the server makes itself, such as cloud-init's, can move
-/// @param deletesEphemeral stops ephemeral instances as everybody does, and so deletes them
-/// @param fallsOverHostDisks the daemon crashes when it asks whether a disk without a pool can move
+/// @param movesSpecialDisks disks that the server generates, such as cloud-init's, can migrate
+/// @param deletesEphemeral stops ephemeral instances like any other, which deletes them
+/// @param fallsOverHostDisks the daemon crashes when it checks whether a disk without a pool can
+///   migrate
 record ServerRules(
         NoTargetRule noTarget,
         boolean honoursGroup,
@@ -53,19 +54,21 @@ record ServerRules(
                 restoreModes(server));
     }
 
-    /// Incus began to sort the candidates, instead of looking for the smallest, when it began to
-    /// fail without any.
+    /// Returns whether the server sorts the candidate members instead of scanning for the least
+    /// loaded. Incus introduced this together with failing when there is no candidate.
     boolean sortsCandidates() {
         return noTarget != NoTargetRule.SKIPS;
     }
 
-    /// Incus handles instances in a pool of tasks, however small: the failure of one does not keep
-    /// the others from beginning, they only cannot move any more (seen on 6.0.4).
+    /// Returns whether the remaining instances are still processed after one has failed. Incus runs
+    /// them in a task pool, however small: they still begin, but can no longer migrate (seen on
+    /// 6.0.4).
     boolean goesOnAfterFailure() {
         return noTarget != NoTargetRule.SKIPS;
     }
 
-    /// Failing came with Incus 6.7 and 6.0.3, stopping in place shortly after 7.3.
+    /// Returns the rule for instances without a target. Incus fails from 6.7 and 6.0.3 on, and
+    /// stops them in place from shortly after 7.3.
     private static NoTargetRule noTarget(Server server) {
         return switch (server.product()) {
             case LXD -> NoTargetRule.SKIPS;
@@ -87,7 +90,8 @@ record ServerRules(
         };
     }
 
-    /// Mended in LXD 6.8, Incus 6.3 and 6.0.2. Seen on LXD 5.0.2.
+    /// Detects the crash on disks without a pool. Fixed in LXD 6.8, Incus 6.3 and 6.0.2. Seen on
+    /// LXD 5.0.2.
     private static boolean fallsOverHostDisks(Server server) {
         return switch (server.product()) {
             case LXD -> !server.has("clustering_control_plane");
@@ -114,7 +118,8 @@ record ServerRules(
         return modes;
     }
 
-    /// Incus learned to skip without an extension, together with its two new statuses.
+    /// Returns the supported restore modes. Incus added the skip mode without an extension of its
+    /// own, together with the statuses Evacuating and Restoring.
     private static List<RestoreMode> restoreModes(Server server) {
         boolean skips =
                 server.has("clustering_restore_skip_mode")
@@ -124,16 +129,16 @@ record ServerRules(
                 : List.of(RestoreMode.EVERYTHING);
     }
 
-    /// What this server does with an instance that has nowhere to go (contract 11.2,
+    /// How a server handles an instance without an eligible target (contract 11.2,
     /// API-DIFFERENCES).
     public enum NoTargetRule {
         /// Incus 6.0.3 to 7.3: the operation fails, the member goes back to Online, and what was
         /// stopped on the way stays stopped.
         FAILS,
-        /// LXD and older Incus: goes on. What had to be stopped is left stopped, a live one left
-        /// running.
+        /// LXD and older Incus: skips the instance and continues. One that was stopped for a cold
+        /// migration stays stopped; one that was to migrate live keeps running.
         SKIPS,
-        /// Newest Incus: stops it in place and goes on.
+        /// Newest Incus: stops the instance in place and continues.
         STOPS_IN_PLACE
     }
 }

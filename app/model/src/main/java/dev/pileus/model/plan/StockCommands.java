@@ -6,11 +6,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The commands of the stock clients that do the same as a request.
+/// Builds the stock client commands that are equivalent to API requests, quoted for a POSIX shell.
 ///
 /// @param remote the cluster's name in the stock client, empty when it has none
 public record StockCommands(Product product, String remote) {
-    /// What no POSIX shell treats specially.
+    /// Matches words that need no quoting in a POSIX shell.
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./:@%+=,-]+");
 
     String evacuate(String member, EvacuationMode mode) {
@@ -27,7 +27,7 @@ public record StockCommands(Product product, String remote) {
                 : cluster(verb, member, "--action=" + action);
     }
 
-    /// `incus cluster VERBS REMOTE:NAME MORE...`.
+    /// Returns `incus cluster VERBS REMOTE:NAME MORE...`.
     ///
     /// @param verbs such as `remove` or `group assign`
     public String cluster(String verbs, String name, String... more) {
@@ -40,10 +40,10 @@ public record StockCommands(Product product, String remote) {
                         .flatMap(words -> words));
     }
 
-    /// `incus VERBS REMOTE:NAME MORE... --project PROJECT`.
+    /// Returns `incus VERBS REMOTE:NAME MORE... --project PROJECT`.
     ///
     /// @param verbs such as `storage create`
-    /// @param project empty for what belongs to none
+    /// @param project empty for entities that belong to no project
     public String of(String verbs, String name, String project, String... more) {
         return line(
                 Stream.of(
@@ -54,7 +54,7 @@ public record StockCommands(Product product, String remote) {
                         .flatMap(words -> words));
     }
 
-    /// `incus image import FILE... REMOTE:`.
+    /// Returns `incus image import FILE... REMOTE:`.
     public String importImage(String project, String... words) {
         return line(
                 Stream.of(
@@ -65,8 +65,8 @@ public record StockCommands(Product product, String remote) {
                         .flatMap(all -> all));
     }
 
-    /// `incus image copy images:NAME REMOTE: MORE...`, for the public server that the stock client
-    /// knows as `images`.
+    /// Returns `incus image copy images:NAME REMOTE: MORE...`, after a comment line that names the
+    /// public server which the stock client knows as `images`.
     public String copyImage(String server, String name, String project, String... more) {
         return "# images: "
                 + server
@@ -80,7 +80,7 @@ public record StockCommands(Product product, String remote) {
                                 .flatMap(words -> words));
     }
 
-    /// `incus cluster update-certificate REMOTE: CERTIFICATE KEY`.
+    /// Returns `incus cluster update-certificate REMOTE: CERTIFICATE KEY`.
     public String updateCertificate(String... files) {
         return line(
                 Stream.of(
@@ -90,7 +90,7 @@ public record StockCommands(Product product, String remote) {
                         .flatMap(words -> words));
     }
 
-    /// `incus move REMOTE:NAME --target MEMBER`.
+    /// Returns `incus move REMOTE:NAME --target MEMBER`.
     public String move(InstanceKey instance, String member) {
         return line(
                 Stream.concat(
@@ -98,7 +98,7 @@ public record StockCommands(Product product, String remote) {
                         project(instance.project())));
     }
 
-    /// `incus storage volume move REMOTE:POOL/NAME REMOTE:POOL/NAME --target FROM
+    /// Returns `incus storage volume move REMOTE:POOL/NAME REMOTE:POOL/NAME --target FROM
     /// --destination-target TO`.
     public String moveVolume(VolumeMove move, String member) {
         var place = named(move.title());
@@ -123,7 +123,8 @@ public record StockCommands(Product product, String remote) {
                 : Stream.of("--project", name);
     }
 
-    /// A name with the cluster that it is in, for what stands after the first name.
+    /// Prefixes a name with the remote, if there is one. Needed for further names in a command,
+    /// since only the first is prefixed automatically.
     public String named(String name) {
         return remote.isEmpty() ? name : remote + ":" + name;
     }

@@ -6,8 +6,8 @@ import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
 import java.util.List;
 
-/// Evacuations and restores that run right now. Older servers show the member as Evacuated all the
-/// while, so the operations tell (contract 23, client 6).
+/// Detects evacuations and restores in progress. Checks the operations too, because older servers
+/// report the member as Evacuated throughout (contract 23, client 6).
 final class Underway {
     private static final String EVACUATING = "Evacuating cluster member";
     private static final String RESTORING = "Restoring cluster member";
@@ -23,7 +23,7 @@ final class Underway {
                                         || one.description().equals(RESTORING));
     }
 
-    /// Members that are being evacuated.
+    /// Returns the names of the members that are being evacuated.
     static List<String> evacuating(ClusterImage image) {
         return image.members().stream()
                 .filter(member ->
@@ -34,7 +34,8 @@ final class Underway {
                 .toList();
     }
 
-    /// Work that runs on a member and does not end by a client's wish only (tokens do).
+    /// Returns the unfinished operations on a member, except token operations, which wait for a
+    /// client.
     static List<Operation> operations(ClusterImage image, String member) {
         return image.operations().stream()
                 .filter(operation -> operation.location().equals(member))

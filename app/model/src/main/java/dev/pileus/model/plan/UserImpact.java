@@ -1,20 +1,20 @@
 package dev.pileus.model.plan;
 
-/// What the users of an instance notice.
+/// The effect of an evacuation or restore on an instance's availability.
 public enum UserImpact {
     STAYS_UP,
     RESTARTS,
     STOPPED_UNTIL_RESTORE,
-    /// It was stopped and stays so.
+    /// The instance was stopped before and stays stopped.
     WAS_STOPPED,
-    /// It was stopped, but the server starts it on its new member (`boot.autostart`, or it ran
-    /// last).
+    /// The instance was stopped, but the server starts it on its new member (`boot.autostart`, or
+    /// its last power state was running).
     STARTS_THERE,
-    /// It goes on running on the member, evacuated or not.
+    /// The instance keeps running on the member, whether or not the evacuation succeeds.
     LEFT_RUNNING,
-    /// The server stops it, gives up, and does not start it again: somebody must.
+    /// The server stops the instance, then the evacuation fails. It must be started manually.
     STOPPED_BY_FAILURE,
-    /// It is ephemeral, and has to stop.
+    /// The instance is ephemeral and has to stop, which deletes it.
     DELETED,
     NOT_PREDICTABLE
 }

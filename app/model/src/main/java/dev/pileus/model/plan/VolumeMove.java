@@ -13,11 +13,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// What becomes of a custom volume whose member is to be removed: servers remove no member that
-/// holds any.
+/// The planned move of a custom volume off a member that is to be removed: servers refuse to remove
+/// a member that has any.
 ///
-/// @param target the member that gets it; empty when it stays: something uses it, no other member
-///   can take it, or the server copies no volumes between members (LXD 5.0)
+/// @param target the destination member; empty if the volume is in use or is a bucket, no member is
+///   eligible, or the server cannot copy volumes between members (LXD 5.0)
 public record VolumeMove(String pool, StorageVolume volume, Optional<String> target) {
     private static final String COPIES_BETWEEN_MEMBERS = "cluster_internal_custom_volume_copy";
 
@@ -26,7 +26,8 @@ public record VolumeMove(String pool, StorageVolume volume, Optional<String> tar
         return server.has(COPIES_BETWEEN_MEMBERS);
     }
 
-    /// Spreads the volumes of one member over the members with the fewest instances.
+    /// Spreads the volumes of one member evenly over the other online members, preferring those
+    /// with the fewest instances.
     ///
     /// @param pools the volumes of all members, by the name of their pool
     public static List<VolumeMove> of(
@@ -44,8 +45,10 @@ public record VolumeMove(String pool, StorageVolume volume, Optional<String> tar
         return List.copyOf(moves);
     }
 
-    /// @param volumes of the same pool
-    /// @param moves that are decided already
+    /// Chooses the destination member for a volume; empty if it cannot move.
+    ///
+    /// @param volumes all volumes of the same pool
+    /// @param moves the moves planned so far
     private static Optional<String> taker(
             ClusterImage image,
             StorageVolume volume,
@@ -71,7 +74,8 @@ public record VolumeMove(String pool, StorageVolume volume, Optional<String> tar
         return moves.stream().filter(move -> move.target().equals(Optional.of(member))).count();
     }
 
-    /// Each member may hold another volume of the same name.
+    /// Returns the members that have a volume of the same name and project, since names are unique
+    /// per member only.
     private static Set<String> holders(StorageVolume wanted, List<StorageVolume> volumes) {
         return volumes.stream()
                 .filter(volume -> volume.name().equals(wanted.name()))
@@ -80,7 +84,7 @@ public record VolumeMove(String pool, StorageVolume volume, Optional<String> tar
                 .collect(Collectors.toSet());
     }
 
-    /// As the stock clients write it.
+    /// Returns `POOL/NAME`, as the stock clients write it.
     public String title() {
         return pool + "/" + volume.name();
     }

@@ -9,10 +9,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// Whether the database can spare a voter: the others must still be a majority, or one of them can
-/// take its place. LXD 6.9 refuses evacuations by this rule; here it serves for all servers.
+/// Checks whether the database can spare a voter: the other voters must still be a majority, or
+/// another member must be eligible for promotion. LXD 6.9 refuses evacuations by this rule; the
+/// console applies it to all servers.
 record VoterGuard(ClusterImage image, String member) {
-    /// From so many members with the role on, only they may hold the database.
+    /// Once this many members have the control-plane role, only they may hold database roles.
     private static final int CONTROL_PLANE = 3;
 
     boolean canSpare() {
@@ -36,8 +37,8 @@ record VoterGuard(ClusterImage image, String member) {
         return online - 1 >= neededAfterwards || replaceable;
     }
 
-    /// Who would be promoted in the member's place: a stand-by before a spare, the same failure
-    /// domain before another.
+    /// Returns the member that would be promoted instead: a stand-by before a spare, then the same
+    /// failure domain before another.
     Optional<MemberImage> successor() {
         var domain = image.member(member).map(one -> one.member().failureDomain()).orElse("");
         return successors().stream()

@@ -1,5 +1,5 @@
-/// What a change will do before it runs: pure computation over a cluster image, as typed data that
-/// the desktop puts into words.
+/// Predicts the effects of a change before it runs: pure computation over a cluster image, with
+/// typed results that the desktop localises.
 @NullMarked
 package dev.pileus.model.plan;
 
