@@ -3,17 +3,18 @@ package dev.pileus.model.repair;
 import dev.pileus.api.Product;
 import java.util.regex.Pattern;
 
-/// What is typed on a member to look at its database and to repair it.
+/// Builds the shell commands that inspect and repair the database on a member.
 ///
 /// @param admin the program with the low-level commands, e.g. `incus admin`
-/// @param stateDirectory where the member keeps its database
-/// @param stop stops the daemon, and waits until it has stopped
-/// @param start starts it again, without waiting until it is ready: a member alone may never be
+/// @param stateDirectory the directory that contains the member's database
+/// @param stop the command that stops the daemon and waits until it has stopped
+/// @param start the command that starts the daemon without waiting for readiness, which a member
+///   without a quorum may never reach
 public record AdminCommands(
         Product product, String admin, String stateDirectory, String stop, String start) {
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./:@%+=,-]+");
 
-    /// As the packages of each product have it.
+    /// Returns the commands and the state directory of the product's standard package.
     public static AdminCommands usual(Product product) {
         return switch (product) {
             case INCUS, UNKNOWN ->
@@ -40,25 +41,26 @@ public record AdminCommands(
         };
     }
 
+    /// Returns a copy that uses another state directory.
     public AdminCommands in(String directory) {
         return new AdminCommands(product, admin, directory, stop, start);
     }
 
-    /// Writes who holds the database, as YAML.
+    /// Returns the command that prints the database members as YAML.
     public String show() {
         return cluster("show");
     }
 
-    /// Keeps a copy of the database of a member that is stopped, and reads it again. A copy that is
-    /// there stays as it is: after a repair that has failed halfway, it is the good one.
+    /// Returns the command that archives the database of a stopped member and verifies the archive.
+    /// It keeps an existing archive: after a repair has failed halfway, that is the intact one.
     ///
-    /// @param name of the copy, beside the database
+    /// @param name the file name of the archive, in the state directory
     public String backUp(String name) {
         return backUp(name, "");
     }
 
-    /// The same while the member runs: Raft may write meanwhile, which `tar` tells by the exit
-    /// status 1.
+    /// Returns the backup command for a running member. It tolerates the exit status 1 of `tar`,
+    /// which means that Raft wrote to a file meanwhile.
     public String backUpRunning(String name) {
         return backUp(name, " || [ $? -eq 1 ]");
     }
@@ -73,30 +75,32 @@ public record AdminCommands(
                 .formatted(quoted(stateDirectory), quoted(name), orElse);
     }
 
-    /// Makes the member the only one with the database.
+    /// Returns the command that makes this member the only database member.
     public String recover() {
         return confirmed(cluster("recover-from-quorum-loss"));
     }
 
-    /// Forgets a member of the database that the cluster does not know.
+    /// Returns the command that removes a Raft node that is no longer a cluster member.
     public String removeRaftNode(String address) {
         return confirmed(cluster("remove-raft-node " + quoted(address)));
     }
 
-    /// Opens the list of the members in an editor, to give them other addresses; the same on each
-    /// of them, while all are stopped.
+    /// Returns the command that opens the member list in an editor, to change addresses. The same
+    /// edit must be made on every member, while all are stopped.
     public String edit() {
         return cluster("edit");
     }
 
-    /// Gives the members other addresses; the same on each of them, while all are stopped.
+    /// Returns the command that replaces the member list, to change addresses. It must run on every
+    /// member, while all are stopped.
     ///
-    /// @param members as [RaftMembers#moved] tells them
+    /// @param members the YAML returned by [RaftMembers#moved]
     public String edit(String members) {
         return "printf %%s %s | %s".formatted(quoted(members), cluster("edit"));
     }
 
-    /// The stock client keeps `-q` for itself, and its daemon asks all the same.
+    /// Answers the confirmation prompt on standard input: the stock client consumes `-q` instead of
+    /// passing it to the daemon, which still prompts.
     private static String confirmed(String command) {
         return "echo yes | " + command;
     }
@@ -110,7 +114,7 @@ public record AdminCommands(
         };
     }
 
-    /// As one word for a POSIX shell.
+    /// Quotes a string as one word for a POSIX shell.
     static String quoted(String word) {
         return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
     }

@@ -17,16 +17,17 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
-/// Who answers, as this computer finds it: without a quorum the cluster cannot say.
+/// Probes from this computer which members are reachable, since a cluster without a quorum cannot
+/// report it.
 public final class AnsweringMembers {
     private static final Timeouts SHORT =
             new Timeouts(Duration.ofSeconds(2), Duration.ofSeconds(3), Duration.ofSeconds(4));
 
     private AnsweringMembers() {}
 
-    /// Asks all members at once; blocks for some seconds at most.
+    /// Probes all members concurrently; blocks for a few seconds at most.
     ///
-    /// @return what those that answer show for their certificate, by name
+    /// @return the certificate fingerprint of each reachable member, by name
     public static Map<String, Fingerprint> of(List<DatabaseMember> members) {
         return members.stream()
                 .gather(
@@ -41,19 +42,19 @@ public final class AnsweringMembers {
                                 Map.Entry::getKey, Map.Entry::getValue, (first, last) -> last));
     }
 
-    /// Whether the database can work, by the voters that answer.
+    /// Returns the quorum, counting the reachable voters as online.
     ///
-    /// @param present what [#of] has found
+    /// @param present the result of [#of]
     public static Quorum quorum(List<DatabaseMember> members, Map<String, Fingerprint> present) {
         var voters = members.stream().filter(DatabaseMember::isVoter).toList();
         long online = voters.stream().filter(one -> present.containsKey(one.name())).count();
         return Quorum.counted((int) online, voters.size());
     }
 
-    /// Whether a member shows another certificate than most of those that answer: it was away when
-    /// the cluster's was replaced.
+    /// Returns whether more reachable members present another certificate than this one, which
+    /// indicates a member that missed the replacement of the cluster certificate.
     ///
-    /// @param present what [#of] has found
+    /// @param present the result of [#of]
     public static boolean isOld(Fingerprint certificate, Map<String, Fingerprint> present) {
         var shown = present.values();
         return shown.stream()
@@ -73,22 +74,22 @@ public final class AnsweringMembers {
 
     /// A member of a cluster whose database may not work.
     ///
-    /// @param url where it answers if it does
+    /// @param url the member's API address
     /// @param role in the database: `voter`, `stand-by`, or anything else
-    /// @param silentSince when the cluster has said so
+    /// @param silentSince since when the member is offline, if the cluster has reported it
     public record DatabaseMember(
             String name, String url, String role, Optional<Instant> silentSince) {
         private static final String VOTER = "voter";
 
-        /// As the cluster has told them; else, when it has not answered at all, as one member's
-        /// disk has them.
+        /// Returns the members of the cluster image or, if it has none because the cluster never
+        /// responded, those of the Raft configuration read from one member's disk.
         public static List<DatabaseMember> of(ClusterImage image, RaftMembers raft) {
             return image.members().isEmpty()
                     ? raft.holders().stream().map(DatabaseMember::of).toList()
                     : image.members().stream().map(DatabaseMember::of).toList();
         }
 
-        /// As a member's disk has it.
+        /// Converts an entry of a member's Raft configuration.
         public static DatabaseMember of(RaftMembers.Holder holder) {
             return new DatabaseMember(
                     holder.name(), "https://" + holder.address(), holder.role(), Optional.empty());

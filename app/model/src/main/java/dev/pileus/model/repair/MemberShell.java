@@ -5,15 +5,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Runs commands where a member is.
+/// Runs shell commands as root on a member's host, locally or over SSH.
 ///
 /// @param host as the system's `ssh` takes it, options included, e.g. `-p 2222 admin@10.0.1.11`;
 ///   empty: this computer
 public record MemberShell(String host) {
-    /// What `ssh` ends with when it does not get as far as the command.
+    /// The exit code of `ssh` when it fails before running the command.
     static final int NO_CONNECTION = 255;
 
-    /// Nobody is there to type a password. A computer that is lost ends the command after 15 s.
+    /// Disables password prompts, which cannot be answered, and aborts after 15 s without a
+    /// response from the host.
     private static final List<String> OPTIONS =
             List.of(
                     "BatchMode=yes",
@@ -23,14 +24,14 @@ public record MemberShell(String host) {
 
     /// How a command ended.
     ///
-    /// @param output everything that it wrote
+    /// @param output standard output and standard error, combined
     public record Result(int exitCode, String output) {
         public boolean isDone() {
             return exitCode == 0;
         }
     }
 
-    /// Reaches another computer by the same user and options.
+    /// Returns a shell for another host, with the same user and options.
     public MemberShell at(String computer) {
         return new MemberShell(host.strip().replaceFirst("[^\\s@]+$", computer));
     }
@@ -39,21 +40,23 @@ public record MemberShell(String host) {
         return !host.isEmpty();
     }
 
-    /// Whether the command itself was never run.
+    /// Returns whether SSH failed (exit code 255) rather than the command.
     public boolean hasNoConnection(Result result) {
         return isRemote() && result.exitCode() == NO_CONNECTION;
     }
 
-    /// Only root can read a member's database; others need `sudo` without a password.
+    /// Wraps a command to run as root, since only root can read a member's database. Other users
+    /// need `sudo` without a password.
     static String asRoot(String command) {
         return "if [ \"$(id -u)\" = 0 ]; then %1$s\nelse sudo -n sh -c %2$s; fi"
                 .formatted(command, AdminCommands.quoted(command));
     }
 
-    /// Blocks until the command has ended, which root carries out. It gets no input: whoever asks
-    /// for a password, is told none.
+    /// Runs a command as root and blocks until it has ended. Standard input is closed, so a
+    /// password prompt fails. Uses the built-in SSH client if `ssh` cannot be started.
     ///
     /// @param command for a POSIX shell
+    /// @throws IOException if the local shell cannot be started, or the output cannot be read
     public Result run(String command) throws IOException, InterruptedException {
         var words = new ArrayList<String>();
         if (isRemote()) {

@@ -18,13 +18,13 @@ import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 import org.yaml.snakeyaml.error.YAMLException;
 
-/// Who holds the database, as one member knows it from its own disk.
+/// The Raft configuration of the database, as stored on one member's disk.
 ///
-/// @param newest the newest entry of that member's copy, in the server's words; empty when it does
-///   not tell
-/// @param list of the members, as the server has written it
+/// @param newest the latest log entry or dqlite segment ID on that member, as the server prints it;
+///   empty if not reported
+/// @param list the member list as the server's original YAML
 public record RaftMembers(List<Holder> holders, String newest, String list) {
-    /// Nothing was looked at.
+    /// The value before any member's configuration was read.
     public static final RaftMembers UNKNOWN = new RaftMembers(List.of(), "", "");
 
     private static final Pattern NEWEST =
@@ -37,22 +37,22 @@ public record RaftMembers(List<Holder> holders, String newest, String list) {
         holders = List.copyOf(holders);
     }
 
-    /// One of them.
+    /// One node of the Raft configuration.
     ///
     /// @param address `host:port`
     /// @param role `voter`, `stand-by` or `spare`
     public record Holder(String name, String address, String role) {}
 
-    /// Reads what [AdminCommands#show()] has written.
+    /// Parses the output of the command [AdminCommands#show()].
     ///
-    /// @throws IllegalArgumentException when it is no such text
+    /// @throws IllegalArgumentException if the text contains no valid member list
     public static RaftMembers parse(String text) {
         var begin = BEGIN.matcher(text);
         return read(begin.find() ? text.substring(begin.start()) : text, text);
     }
 
-    /// @param list of the members
-    /// @param text with what `ssh` and the server have said before
+    /// @param list the YAML of the member list
+    /// @param text the whole output, including what `ssh` and the server printed before the list
     private static RaftMembers read(String list, String text) {
         try {
             var yaml = new Yaml(new SafeConstructor(new LoaderOptions())).<Object>load(list);
@@ -77,7 +77,7 @@ public record RaftMembers(List<Holder> holders, String newest, String list) {
         throw new IllegalArgumentException(text);
     }
 
-    /// The list with other addresses, for [AdminCommands#edit(String)].
+    /// Returns the YAML member list with the addresses replaced, for [AdminCommands#edit(String)].
     ///
     /// @param addresses `host:port` by the member's name
     public String moved(Map<String, String> addresses) {
@@ -96,16 +96,17 @@ public record RaftMembers(List<Holder> holders, String newest, String list) {
                                         + present.getOrDefault(found.group(2), found.group(2))));
     }
 
-    /// Those that the cluster does not know.
+    /// Returns the Raft nodes that are not cluster members.
     ///
-    /// @param known names; none: nobody has told them yet
+    /// @param known the names of the cluster members; if empty, they were not read yet and the
+    ///   result is empty
     public List<Holder> leftovers(List<String> known) {
         return known.isEmpty()
                 ? List.of()
                 : holders.stream().filter(holder -> !known.contains(holder.name())).toList();
     }
 
-    /// The member that was reached by a name or address; that name where none has its address.
+    /// Returns the name of the member whose address has this host, or the host itself if none has.
     public String nameOf(String host) {
         return holders.stream()
                 .filter(holder -> holder.address().startsWith(host + ":"))
@@ -114,8 +115,8 @@ public record RaftMembers(List<Holder> holders, String newest, String list) {
                 .orElse(host);
     }
 
-    /// The member on this computer: called like the computer or its directory, else one with an
-    /// address of this computer.
+    /// Returns the name of the member on this computer: the one named like the host or the state
+    /// directory, else one with a local address. Falls back to the host name.
     public String nameHere(Path directory) {
         var names = List.of(hostName(), String.valueOf(directory.getFileName()));
         return Stream.<Predicate<Holder>>of(

@@ -17,8 +17,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/// What `ssh` does for [MemberShell], on computers without it: with the user's own configuration,
-/// keys, agent and known hosts.
+/// A built-in SSH client for [MemberShell] on computers without `ssh`. Uses the user's SSH
+/// configuration, keys, agent and known hosts.
 public final class SshClient {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
@@ -32,9 +32,10 @@ public final class SshClient {
 
     private SshClient() {}
 
-    /// Runs a command; what keeps it from being run is told as `ssh` would, by the code 255.
+    /// Runs a command and blocks until it has ended. Reports connection failures as `ssh` does, by
+    /// the exit code 255.
     ///
-    /// @param host as `ssh` takes it; of its options `-F`, `-i`, `-l` and `-p`
+    /// @param host as `ssh` takes it; only the options `-F`, `-i`, `-l` and `-p` are supported
     public static MemberShell.Result run(String host, String command) throws IOException {
         var client = new SshClient();
         try {
@@ -91,7 +92,7 @@ public final class SshClient {
         if (port > 0) {
             session.setPort(port);
         }
-        // nobody is there to type a password
+        // a password prompt cannot be answered
         session.setConfig("PreferredAuthentications", "publickey");
         session.setServerAliveInterval((int) TIMEOUT.toMillis() / 2);
         session.setServerAliveCountMax(3);
@@ -110,7 +111,7 @@ public final class SshClient {
         channel.connect((int) TIMEOUT.toMillis());
         input.transferTo(output);
         while (!channel.isClosed() && Pause.of(POLL_INTERVAL)) {
-            // its exit code comes after its last word
+            // the exit code arrives after the end of the output
         }
         channel.disconnect();
         return new MemberShell.Result(
