@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// The program that runs sandboxes: the door `pileus`, which tells the console where it is by the
-/// system property `pileus.door`. The members outlive the console; `./pileus sandbox down` stops
-/// them.
+/// Manages sandboxes through the launcher script `pileus`, which passes its path to the console in
+/// the system property `pileus.door`. The members outlive the console; `./pileus sandbox down`
+/// stops them.
 public final class SandboxProgram {
     private static final String DOOR = "pileus.door";
 
@@ -26,7 +26,7 @@ public final class SandboxProgram {
         this.door = door;
     }
 
-    /// Empty where the console was not started through the door.
+    /// Returns the launcher that started this console; empty if it was started another way.
     public static Optional<SandboxProgram> ofThisConsole() {
         return Optional.ofNullable(System.getProperty(DOOR)).map(SandboxProgram::at);
     }
@@ -35,7 +35,7 @@ public final class SandboxProgram {
         return new SandboxProgram(door);
     }
 
-    /// The folder of the sandbox that a server belongs to, if it belongs to one.
+    /// Returns the directory of the sandbox that a server belongs to; empty if it belongs to none.
     public static Optional<Path> folder(Endpoint server) {
         return server instanceof Endpoint.Unix(var socket)
                 ? Optional.ofNullable(socket.toAbsolutePath().getParent())
@@ -44,14 +44,15 @@ public final class SandboxProgram {
                 : Optional.empty();
     }
 
-    /// A server that stands alone.
+    /// A standalone server that was added to the sandbox and has not joined yet.
     ///
-    /// @param address at which others reach it
+    /// @param address the address at which other servers reach it
     public record Newcomer(Path socket, String address) {}
 
-    /// Starts one more server on this computer; blocks until it answers.
+    /// Starts one more standalone server on this computer; blocks until it responds.
     ///
-    /// @param folder of the sandbox
+    /// @param folder the sandbox's directory
+    /// @throws SandboxException if the launcher fails or its output is not understood
     public Newcomer addServer(Path folder)
             throws SandboxException, IOException, InterruptedException {
         var answer = run(step -> {}, "add", "--dir", folder.toString());
@@ -62,10 +63,11 @@ public final class SandboxProgram {
         return new Newcomer(socket(lines.getFirst()), lines.getLast());
     }
 
-    /// Starts the sandbox or finds it running; blocks until its cluster stands.
+    /// Starts the sandbox unless it is running; blocks until its cluster is formed.
     ///
-    /// @param progress is told each step, in the program's words
+    /// @param progress receives each progress line that the launcher prints
     /// @return the first member's unix socket
+    /// @throws SandboxException if the launcher fails or its output is not understood
     public Path up(Consumer<String> progress)
             throws SandboxException, IOException, InterruptedException {
         return socket(run(progress, "up", "--print-socket"));
@@ -86,7 +88,7 @@ public final class SandboxProgram {
             }
             return answer.strip();
         } finally {
-            // when the user has not waited: the program only, its members stay as they are
+            // after a cancellation, this ends only the launcher; started members keep running
             process.destroy();
         }
     }
@@ -99,7 +101,8 @@ public final class SandboxProgram {
         }
     }
 
-    /// Reads to the end of what it says; the answer is one short line and waits in the pipe.
+    /// Reads the launcher's standard error to its end. Standard output is short enough to wait in
+    /// the pipe meanwhile.
     private static List<String> listen(InputStream words, Consumer<String> progress)
             throws IOException {
         var said = new ArrayList<String>();
@@ -113,7 +116,8 @@ public final class SandboxProgram {
         return said;
     }
 
-    /// The sandbox could not be started; the message is what the program said.
+    /// A sandbox command failed. The message is the launcher's last error line, or its unexpected
+    /// output.
     public static final class SandboxException extends Exception {
         private static final long serialVersionUID = 1L;
 

@@ -1,4 +1,4 @@
-/// A cluster of our engine on this computer: the console starts it as a process.
+/// Starts a sandbox, which is a cluster of Pileus engines on this computer, through a subprocess.
 @NullMarked
 package dev.pileus.model.sandbox;
 
