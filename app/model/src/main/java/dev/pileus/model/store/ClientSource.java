@@ -37,13 +37,13 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/// A real server or cluster. The client finds another member when one fails, and learns where they
-/// are from each list of members.
+/// Reads a server or cluster through the REST client. The client fails over to other members, whose
+/// addresses it learns from each member list.
 public final class ClientSource implements ClusterSource {
     private final ServerApi api;
     private final Map<String, Boolean> extensions = new ConcurrentHashMap<>();
 
-    /// Reads through a client, which stays open as long as this source is used.
+    /// Creates a source over a client, which must stay open as long as the source is used.
     public ClientSource(ServerApi api) {
         this.api = api;
     }
@@ -63,7 +63,7 @@ public final class ClientSource implements ClusterSource {
         return distinct(ofCluster(() -> api.members().list()));
     }
 
-    /// A name is all by which members can be asked for and told apart.
+    /// Drops members with a blank or duplicate name, since the name is their only identifier.
     private static List<ClusterMember> distinct(List<ClusterMember> members) {
         var byName = new LinkedHashMap<String, ClusterMember>();
         for (var member : members) {
@@ -147,7 +147,8 @@ public final class ClientSource implements ClusterSource {
                 .toList();
     }
 
-    /// LXD 5.0 has to be asked for each project that has such things of its own.
+    /// Lists the entities of all projects. Without the API extension (LXD 5.0), queries each
+    /// project that has the feature enabled.
     private <T> List<T> ofAllProjects(
             String extension,
             String feature,
@@ -162,7 +163,7 @@ public final class ClientSource implements ClusterSource {
                                 .toList());
     }
 
-    /// Incus 6.0 and LXD tell it over their unix sockets only.
+    /// Incus 6.0 and LXD report this over their unix sockets only.
     @Override
     public Map<String, List<String>> imageHolders() {
         try {
@@ -230,13 +231,14 @@ public final class ClientSource implements ClusterSource {
         return api.events(Set.of(Event.LIFECYCLE, Event.OPERATION), new Receiver(listener))::close;
     }
 
-    /// One endpoint only: it is the member behind it that may be silent, which is no reason to turn
-    /// to another endpoint.
+    /// Returns a client with this timeout and without failover: a timeout may be caused by the
+    /// target member, and another endpoint would not help then.
     private ServerApi briefly(Duration timeout) {
         return api.only(api.endpoints().getFirst()).within(new Timeouts(timeout, timeout, timeout));
     }
 
-    /// Servers that are not clustered refuse to list members and groups (contract 9.1).
+    /// Runs a read, and returns an empty list on a standalone server, which refuses to list members
+    /// and groups (contract 9.1).
     private static <T> List<T> ofCluster(Supplier<List<T>> read) {
         try {
             return read.get();

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What instances are made of and live on, for the cluster as a whole.
+/// The storage pools, networks, images, profiles and projects of a cluster.
 ///
-/// @param networks only those that the cluster manages
-/// @param images of all projects, where the server can tell them
-/// @param holders members that hold a copy of each image, by its fingerprint; empty where the
-///   server does not tell
-/// @param profiles of all projects, where the server can tell them
+/// @param networks the managed networks only
+/// @param images of all projects, as far as the server reports them
+/// @param holders the members that store each image, by its fingerprint; empty if the server does
+///   not report them
+/// @param profiles of all projects, as far as the server reports them
 public record ClusterDefinitions(
         List<StoragePool> pools,
         List<Network> networks,
@@ -53,12 +53,13 @@ public record ClusterDefinitions(
                 .findFirst();
     }
 
-    /// Whether the server tells where the copies of images lie.
+    /// Returns whether the server reports which members store each image; true if there are no
+    /// images.
     public boolean tellsHolders() {
         return images.isEmpty() || !holders.isEmpty();
     }
 
-    /// Members that hold a copy of an image; empty where the server does not tell.
+    /// Returns the members that store an image; empty if the server does not report them.
     public List<String> holders(Image image) {
         return holders.getOrDefault(image.fingerprint(), List.of());
     }
@@ -70,9 +71,10 @@ public record ClusterDefinitions(
                 .findFirst();
     }
 
-    /// The project that things of another one belong to: itself, or the default one.
+    /// Returns the effective project for a kind of entity: the given project if it has the feature
+    /// enabled, otherwise the default project.
     ///
-    /// @param feature with which a project has such things of its own, e.g. `features.images`
+    /// @param feature the project feature for that kind, e.g. `features.images`
     public String home(String project, String feature) {
         return project(project)
                 .filter(one -> one.hasOwn(feature))

@@ -11,13 +11,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Function;
 
-/// What differs between two images of a cluster. It is computed from the images alone, so a resync
-/// after lost events is told the same way as a single event.
+/// The difference between two cluster images. It is computed from the images alone, so a resync
+/// after lost events is reported in the same way as a single event.
 ///
 /// @param link whether the connection changed
-/// @param server whether the server's or the cluster's own document changed
-/// @param members a member changes also when only its load does
-/// @param unread whether other parts are readable than before, or for other reasons
+/// @param server whether the server information or the cluster information changed
+/// @param members includes members of which only the load changed
+/// @param unread whether the unreadable parts or their errors changed
 /// @param definitions whether a storage pool, network, image, profile or project changed
 public record ClusterDelta(
         boolean link,
@@ -60,21 +60,21 @@ public record ClusterDelta(
                 && certificates.isEmpty();
     }
 
-    /// The instances that are on another member than before; part of [#instances()] as well.
+    /// Returns the instances whose location changed; a subset of [#instances()].
     public List<Change<Instance>> moved() {
         return instances.changed().stream()
                 .filter(change -> !change.before().location().equals(change.after().location()))
                 .toList();
     }
 
-    /// The members whose status is another than before; part of [#members()] as well.
+    /// Returns the members whose status changed; a subset of [#members()].
     public List<Change<MemberImage>> turned() {
         return members.changed().stream()
                 .filter(change -> change.before().condition() != change.after().condition())
                 .toList();
     }
 
-    /// How one list of things differs from an earlier one; things are matched by their key.
+    /// The difference between two lists whose elements are matched by key.
     public record Changes<T>(List<T> added, List<T> removed, List<Change<T>> changed) {
         public Changes {
             added = List.copyOf(added);
@@ -112,7 +112,7 @@ public record ClusterDelta(
             return added.isEmpty() && removed.isEmpty() && changed.isEmpty();
         }
 
-        /// Everything that the newer list holds and the earlier one did not hold like this.
+        /// Returns the added elements, then the new versions of the changed ones.
         public List<T> addedOrChanged() {
             var news = new ArrayList<>(added);
             changed.forEach(change -> news.add(change.after()));

@@ -15,14 +15,13 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// Everything the console knows of one cluster at one moment. Immutable; a later moment is another
-/// image.
+/// An immutable snapshot of everything that the console knows about one cluster.
 ///
 /// @param takenAt when the newest part of it was read
 /// @param link how the console is connected at that moment
 /// @param members in the server's order (by internal id, which also decides ties in placement)
 /// @param instances of all projects, those of offline members included
-/// @param operations running and just finished ones, of all members that answer
+/// @param operations running and just finished ones, of all reachable members
 /// @param unread parts that could not be read, each with the reason; their values are the last
 ///   known
 /// @param definitions storage pools, networks, images, profiles and projects
@@ -67,18 +66,18 @@ public record ClusterImage(
                     List.of(),
                     ClusterDefinitions.NONE);
 
-    /// What is known before anything was read.
+    /// Returns the empty image that is used before anything was read.
     public static ClusterImage nothing() {
         return NOTHING;
     }
 
-    /// Whether the server has told anything of itself yet.
+    /// Returns whether the server information has been read.
     public boolean isRead() {
         return !server.equals(NOTHING.server);
     }
 
-    /// Whether members tell their load, and how full their storage pools are. Those of LXD 5.0 do
-    /// not.
+    /// Returns whether members report their load and storage pool usage (`cluster_member_state`),
+    /// which LXD 5.0 does not. True while the API extensions are unknown.
     public boolean tellsLoad() {
         return server.apiExtensions().isEmpty() || server.has("cluster_member_state");
     }
@@ -87,13 +86,13 @@ public record ClusterImage(
         return IndexedList.of(members, MEMBER_KEY).find(name);
     }
 
-    /// The instances that the server locates on a member.
+    /// Returns the instances located on a member.
     public List<Instance> instancesOn(String member) {
         return instances.stream().filter(instance -> instance.location().equals(member)).toList();
     }
 
-    /// The instances by the member that they are located on; members without any are missing. Take
-    /// this rather than [#instancesOn] for all members.
+    /// Returns the instances grouped by member; members without any are omitted. Cheaper than
+    /// calling [#instancesOn] for every member.
     public Map<String, List<Instance>> instancesByMember() {
         return instances.stream().collect(Collectors.groupingBy(Instance::location));
     }

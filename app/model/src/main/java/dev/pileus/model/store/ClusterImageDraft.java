@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/// The next image while it is made. Parts that are given anew but equal the old ones stay the same
-/// objects, which makes the delta cheap.
+/// A mutable builder for the next cluster image. A part that is set to an equal value keeps its old
+/// object, which makes computing the delta cheap.
 final class ClusterImageDraft {
     private Instant takenAt;
     private Link link;

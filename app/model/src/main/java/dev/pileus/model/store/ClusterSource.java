@@ -24,32 +24,32 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/// What a live image is read from. Every method blocks, may be called from several threads at once,
-/// and throws [TroubleException] when it cannot read.
+/// The data source of a live cluster image. Every method blocks, may be called from several threads
+/// at once, and throws [TroubleException] when it cannot read.
 public interface ClusterSource {
     Server server();
 
     Cluster cluster();
 
-    /// Empty on a server that is not clustered. A source that can fail over to other members learns
-    /// their addresses here.
+    /// Returns the members; empty on a standalone server. A source that can fail over to other
+    /// members learns their addresses from this call.
     List<ClusterMember> members();
 
-    /// Empty on a server that is not clustered.
+    /// Returns the cluster groups; empty on a standalone server.
     List<ClusterGroup> groups();
 
-    /// Of all projects, without their state.
+    /// Returns the instances of all projects, without their state.
     ///
     /// @param canonical returns an instance, or an equal one that is already in memory
     List<Instance> instances(UnaryOperator<Instance> canonical);
 
-    /// Empty when there is no such instance.
+    /// Returns an instance; empty if it does not exist.
     Optional<Instance> instance(InstanceKey key);
 
-    /// Empty when it cannot be read.
+    /// Returns the state of an instance; empty if it cannot be read.
     Optional<InstanceState> instanceState(InstanceKey key, Duration timeout);
 
-    /// Of all projects and all members that answer.
+    /// Returns the operations of all projects and all reachable members.
     List<Operation> operations();
 
     List<Warning> warnings();
@@ -58,13 +58,13 @@ public interface ClusterSource {
 
     List<StoragePool> pools();
 
-    /// Those that the cluster manages, of all projects.
+    /// Returns the managed networks of all projects.
     List<Network> networks();
 
     List<Image> images();
 
-    /// Members that hold a copy of each image, by its fingerprint; empty where the server does not
-    /// tell.
+    /// Returns the members that store each image, by its fingerprint; empty if the server does not
+    /// report them.
     Map<String, List<String>> imageHolders();
 
     List<Profile> profiles();
@@ -75,24 +75,25 @@ public interface ClusterSource {
 
     Resources resources(String member, Duration timeout);
 
-    /// Empty when it cannot be read.
+    /// Returns the space usage of a pool on a member, in bytes; empty if it cannot be read.
     Optional<Usage> poolUsage(String member, String pool, Duration timeout);
 
-    /// Who answered last, as text for people.
+    /// Returns the endpoint that responded last, for display.
     String endpoint();
 
-    /// Lifecycle and operation events of all projects, until the subscription is closed. After a
-    /// loss the source connects again by itself.
+    /// Delivers the lifecycle and operation events of all projects until the subscription is
+    /// closed. Reconnects automatically after a lost connection.
     Subscription listen(Listener listener);
 
-    /// Is told of events, one after the other.
+    /// Receives events sequentially.
     interface Listener {
-        /// Events arrive from now on. What happened before was missed.
+        /// Called when the event stream is connected. Earlier events were missed.
         void connected();
 
         void event(Event event);
 
-        /// No events arrive until [#connected()] is called again.
+        /// Called when the event stream is lost. No events arrive until [#connected()] is called
+        /// again.
         void lost();
     }
 }

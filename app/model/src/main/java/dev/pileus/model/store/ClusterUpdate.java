@@ -1,9 +1,9 @@
 package dev.pileus.model.store;
 
-/// What a subscriber is told: the newest image and how it differs from the one this subscriber was
-/// told before. The first one comes at once and differs from [ClusterImage#nothing()].
+/// The newest cluster image and its difference from the one that this subscriber received before.
+/// The first update is delivered at once and is relative to [ClusterImage#nothing()].
 public record ClusterUpdate(ClusterImage image, ClusterDelta delta) {
 
-    /// One thing that is in two images with different content.
+    /// The old and the new version of an element that differs between two images.
     public record Change<T>(T before, T after) {}
 }

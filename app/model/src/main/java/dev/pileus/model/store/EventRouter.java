@@ -7,11 +7,12 @@ import dev.pileus.model.store.UnreadPart.Part;
 import java.util.EnumSet;
 import java.util.Set;
 
-/// Which parts of the image an event makes old.
+/// Maps an event to the parts of the cluster image that it invalidates.
 final class EventRouter {
     private EventRouter() {}
 
-    /// Instances are not among them: [InstanceEvents] names those one by one.
+    /// Returns the parts to read again, except instances, which [InstanceEvents] identifies
+    /// individually.
     static Set<Part> outdated(Event event) {
         return event.lifecycle()
                 .map(Lifecycle::action)
@@ -53,7 +54,7 @@ final class EventRouter {
             return EnumSet.of(Part.PROFILES);
         }
         if (action.startsWith("project-")) {
-            // features decide in which project things are
+            // a project's features decide which project owns its profiles, images and networks
             return EnumSet.of(Part.PROJECTS, Part.PROFILES, Part.IMAGES, Part.NETWORKS);
         }
         if (action.startsWith("warning-")) {

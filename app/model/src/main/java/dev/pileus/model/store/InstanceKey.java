@@ -9,13 +9,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// What tells instances apart: names are unique within a project only.
+/// Identifies an instance by project and name, since names are unique within a project only.
 public record InstanceKey(String project, String name) {
     public static final String DEFAULT_PROJECT = "default";
 
     private static final String PROJECT_PARAMETER = "project=";
 
-    /// `/1.0/instances/NAME` splits into nothing, version, collection and name.
+    /// `/1.0/instances/NAME` splits into an empty segment, version, collection and name.
     private static final int SEGMENTS = 4;
 
     private static final Set<String> COLLECTIONS =
@@ -25,18 +25,18 @@ public record InstanceKey(String project, String name) {
         return new InstanceKey(instance.project(), instance.name());
     }
 
-    /// The name, with the project where that is not the usual one.
+    /// Returns the display name, with the project in parentheses unless it is the default project.
     public String title() {
         return project.equals(DEFAULT_PROJECT) ? name : name + " (" + project + ")";
     }
 
-    /// The instance that a URL such as `/1.0/instances/NAME?project=PROJECT` is about; empty for
-    /// URLs of other things, such as the snapshots of an instance.
+    /// Parses a URL such as `/1.0/instances/NAME?project=PROJECT`. Returns empty for other URLs,
+    /// such as those of an instance's snapshots.
     public static Optional<InstanceKey> ofUrl(String url) {
         return ofUrl(url, DEFAULT_PROJECT);
     }
 
-    /// The same with another project for URLs that name none.
+    /// Parses an instance URL, with the given project as the fallback if the URL names none.
     public static Optional<InstanceKey> ofUrl(String url, String otherwise) {
         try {
             var uri = new URI(url);

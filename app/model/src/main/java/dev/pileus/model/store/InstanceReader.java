@@ -13,13 +13,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// Reads the instances: the few that events named one by one, all of them when there is no name,
-/// too many names, or the last list is old. One reader at a time, so an older list never overwrites
-/// a newer instance.
+/// Refreshes the instances. Fetches those named by events individually, and lists all if none or
+/// too many are named or the last list is outdated. Reads run one at a time, so an older list never
+/// overwrites a newer instance.
 final class InstanceReader {
     private static final int SINGLY = 8;
 
-    /// A list of 20,000 instances, some 70 MB, is polled once a minute.
+    /// Scales the list interval: 20,000 instances, some 70 MB, are listed once a minute.
     private static final Duration PER_INSTANCE = Duration.ofMillis(3);
 
     private final ClusterSource source;
@@ -54,7 +54,7 @@ final class InstanceReader {
         all = true;
     }
 
-    /// Reads what was named since the last time.
+    /// Reads the instances named since the last read, or all, and returns the change to apply.
     Consumer<ClusterImageDraft> read() {
         var now = board.time().instant();
         var names = take(now);

@@ -14,9 +14,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Gatherers;
 
-/// Polls the addresses and the usage of the instances that somebody is looking at. They are not
-/// part of the live image: no event reports them, and a server has to enter each instance to read
-/// them. Thread-safe.
+/// Polls the addresses and the usage of the instances that are being displayed. They are not part
+/// of the live image: no event reports them, and a server has to enter each instance to read them.
+/// Thread-safe.
 public final class InstanceStateWatch implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(3);
     private static final Duration GAP = Duration.ofMillis(400);
@@ -33,7 +33,7 @@ public final class InstanceStateWatch implements AutoCloseable {
     private final Consumer<Map<InstanceKey, InstanceState>> subscriber;
     private final Repeater repeater;
 
-    /// Oldest first; for the repeater's thread.
+    /// Oldest first. Accessed by the repeater's thread only.
     private final LinkedHashMap<InstanceKey, Reading> readings = new LinkedHashMap<>();
 
     private volatile Set<InstanceKey> watched = Set.of();

@@ -2,17 +2,20 @@ package dev.pileus.model.store;
 
 import java.time.Duration;
 
-/// How often a live image asks, beside what events tell it.
+/// The polling intervals and timeouts of a live cluster image.
 ///
-/// @param members no event tells that a member went offline or came back
-/// @param load how busy each member is
-/// @param instances also the pace at which missed events are made good
-/// @param rest server, groups, operations, warnings, certificates
-/// @param gap the least time between two reads of one part, however many events arrive
-/// @param loadTimeout how long one member's load is waited for
+/// @param members interval for the member list; no event reports that a member went offline or came
+///   back
+/// @param load interval for each member's load
+/// @param instances minimum interval for the full instance list, which also makes up for missed
+///   events
+/// @param rest interval for all other parts, such as server, groups, operations, warnings and
+///   certificates
+/// @param gap the minimum time between two reads of one part, however many events arrive
+/// @param loadTimeout the timeout for reading one member's load or one instance's state
 /// @param finished how long a finished operation stays visible
-/// @param headStart how long nothing but the members is read at first, unless
-///   [LiveCluster#readRest] ends it: thousands of instances would delay whoever draws the members
+/// @param headStart how long only the members are read at first, unless [LiveCluster#readRest] ends
+///   it: reading thousands of instances would delay drawing the members
 public record Intervals(
         Duration members,
         Duration load,
@@ -22,6 +25,7 @@ public record Intervals(
         Duration loadTimeout,
         Duration finished,
         Duration headStart) {
+    /// Returns the default intervals, without a head start.
     public static Intervals standard() {
         return new Intervals(
                 Duration.ofMillis(2500),

@@ -9,13 +9,13 @@ public sealed interface Link {
 
     /// Reading works.
     ///
-    /// @param endpoint which member answers, as text for people
+    /// @param endpoint the address of the responding member, for display
     /// @param live whether events arrive; without them changes are seen at the next poll only
     record Connected(String endpoint, boolean live) implements Link {}
 
     /// The members cannot be read; the rest of the image is what was last known.
     record Interrupted(Trouble trouble, Instant since) implements Link {
-        /// The words of the server or the system.
+        /// Returns the error message of the server or the operating system.
         public String reason() {
             return trouble.words();
         }

@@ -23,9 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 
-/// The live image of one cluster: reads all parts, then keeps them up to date by events, and by
-/// polls for what no event tells. A part that cannot be read keeps its last known values. Goes on
-/// until it is closed, whatever fails meanwhile; the source is not closed with it. Thread-safe.
+/// The live image of one cluster: reads all parts, then updates them on events, and polls for
+/// changes that no event reports. A part that cannot be read keeps its last known values. Runs
+/// until it is closed, despite failures; closing it does not close the source. Thread-safe.
 public final class LiveCluster implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LiveCluster.class);
 
@@ -59,20 +59,20 @@ public final class LiveCluster implements AutoCloseable {
         return board.image();
     }
 
-    /// Tells the image as it is, then every change, in order and on one thread. Subscribers hand
-    /// over and return; a slow one delays the others.
+    /// Delivers the current image, then every change, in order and on one thread. Subscribers
+    /// should return quickly, since a slow one delays the others.
     public Subscription subscribe(Consumer<ClusterUpdate> subscriber) {
         return board.subscribe(subscriber);
     }
 
-    /// Tells every event from now on. What happened while no events arrived is missing here; it is
-    /// in the images.
+    /// Delivers every event received after this call. Events missed while the stream was
+    /// disconnected are not replayed; their effects appear in the images.
     public Subscription onEvent(Consumer<Event> subscriber) {
         eventSubscribers.add(subscriber);
         return () -> eventSubscribers.remove(subscriber);
     }
 
-    /// Starts a watch, which the caller closes.
+    /// Starts a watch that polls the state of selected instances. The caller closes it.
     ///
     /// @param subscriber gets all states that are known, after each poll
     public InstanceStateWatch watchStates(Consumer<Map<InstanceKey, InstanceState>> subscriber) {
@@ -86,21 +86,22 @@ public final class LiveCluster implements AutoCloseable {
         readers.askAll();
     }
 
-    /// Ends the head start of the members ([Intervals#headStart]): they are shown.
+    /// Starts reading the other parts, which ends [Intervals#headStart]. Call it once the members
+    /// are displayed.
     public void readRest() {
         readers.readRest();
     }
 
-    /// Waits until every part was read, or was refused, once.
+    /// Waits until the first read of every part has succeeded or failed.
     ///
-    /// @return false if that takes longer
+    /// @return false on timeout
     public boolean awaitFirst(Duration limit) throws InterruptedException {
         return readers.awaitFirst(limit);
     }
 
-    /// Waits until an image is as wanted.
+    /// Waits until an image satisfies the predicate.
     ///
-    /// @return false if that takes longer
+    /// @return false on timeout
     public boolean awaitImage(Predicate<ClusterImage> wanted, Duration limit)
             throws InterruptedException {
         var seen = new CountDownLatch(1);
@@ -114,7 +115,7 @@ public final class LiveCluster implements AutoCloseable {
         }
     }
 
-    /// Subscribers are told nothing more. Requests under way are given up.
+    /// Stops notifying subscribers and aborts the requests in progress.
     @Override
     public void close() {
         board.close();
@@ -165,9 +166,9 @@ public final class LiveCluster implements AutoCloseable {
         }
     }
 
-    /// Which instances an event makes old.
+    /// Maps an event to the instances that it invalidates.
     static final class InstanceEvents {
-        /// They tell of looking at an instance, not of changing it.
+        /// Prefixes of the actions that access an instance without changing its record.
         private static final List<String> LOOKS =
                 List.of(
                         "instance-exec",
@@ -197,8 +198,9 @@ public final class LiveCluster implements AutoCloseable {
             return Stream.concat(now.stream(), before.stream());
         }
 
-        /// The lifecycle event of a start comes before the operation ends; the status may be
-        /// half-way.
+        /// Returns the instances of a finished task. They are read again because the lifecycle
+        /// event of a start precedes the end of the operation, when the status may still be
+        /// transitional.
         private static Stream<InstanceKey> byOperation(Event event, Operation operation) {
             if (!operation.isFinished() || !operation.operationClass().equals("task")) {
                 return Stream.empty();
@@ -215,9 +217,9 @@ public final class LiveCluster implements AutoCloseable {
         }
     }
 
-    /// Decides how the console is connected: by whether the members can be read, which needs a
-    /// server that answers and a database with a leader. A database that starts again or elects a
-    /// leader is back in a moment, which is no interruption. Thread-safe.
+    /// Derives the connection state from whether the member list can be read, which needs a
+    /// reachable server and a database leader. Brief failures, such as a database restart or a
+    /// leader election, do not count as an interruption. Thread-safe.
     static final class LinkWatch {
         private final ClusterSource source;
         private final Board board;
@@ -225,16 +227,16 @@ public final class LiveCluster implements AutoCloseable {
         private volatile boolean live;
         private volatile Instant lastRead = Instant.EPOCH;
 
-        /// @param patience how long a connected cluster may be unreadable
+        /// @param patience how long after the last successful read a failure is tolerated
         LinkWatch(ClusterSource source, Board board, Duration patience) {
             this.source = source;
             this.board = board;
             this.patience = patience;
         }
 
-        /// Notes whether events arrive.
+        /// Records whether the event stream is connected.
         ///
-        /// @return whether they did before
+        /// @return the previous value
         boolean live(boolean now) {
             boolean before = live;
             live = now;
@@ -251,9 +253,10 @@ public final class LiveCluster implements AutoCloseable {
             connected(draft);
         }
 
-        /// Notes a failed read.
+        /// Records a failed read.
         ///
-        /// @return false if it is too early to tell, so that the members should be read again soon
+        /// @return false if the failure is still tolerated, so that the members should be read
+        ///   again soon
         boolean unreadable(ClusterImageDraft draft, Trouble trouble) {
             var patient = board.time().instant().isBefore(lastRead.plus(patience));
             if (patient && draft.link() instanceof Link.Connected) {

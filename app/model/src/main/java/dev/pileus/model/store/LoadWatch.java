@@ -18,16 +18,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 
-/// Asks every member how loaded it is, each on a virtual thread of its own, so that a silent one
-/// delays nobody. A member that has not answered yet is not asked again.
+/// Polls the load of every member, each on its own virtual thread, so that an unresponsive member
+/// does not delay the others. Skips members whose previous request is still pending.
 final class LoadWatch {
-    /// Keeps big clusters from being asked more than twenty times a second.
+    /// Limits the polling of large clusters to twenty members per second.
     private static final Duration PER_MEMBER = Duration.ofMillis(50);
 
-    /// Reading the hardware costs the server much more than reading the load.
+    /// How long a member's resources are cached: reading them costs the server much more than
+    /// reading the load.
     private static final Duration HARDWARE_AGE = Duration.ofSeconds(30);
 
-    /// More would keep this computer from drawing the first map.
+    /// The maximum number of concurrent reads; more would delay the first drawing of the cluster
+    /// map.
     private static final int AT_ONCE = 8;
 
     private static final Resources UNKNOWN_HARDWARE =
@@ -46,7 +48,7 @@ final class LoadWatch {
     private final Map<String, Hardware> hardware = new ConcurrentHashMap<>();
     private Instant nextRound = Instant.MIN;
 
-    /// @param news called after each answer
+    /// @param news called after each member's read, whether or not it succeeded
     LoadWatch(
             ClusterSource source,
             Board board,
@@ -60,7 +62,8 @@ final class LoadWatch {
         this.news = news;
     }
 
-    /// Begins to ask all members; returns at once. Called by one thread only.
+    /// Starts a read for every member that is not offline; returns at once. Called by one thread
+    /// only.
     void ask() {
         var now = board.time().instant();
         if (now.isBefore(nextRound)) {
@@ -102,7 +105,8 @@ final class LoadWatch {
         return combine(state.get(), resourcesIfAllowed(name));
     }
 
-    /// For servers that do not report the state of a member, such as LXD 5.0.
+    /// Reads the usage of each pool, for servers that do not report the member state, such as LXD
+    /// 5.0.
     private Map<String, Usage> pools(String member) {
         var usages = new HashMap<String, Usage>();
         for (var pool : board.image().definitions().pools()) {
@@ -114,7 +118,8 @@ final class LoadWatch {
         return usages;
     }
 
-    /// A restricted client may see less.
+    /// Returns the member's resources, or zeros if they cannot be read, e.g. by a restricted
+    /// client.
     private Resources resourcesIfAllowed(String name) {
         try {
             return resources(name, false);
@@ -148,7 +153,7 @@ final class LoadWatch {
         return resources;
     }
 
-    /// The state counts the page cache as used memory, the resources do not.
+    /// Prefers the memory figures of the resources: the member state counts the page cache as used.
     private static MemberLoad combine(MemberState state, Resources resources) {
         var system = state.sysinfo();
         var averages = system.loadAverages();
@@ -168,7 +173,8 @@ final class LoadWatch {
                                         Map.Entry::getKey, pool -> pool.getValue().space())));
     }
 
-    /// A server that counts no processes does not tell the load either.
+    /// Derives the load from the resources alone. A process count of 0 means that the server
+    /// reports no load average.
     private static MemberLoad ofHardware(Resources resources, Map<String, Usage> pools) {
         var load = resources.load();
         return new MemberLoad(

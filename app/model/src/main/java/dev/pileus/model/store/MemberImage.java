@@ -19,11 +19,11 @@ import java.util.regex.Pattern;
 
 /// One member as the console knows it.
 ///
-/// @param load empty while unknown: the member does not answer, or the server cannot tell
+/// @param load empty while unknown: the member is unreachable, or the server cannot report it
 /// @param loadHistory one-minute load per processor (0 idle, 1 all busy), oldest first, at most an
 ///   hour
-/// @param silentSince when the member is offline: since when, by the server's heartbeat message or,
-///   where that tells nothing, when the console first saw it offline
+/// @param silentSince for an offline member, the time of its last heartbeat from the status message
+///   or, if that has none, when the console first saw it offline
 public record MemberImage(
         ClusterMember member,
         Optional<MemberLoad> load,
@@ -44,7 +44,7 @@ public record MemberImage(
     /// The load at one moment, per processor.
     public record LoadSample(Instant at, double load) {}
 
-    /// The server's message about an offline member, in both its forms (contract 9.2): `No
+    /// Parses the status message of an offline member, in both its forms (contract 9.2): `No
     /// heartbeat for 2m31.336311212s (2026-11-20 15:57:16.960657313 +0000 UTC)` and `No heartbeat
     /// for 2m31s (2026-11-20 15:57:16 +0000)`.
     public static final class HeartbeatMessage {
@@ -61,12 +61,12 @@ public record MemberImage(
 
         private HeartbeatMessage() {}
 
-        /// Whether a message says nothing but that the member is silent.
+        /// Returns whether a status message is a missing-heartbeat message.
         public static boolean isOne(String message) {
             return message.startsWith(BEGINNING);
         }
 
-        /// Since when the member is silent, where the message tells.
+        /// Returns the time of the last heartbeat, if the message contains one.
         static Optional<Instant> silentSince(String message) {
             var time = TIME.matcher(message);
             if (!time.find()) {
@@ -74,7 +74,7 @@ public record MemberImage(
             }
             try {
                 var heard = OffsetDateTime.parse(time.group(1), FORM);
-                // year 1 is the zero time of the servers' language: it never sent a heartbeat
+                // year 1 is Go's zero time: the member never sent a heartbeat
                 return heard.getYear() == 1 ? Optional.empty() : Optional.of(heard.toInstant());
             } catch (DateTimeException notATime) {
                 return Optional.empty();
@@ -84,12 +84,12 @@ public record MemberImage(
 
     /// How busy a member is.
     ///
-    /// @param load one-minute load average; empty where the server does not tell (LXD 5.0)
+    /// @param load one-minute load average; empty if the server does not report it (LXD 5.0)
     /// @param processors hardware threads; 0 while unknown
     /// @param memoryUsed bytes
     /// @param memoryTotal bytes
-    /// @param uptime of the host, where the server tells
-    /// @param pools bytes on each storage pool, where the server tells
+    /// @param uptime of the host, if the server reports it
+    /// @param pools the usage of each storage pool in bytes, if the server reports it
     public record MemberLoad(
             OptionalDouble load,
             int processors,

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// What was learned of the members, beside what the list of members says. Thread-safe.
+/// Keeps the member list with each member's load, load history and offline time. Thread-safe.
 final class MemberObservations {
     private static final Duration HISTORY = Duration.ofHours(1);
     private static final Duration SAMPLING = Duration.ofSeconds(15);
@@ -23,9 +23,9 @@ final class MemberObservations {
     private final Map<String, Page> pages = new HashMap<>();
     private List<ClusterMember> members = List.of();
 
-    /// Takes over the newest list; members that left are forgotten.
+    /// Stores the newest member list and drops the data of removed members.
     ///
-    /// @return whether a member came, went, or has another status
+    /// @return whether a member was added or removed, or changed its status
     synchronized boolean seen(List<ClusterMember> now, Instant at) {
         var before = statuses(members);
         members = List.copyOf(now);
@@ -50,7 +50,7 @@ final class MemberObservations {
         }
     }
 
-    /// The member did not say how loaded it is.
+    /// Clears the load of a member after a failed read.
     synchronized void silent(String name) {
         if (pages.containsKey(name)) {
             page(name).load = null;

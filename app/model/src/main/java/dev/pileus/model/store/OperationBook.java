@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// The operations that lists and events told of. Servers forget finished ones after seconds
-/// (contract 5.2); here they stay as long as people need to see the end. Thread-safe.
+/// Merges the operations from lists and events. Servers drop finished ones after seconds (contract
+/// 5.2); this class keeps them long enough for users to see the outcome. Thread-safe.
 final class OperationBook {
     private final Map<String, Entry> entries = new HashMap<>();
     private final Duration keep;
@@ -20,14 +20,16 @@ final class OperationBook {
         this.keep = keep;
     }
 
-    /// An event told of it.
+    /// Records an operation received in an event.
     synchronized void heard(Operation operation, Instant at) {
         entries.merge(operation.id(), new Entry(operation, at, at), Entry::followedBy);
     }
 
-    /// A list told of all. Running ones that it does not hold are gone: their member was restarted.
+    /// Records a complete list. Drops unfinished operations that it lacks, since their member was
+    /// restarted.
     ///
-    /// @param asked when the list was asked for; what was heard of later may be too new for it
+    /// @param asked when the list was requested; operations reported later are kept, as they may be
+    ///   newer than the list
     synchronized void listed(List<Operation> operations, Instant asked, Instant at) {
         operations.forEach(operation -> heard(operation, at));
         var listed = operations.stream().map(Operation::id).collect(Collectors.toSet());
@@ -38,7 +40,7 @@ final class OperationBook {
                                 && entry.heard.isBefore(asked));
     }
 
-    /// Oldest first.
+    /// Returns the operations, oldest first, after dropping the expired ones.
     synchronized List<Operation> operations(Instant now) {
         entries.values().removeIf(entry -> entry.isOver(now.minus(keep)));
         return entries.values().stream()
@@ -47,10 +49,11 @@ final class OperationBook {
                 .toList();
     }
 
-    /// @param heard when it was heard of last
-    /// @param changed when its news arrived
+    /// @param heard when an event or a list last contained the operation
+    /// @param changed when its stored state arrived; for a finished one, when its end first did
     private record Entry(Operation operation, Instant heard, Instant changed) {
-        /// Lists and events overtake each other; the end is never taken back.
+        /// Merges a later report. Lists and events may arrive out of order, so a finished operation
+        /// never becomes unfinished again.
         private Entry followedBy(Entry later) {
             var stale =
                     operation.isFinished()

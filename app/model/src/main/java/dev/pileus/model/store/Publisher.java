@@ -9,10 +9,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Tells subscribers of new images: all on one thread, in order, each subscriber from its first
-/// image on without a gap. Images that follow faster than the subscribers take them are told
-/// together, as one delta; the last one is never lost. A subscriber that throws is logged and told
-/// the next one all the same.
+/// Delivers new images to subscribers: on one thread, in order, and without gaps between one
+/// subscriber's deltas. Images that arrive faster than they are delivered are coalesced into one
+/// delta; the last one is never lost. A subscriber that throws is logged and stays subscribed.
 final class Publisher implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Publisher.class);
     private static final Issue UNTOLD = new Issue(0, ClusterImage.nothing());
@@ -41,7 +40,7 @@ final class Publisher implements AutoCloseable {
         };
     }
 
-    /// Nobody is told anything once this returns, except by a delivery that is under way.
+    /// Stops delivering. Only a delivery that is in progress may still complete.
     @Override
     public void close() {
         thread.interrupt();
@@ -85,13 +84,13 @@ final class Publisher implements AutoCloseable {
 
     private record Issue(long number, ClusterImage image) {}
 
-    /// One issue and those who have not been told of it.
+    /// One image and the subscribers that have not received it yet.
     private record Round(Issue issue, List<Subscriber> behind) {
         void tell() {
             long before = 0;
             @Nullable ClusterUpdate update = null;
             for (var subscriber : behind) {
-                // most were told the same issue before, so its delta is computed once
+                // most subscribers have the same previous image, so they share one delta
                 if (update == null || subscriber.told.number() != before) {
                     before = subscriber.told.number();
                     update = updateFrom(subscriber.told);
@@ -110,7 +109,7 @@ final class Publisher implements AutoCloseable {
         private final Consumer<ClusterUpdate> listener;
         private volatile boolean closed;
 
-        /// Only the publisher's thread touches it.
+        /// The image delivered last. Accessed by the publisher's thread only.
         private Issue told = UNTOLD;
 
         private Subscriber(Consumer<ClusterUpdate> listener) {

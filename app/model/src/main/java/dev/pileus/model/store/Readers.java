@@ -17,12 +17,13 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// What reads the parts, each at its own pace and on its own thread, so that a part that hangs or
-/// fails holds up no other.
+/// Polls each part of the cluster image at its own interval and on its own thread, so that a part
+/// that hangs or fails delays no other.
 final class Readers implements AutoCloseable {
     private static final Duration NEVER = Duration.ofDays(365);
 
-    /// A server that does not tell its members may tell the rest.
+    /// The minimum wait for the member list. The other parts are read afterwards in any case, since
+    /// they may be readable when the members are not.
     private static final Duration LEAST_HEAD_START = Duration.ofSeconds(1);
 
     private final ClusterSource source;
@@ -143,7 +144,7 @@ final class Readers implements AutoCloseable {
     }
 
     private Consumer<ClusterImageDraft> readMembers() {
-        // the first list of the instances is read at the same moment
+        // the first member list needs no refresh: the first instance list is read with it
         var first = unread.contains(Part.MEMBERS);
         var turned = members.seen(source.members(), board.time().instant());
         if (turned && !first) {
@@ -173,8 +174,8 @@ final class Readers implements AutoCloseable {
         return draft -> draft.operations(operations.operations(board.time().instant()));
     }
 
-    /// Members are what is looked for first. The rest is read as soon as they are there, or when
-    /// that takes long.
+    /// Starts the readers, the members first. The other parts follow when the head start ends or,
+    /// without one, after the first read of the members, but within a second.
     void start() {
         var pause = Collections.max(List.of(LEAST_HEAD_START, intervals.headStart()));
         parts.forEach((part, reader) -> reader.start(part == Part.MEMBERS ? Duration.ZERO : pause));
@@ -195,8 +196,8 @@ final class Readers implements AutoCloseable {
         }
     }
 
-    /// Reads again what was read before events arrived: changes were missed. The first list of the
-    /// members is followed by another one soon in any case.
+    /// Reads the parts again after the event stream has connected, since changes were missed. Skips
+    /// the members during their first read, because their next poll follows soon.
     void catchUp() {
         instances.nameAll();
         parts.forEach((part, reader) -> {
@@ -218,7 +219,7 @@ final class Readers implements AutoCloseable {
         ask(Part.INSTANCES);
     }
 
-    /// Whether every part was read, or could not be read, within that time.
+    /// Waits until the first read of every part has succeeded or failed; returns false on timeout.
     boolean awaitFirst(Duration limit) throws InterruptedException {
         return firstRound.await(limit.toMillis(), TimeUnit.MILLISECONDS);
     }
@@ -239,8 +240,8 @@ final class Readers implements AutoCloseable {
         private final BiConsumer<ClusterImageDraft, Trouble> failed;
         private final Runnable done;
 
-        /// @param read blocks; what it returns is done with the next image
-        /// @param failed what else a failure means
+        /// @param read blocks, and returns the change to apply to the next image
+        /// @param failed applies further changes after a failed read
         /// @param done called after every attempt
         PartReader(
                 Board board,

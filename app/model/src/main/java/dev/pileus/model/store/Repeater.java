@@ -8,9 +8,9 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Does a job at once, then at every interval and when asked, on a virtual thread of its own: never
-/// twice at the same time, and with a gap between two starts. However often it is asked during a
-/// run or a gap, that makes one more run, which begins after the last asking.
+/// Runs a job on its own virtual thread: at start, at every interval and on request. Runs never
+/// overlap and start at least a minimum gap apart. Any number of requests during a run or a gap
+/// cause one more run, which begins after the last request.
 final class Repeater implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Repeater.class);
 
@@ -28,7 +28,7 @@ final class Repeater implements AutoCloseable {
         this(name, () -> interval, gap, job);
     }
 
-    /// @param interval is asked after each run
+    /// @param interval evaluated after each run
     Repeater(String name, Supplier<Duration> interval, Duration gap, Runnable job) {
         this.interval = interval;
         this.gap = gap.toNanos();
@@ -40,13 +40,13 @@ final class Repeater implements AutoCloseable {
         start(Duration.ZERO);
     }
 
-    /// @param delay before the first run, unless it is asked for
+    /// @param delay before the first run, unless a run is requested earlier
     void start(Duration delay) {
         first = delay.toNanos();
         thread.start();
     }
 
-    /// Soon. Returns at once.
+    /// Requests a run. Returns at once.
     void ask() {
         lock.lock();
         try {
@@ -57,7 +57,7 @@ final class Repeater implements AutoCloseable {
         }
     }
 
-    /// The same, unless the first run is still to come.
+    /// Requests a run, unless the first run has not begun yet.
     void askAgain() {
         if (begun) {
             ask();

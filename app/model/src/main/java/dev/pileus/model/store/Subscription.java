@@ -1,7 +1,7 @@
 package dev.pileus.model.store;
 
-/// Being told of changes, until it is closed. Closing twice does nothing. An update that is being
-/// delivered while another thread closes may still arrive.
+/// A registration for notifications, which ends when it is closed. Closing twice does nothing. An
+/// update that is being delivered while another thread closes may still arrive.
 public interface Subscription extends AutoCloseable {
     @Override
     void close();

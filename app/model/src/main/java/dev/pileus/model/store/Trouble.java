@@ -7,14 +7,14 @@ import java.security.cert.X509Certificate;
 import java.util.Locale;
 import java.util.Optional;
 
-/// Why a server cannot be read, complete, so that a window can say each case in the user's
-/// language. `words` are the server's or the system's own, for the details.
+/// The reason why a server cannot be read, as a closed set of cases that the desktop localises.
+/// `words` is the original message of the server or the system, shown as details.
 public sealed interface Trouble {
     String words();
 
     /// No connection to any known address.
     record Unreachable(Cause cause, String words) implements Trouble {
-        /// What is in the way.
+        /// Why the connection could not be established.
         public enum Cause {
             HOST_UNKNOWN,
             NOTHING_LISTENS,
@@ -39,26 +39,26 @@ public sealed interface Trouble {
     /// Connected, but no complete answer: a hung or stopped daemon, a frozen host.
     record NoAnswer(String words) implements Trouble {}
 
-    /// Something else than an Incus or LXD server listens there, or it speaks in riddles.
+    /// The endpoint is not an Incus or LXD server, or its response cannot be parsed.
     record NotAServer(String words) implements Trouble {}
 
     /// A member answers, but its database has no leader: too few database members are alive.
     record NoLeader(String words) implements Trouble {}
 
-    /// The server presents a certificate that is not the pinned one: it was replaced, or somebody
-    /// listens in.
+    /// The server presents a certificate that is not the pinned one: it was replaced, or the
+    /// connection is intercepted.
     ///
     /// @param pinned empty when nothing is pinned for this server
     record UnknownCertificate(String words, Optional<Fingerprint> pinned, X509Certificate presented)
             implements Trouble {}
 
-    /// The server does not know our certificate (any more), or does not let us read this.
+    /// The server does not trust the client certificate, or denies access to the resource.
     record NotTrusted(String words) implements Trouble {}
 
-    /// The server says no.
+    /// The server responded with any other error status.
     record Refused(int status, String words) implements Trouble {}
 
-    /// Sorts a server's refusal.
+    /// Classifies an error response by its status and message.
     ///
     /// @param status HTTP status
     static Trouble refused(int status, String words) {
@@ -70,7 +70,7 @@ public sealed interface Trouble {
                 : new Refused(status, words);
     }
 
-    /// Sorts what a client ran into.
+    /// Classifies a failure of the client.
     static Trouble of(ClientException failed) {
         var words = failed.getMessage() == null ? "" : failed.getMessage();
         return switch (failed.failure()) {
@@ -88,8 +88,8 @@ public sealed interface Trouble {
         };
     }
 
-    /// What the products say without a leader; some requests answer 500, others 503 (contract
-    /// 12.4).
+    /// Matches the error messages of servers without a database leader; some requests answer 500,
+    /// others 503 (contract 12.4).
     private static boolean speaksOfRaft(String words) {
         var lower = words.toLowerCase(Locale.ROOT);
         return lower.contains("raft cluster is unavailable")
@@ -99,7 +99,7 @@ public sealed interface Trouble {
                 || lower.contains("failed to begin transaction");
     }
 
-    /// A [ClusterSource] could not read.
+    /// Thrown when a [ClusterSource] cannot read.
     final class TroubleException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 

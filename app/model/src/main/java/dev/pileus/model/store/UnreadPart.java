@@ -1,11 +1,11 @@
 package dev.pileus.model.store;
 
-/// A part of the image that a server refused or failed to give.
+/// A part of the cluster image that could not be read.
 ///
-/// @param reason the server's own words
+/// @param reason the error message of the server or the system
 public record UnreadPart(Part part, String reason) {
-    /// The parts that are read apart from each other, so that one failing does not empty the
-    /// others.
+    /// The parts of the cluster image. Each is read independently, so that one failure does not
+    /// affect the others.
     public enum Part {
         SERVER,
         MEMBERS,

@@ -1,4 +1,5 @@
-/// The live image of one cluster: immutable snapshots, what changed between them, and who is told.
+/// Maintains the live image of one cluster: immutable snapshots, the deltas between them, and their
+/// subscribers.
 @NullMarked
 package dev.pileus.model.store;
 
