@@ -16,6 +16,8 @@ import tools.jackson.databind.JsonNode;
 ///
 /// @param objects the fields of each object by its URL; an object comes before those that it uses
 record ClusterContents(Map<String, Map<String, Object>> objects) {
+    private static final String OPERATIONS = "/1.0/operations/";
+
     /// Database roles move with elections; times and users follow from other objects.
     private static final Set<String> VOLATILE_FIELDS =
             Set.of("used_by", "last_used_at", "updated_at", "message", "database");
@@ -61,7 +63,10 @@ record ClusterContents(Map<String, Map<String, Object>> objects) {
         baseline.objects.forEach((url, before) -> {
             var now = objects.get(url);
             if (now == null) {
-                differences.add(url + " was removed");
+                // the baseline of LXD can still list a used token
+                if (!url.startsWith(OPERATIONS)) {
+                    differences.add(url + " was removed");
+                }
             } else if (!now.equals(before)) {
                 differences.add("%s changed from %s to %s".formatted(url, before, now));
             }
@@ -117,7 +122,7 @@ record ClusterContents(Map<String, Map<String, Object>> objects) {
         void addTokens() {
             for (var operation : list("/1.0/operations").path("running")) {
                 if (is("class", "token").test(operation)) {
-                    objects.put("/1.0/operations/" + operation.path("id").asString(), Map.of());
+                    objects.put(OPERATIONS + operation.path("id").asString(), Map.of());
                 }
             }
         }
