@@ -14,11 +14,11 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 
-/// The files of containers on this host.
+/// Opens the file systems of containers on this host, whether running or stopped.
 public final class ContainerFiles implements FileTrees {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-    /// By the root file system of each instance, as long as something is done there.
+    /// The executor of each instance, keyed by root file system and kept only while in use.
     private final Map<Path, WeakReference<GuestCalls>> calls = new HashMap<>();
 
     @Override
@@ -44,8 +44,9 @@ public final class ContainerFiles implements FileTrees {
         return fresh;
     }
 
-    /// The way through a process leads into its mounts. Numbers of processes are used again: only
-    /// when it is still the one is the directory behind it the container's.
+    /// Opens a running container's tree through `/proc/PID/root`, which includes its mounts. Checks
+    /// the PID again afterwards, because PIDs are reused; on a mismatch, opens the directory on
+    /// disk.
     private static FileTree seenBy(
             long process, Path rootfs, Supplier<OptionalLong> pid, GuestCalls calls)
             throws IOException {
@@ -58,7 +59,7 @@ public final class ContainerFiles implements FileTrees {
             }
             root.close();
         } catch (IOException e) {
-            // it has just ended
+            // the process has just exited
         }
         return lying(rootfs, calls);
     }
@@ -67,17 +68,17 @@ public final class ContainerFiles implements FileTrees {
         return new RootedTree(RootDirectory.at(rootfs), FileOwners.NATURAL, calls);
     }
 
-    /// Places to mount something at, in containers that are up.
+    /// Creates mount points in running containers.
     public static final class MountPoints {
         private static final FileOpenMode CREATE =
                 new FileOpenMode(false, true, true, true, false, false, FileOpenMode.USUAL);
 
         private final ContainerFiles files = new ContainerFiles();
 
-        /// Makes sure that something is there, and what leads to it.
+        /// Creates a mount point and its parent directories, unless they exist.
         ///
-        /// @param process of the container
-        /// @param directory whether it is to be a directory, rather than a file
+        /// @param process the host PID of a process in the container
+        /// @param directory whether to create a directory rather than a file
         public void make(long process, String target, boolean directory) {
             var root = Path.of("/proc", Long.toString(process), "root");
             try (var tree = files.open(root, () -> OptionalLong.of(process))) {

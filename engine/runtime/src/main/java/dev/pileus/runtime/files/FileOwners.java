@@ -11,29 +11,31 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// Whose files are, in a container and on the host.
+/// Maps file owners between a container and the host, and limits access to what the container's
+/// root user may do.
 record FileOwners(IdMap users, IdMap groups) implements RootDirectory.Guard {
     private static final int PASS = 1;
 
-    /// Of files that are looked at where they lie on the host: natural owners, nothing is shifted.
+    /// The identity mapping, for files accessed directly on the host's disk, where IDs are not
+    /// shifted.
     static final FileOwners NATURAL = new FileOwners(IdMap.SAME, IdMap.SAME);
 
-    /// Of files as a process sees them.
+    /// Reads the ID maps from the `/proc/PID` directory of a process.
     static FileOwners of(Path process) throws IOException {
         return new FileOwners(
                 IdMap.parse(Files.readString(process.resolve("uid_map"))),
                 IdMap.parse(Files.readString(process.resolve("gid_map"))));
     }
 
-    /// The container's root, as the host sees it.
+    /// Returns the host UID and GID of the container's root user.
     FileIdentity root() {
         return new FileIdentity(user(0), group(0));
     }
 
-    /// Refuses what the container's root may not do itself: with files of the host's users, which
-    /// it may be shown, no more than everybody may.
+    /// Throws `EACCES` for access that the container's root user lacks. Files of unmapped host
+    /// users, which may be mounted into the container, grant it only the permissions for "other".
     ///
-    /// @param right of the last three permissions: 4 to read, 2 to write, 1 to go through
+    /// @param right permission bits: 4 to read, 2 to write, 1 to search
     void demand(Descriptor file, int right) throws IOException {
         var status = FileStatus.of(file);
         if ((status.mode() & right) != right && !knows(status)) {
@@ -41,7 +43,7 @@ record FileOwners(IdMap users, IdMap groups) implements RootDirectory.Guard {
         }
     }
 
-    /// Only the owner of a file changes whose it is and who may do what with it.
+    /// Throws `EPERM` for unmapped owners: only a file's owner may change its ownership and mode.
     @Override
     public void own(Descriptor file) throws IOException {
         if (!knows(FileStatus.of(file))) {
@@ -80,9 +82,9 @@ record FileOwners(IdMap users, IdMap groups) implements RootDirectory.Guard {
         return outside;
     }
 
-    /// How numbers of users or groups in a container relate to those that the host sees.
+    /// The mapping between a container's user or group IDs and those of the host.
     record IdMap(List<Range> ranges) {
-        /// What the kernel shows for numbers that mean nothing where one looks from.
+        /// The overflow ID, shown for IDs that are not mapped in a user namespace.
         static final long NOBODY = 65534;
 
         static final IdMap SAME = new IdMap(List.of(new Range(0, 0, 1L << 32)));
@@ -91,7 +93,7 @@ record FileOwners(IdMap users, IdMap groups) implements RootDirectory.Guard {
             ranges = List.copyOf(ranges);
         }
 
-        /// Numbers in the container from `inside`, on the host from `outside`.
+        /// Consecutive IDs that start at `inside` in the container and at `outside` on the host.
         record Range(long inside, long outside, long count) {}
 
         /// Reads `/proc/PID/uid_map`.
@@ -107,14 +109,14 @@ record FileOwners(IdMap users, IdMap groups) implements RootDirectory.Guard {
                             .toList());
         }
 
-        /// Whether the container has a number for what the host sees.
+        /// Returns whether a host ID is mapped into the container.
         boolean knows(long outside) {
             return ranges.stream()
                     .anyMatch(range ->
                             outside >= range.outside && outside < range.outside + range.count);
         }
 
-        /// What the container sees.
+        /// Maps a host ID to the container's ID; the overflow ID if it is unmapped.
         long inside(long outside) {
             for (var range : ranges) {
                 var offset = outside - range.outside;
@@ -125,7 +127,7 @@ record FileOwners(IdMap users, IdMap groups) implements RootDirectory.Guard {
             return NOBODY;
         }
 
-        /// What the host sees; -1 when the container has no such number.
+        /// Maps a container ID to the host's ID; -1 if it is unmapped.
         long outside(long inside) {
             for (var range : ranges) {
                 var offset = inside - range.inside;

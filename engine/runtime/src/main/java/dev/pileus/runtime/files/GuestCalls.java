@@ -15,13 +15,13 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Calls of the kernel about the files of one instance, each on a thread of its own. Root in a
-/// container can mount a file system that never answers; a virtual thread would keep a processor
-/// until it did.
+/// Runs the file system calls of one instance on platform threads, with a timeout. Root in a
+/// container can mount a file system that never responds, and a virtual thread blocked on it would
+/// pin its carrier.
 final class GuestCalls {
     private static final Logger LOG = LoggerFactory.getLogger(GuestCalls.class);
 
-    /// So many may hang; further ones are refused.
+    /// Maximum number of calls in progress; further calls wait and fail after the timeout.
     private static final int MOST = 16;
 
     private final Duration timeout;
@@ -32,14 +32,15 @@ final class GuestCalls {
         this.timeout = timeout;
     }
 
-    /// Works with something that is open.
+    /// Wraps an open resource, so that it is closed only after all calls that use it.
     Handle handle(AutoCloseable opened) {
         return new Handle(opened);
     }
 
-    /// Does the work and waits for it. What it opens after it was given up is closed again.
+    /// Runs the work and waits for its result; a caller on a platform thread runs it directly. A
+    /// resource that the work returns after a timeout or interrupt is closed.
     ///
-    /// @throws FileProblem as [FileErrors#told], and when there is no answer
+    /// @throws FileProblem as [FileErrors#told] does, and on timeout or interrupt
     <T> T run(Work<T> work) {
         if (!Thread.currentThread().isVirtual()) {
             return FileErrors.told(work);
@@ -74,7 +75,7 @@ final class GuestCalls {
         }
     }
 
-    /// Nothing is opened while too much does not get closed: each such file keeps a thread and a
+    /// Blocks new calls while too many closes hang, since each holds a thread and a file
     /// descriptor.
     private void awaitClosed() throws InterruptedException {
         if (!closing.tryAcquire(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
@@ -83,7 +84,7 @@ final class GuestCalls {
         closing.release();
     }
 
-    /// Closes something without waiting for it: a file system is asked then, too.
+    /// Closes a resource, in the background if called on a virtual thread: closing can hang too.
     void release(AutoCloseable opened) {
         if (Thread.currentThread().isVirtual()) {
             onThread(() -> {
@@ -99,8 +100,8 @@ final class GuestCalls {
         }
     }
 
-    /// Calls that use something open. It is closed after the last of them, even after one that was
-    /// given up: the number of its descriptor belongs to something else then.
+    /// Guards the calls that use an open resource. Closing waits for all of them, even those that
+    /// timed out, because the descriptor number may be reused afterwards.
     final class Handle implements AutoCloseable {
         private final AutoCloseable opened;
         private final ReentrantReadWriteLock use = new ReentrantReadWriteLock();
@@ -110,7 +111,7 @@ final class GuestCalls {
             this.opened = opened;
         }
 
-        /// As [GuestCalls#run].
+        /// Runs the work like [GuestCalls#run], but fails once the handle is closed.
         <T> T run(Work<T> work) {
             return GuestCalls.this.run(() -> {
                 use.readLock().lock();

@@ -8,8 +8,8 @@ import java.nio.channels.FileLock;
 import java.nio.channels.ReadableByteChannel;
 import java.nio.channels.WritableByteChannel;
 
-/// The content of an instance's file, read and written by [GuestCalls]: the other side of a
-/// transfer may take as long as it wants.
+/// A channel to an instance's file that runs each read and write through [GuestCalls]. The timeout
+/// covers only those calls, so the other end of a transfer may be arbitrarily slow.
 final class GuestChannel extends FileChannel {
     private static final int PIECE = 1 << 18;
 

@@ -17,7 +17,7 @@ import java.nio.file.attribute.BasicFileAttributeView;
 import java.nio.file.attribute.FileTime;
 import java.util.Set;
 
-/// Something that was found, whatever happens to its name.
+/// A resolved file, held by descriptor, so that renaming or replacing its path does not affect it.
 record Inode(Descriptor found, FileOwners owners) implements AutoCloseable {
     private static final int KIND = 0170000;
     private static final int REGULAR = 0100000;
@@ -49,8 +49,8 @@ record Inode(Descriptor found, FileOwners owners) implements AutoCloseable {
         };
     }
 
-    /// Opens the content. Nothing but files: a device would be the host's, a pipe would wait for
-    /// somebody in the container.
+    /// Opens the content of a regular file. Rejects other types: a device node would open the
+    /// host's device, and a FIFO would block until the container opens its other end.
     FileChannel open(StandardOpenOption... options) throws IOException {
         var kind = entry().kind();
         if (kind != FileKind.FILE) {
@@ -71,7 +71,7 @@ record Inode(Descriptor found, FileOwners owners) implements AutoCloseable {
         }
     }
 
-    /// Owners first: the kernel drops some permissions when they change.
+    /// Applies a change, ownership before mode, because `chown` clears the setuid and setgid bits.
     void change(FileChange change) throws IOException {
         KernelFiles.refuse(found);
         if (change.uid().isPresent()
@@ -108,7 +108,7 @@ record Inode(Descriptor found, FileOwners owners) implements AutoCloseable {
         }
     }
 
-    /// Java opens what it stamps.
+    /// Sets the times of regular files and directories only, because Java opens the file to do so.
     private void stamp(FileChange.Times times) throws IOException {
         var kind = entry().kind();
         if (kind == FileKind.FILE || kind == FileKind.DIRECTORY) {

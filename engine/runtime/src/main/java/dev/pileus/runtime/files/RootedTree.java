@@ -18,9 +18,9 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
-/// What lies in a directory, or what a process sees as `/`.
+/// A file tree confined to a host directory or to the root directory of a process.
 final class RootedTree implements FileTree {
-    /// Permissions of what is about to get those that were asked for.
+    /// Initial mode of new files and directories, until the requested mode is set.
     private static final int PRIVATE = 0700;
 
     private final RootDirectory root;
@@ -246,11 +246,11 @@ final class RootedTree implements FileTree {
         }
     }
 
-    /// What the kernel refused, as clients understand it.
+    /// Translates I/O errors into the file problems that are reported to clients.
     static final class FileErrors {
         private FileErrors() {}
 
-        /// Does something with files.
+        /// A file operation.
         @FunctionalInterface
         interface Work<T> {
             T run() throws IOException;

@@ -4,12 +4,15 @@ import dev.pileus.domain.instances.files.FileProblem;
 import dev.pileus.domain.instances.files.FileTree;
 import java.nio.file.Path;
 
-/// The way to a path of an instance, made where it is missing.
+/// Tests paths in an instance's file tree, and creates missing directories with mode 0755.
 public final class TreePaths {
     private static final int OPEN_TO_ALL = 0755;
 
     private TreePaths() {}
 
+    /// Returns whether a path exists, following symbolic links.
+    ///
+    /// @throws FileProblem for any failure other than a missing file
     public static boolean isThere(FileTree tree, String path) {
         try {
             tree.entry(path, true);
@@ -22,11 +25,17 @@ public final class TreePaths {
         }
     }
 
+    /// Creates a directory and its parents, unless they exist.
+    ///
+    /// @throws FileProblem if one cannot be created
     public static void makeDirectory(FileTree tree, String path) {
         makeParents(tree, path);
         makeOne(tree, path);
     }
 
+    /// Creates the missing parent directories of a path.
+    ///
+    /// @throws FileProblem if one cannot be created
     public static void makeParents(FileTree tree, String path) {
         var parts = Path.of(path).normalize();
         for (var depth = 1; depth < parts.getNameCount(); depth++) {

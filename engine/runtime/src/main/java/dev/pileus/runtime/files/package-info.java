@@ -1,4 +1,4 @@
-/// The files of containers, reached from the host without ever leaving the container.
+/// Access to container files from the host, with every path confined to the container's root.
 @NullMarked
 package dev.pileus.runtime.files;
 
