@@ -14,10 +14,11 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
-/// How a file of an image is packed, told by its first bytes: names tell nothing.
+/// The compression format of an image file, detected by its magic bytes, since names are
+/// unreliable.
 ///
-/// The host's own programs take files apart: `tar` needs them for that anyway, and they are faster
-/// than what Java has.
+/// Host programs do the decompression: `tar` needs them anyway, and they are faster than the Java
+/// implementations.
 enum Compression {
     GZIP("1f8b", ".tar.gz", "gzip", "--gzip"),
     BZIP2("425a68", ".tar.bz2", "bzip2", "--bzip2"),
@@ -30,7 +31,7 @@ enum Compression {
     private static final byte[] TAR_MAGIC = "ustar".getBytes(StandardCharsets.US_ASCII);
     private static final int HEAD = 512;
 
-    /// In hexadecimal.
+    /// The leading bytes of the format, in hexadecimal.
     private final String magic;
 
     private final String suffix;
@@ -44,7 +45,9 @@ enum Compression {
         this.tarOption = tarOption;
     }
 
-    /// @throws ApiException 400 when it is nothing that an image may be
+    /// Detects the format of a file.
+    ///
+    /// @throws ApiException 400 if it is not a supported image format
     static Compression of(Path file) {
         var head = head(file);
         for (var compression : values()) {
@@ -62,7 +65,7 @@ enum Compression {
         return startsWith(head, 0, HexFormat.of().parseHex(magic));
     }
 
-    /// By the name of `images.compression_algorithm`; what follows the name is left to the program.
+    /// Parses a value of `images.compression_algorithm`; arguments after the name are ignored.
     static Compression named(String algorithm) {
         return switch (algorithm.strip().split(" ", 2)[0]) {
             case "gzip" -> GZIP;
@@ -76,22 +79,22 @@ enum Compression {
         };
     }
 
-    /// Of a file's name.
+    /// Returns the file name suffix, such as `.tar.gz`.
     String suffix() {
         return suffix;
     }
 
-    /// For GNU tar; absent where it needs none.
+    /// Returns the GNU tar option for this format; empty if there is none.
     Optional<String> tarOption() {
         return tarOption.isEmpty() ? Optional.empty() : Optional.of(tarOption);
     }
 
-    /// What prints a file as it was before; empty where the file is that already.
+    /// Returns the command that decompresses to standard output; empty for an uncompressed file.
     List<String> unpacker() {
         return program.isEmpty() ? List.of() : List.of(program, "-dcq");
     }
 
-    /// Refuses when the host cannot take such a file apart.
+    /// Fails with 400 if the host lacks the program for this format.
     void demandProgram() {
         if (!program.isEmpty() && HostProgram.find(program).isEmpty()) {
             throw new ApiException(

@@ -23,9 +23,8 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// A folder with two files for each image: `FINGERPRINT`, and `FINGERPRINT.rootfs` where the image
-/// is split. What comes in lies in folders beside them until it is an image: on the same file
-/// system, so that it becomes one by being renamed.
+/// Stores images in a directory as `FINGERPRINT`, plus `FINGERPRINT.rootfs` for a split image.
+/// Uploads are staged in subdirectories, on the same file system, so that a rename commits them.
 public final class ImageFolder implements ImageFiles {
     private static final String ROOTFS = ".rootfs";
     private static final String INCOMING = "incoming-";
@@ -37,8 +36,8 @@ public final class ImageFolder implements ImageFiles {
         this.folder = folder;
     }
 
-    /// Keeps images in a folder, which is created when it is needed. What was coming in when an
-    /// earlier daemon ended is deleted.
+    /// Opens the image store in a directory, which is created on first use. Deletes uploads that an
+    /// earlier daemon left unfinished.
     public static ImageFolder in(Path folder) {
         var images = new ImageFolder(folder.toAbsolutePath());
         images.names().stream()
@@ -124,7 +123,7 @@ public final class ImageFolder implements ImageFiles {
                 : List.of(upload.metadata());
     }
 
-    /// The metadata last: it says that the image is there.
+    /// Moves the metadata file last, since its presence marks the image as complete.
     @Override
     public void keep(ImageUpload upload, String fingerprint) {
         try {
@@ -230,22 +229,22 @@ public final class ImageFolder implements ImageFiles {
         return folder.resolve(metadata(fingerprint).getFileName() + ROOTFS);
     }
 
-    /// What files are, taken together.
+    /// The fingerprint and total size of an image's files.
     ///
-    /// @param fingerprint SHA-256 of their bytes, one after the other, in hexadecimal
+    /// @param fingerprint SHA-256 of their concatenated bytes, in hexadecimal
     /// @param size in bytes
     record Hashing(String fingerprint, long size) {
         private static final int BUFFER = 1 << 16;
         private static final int PERCENT = 100;
 
-        /// Virtual threads that answer requests share the processors with this one, which never
-        /// waits for anything.
+        /// Yields the carrier thread: hashing never blocks, and would starve the virtual threads
+        /// that serve requests.
         @SuppressWarnings("ThreadPriorityCheck")
         private static void letOthersGoOn() {
             Thread.yield();
         }
 
-        /// @param progress is told each percent
+        /// @param progress receives a message each time the percentage increases
         static Hashing of(List<Path> files, Consumer<String> progress) {
             try {
                 var digest = MessageDigest.getInstance("SHA-256");

@@ -22,17 +22,17 @@ import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 import org.yaml.snakeyaml.error.YAMLException;
 
-/// `metadata.yaml`, read and written. It comes from strangers: plain values only, and no larger
-/// than anybody needs.
+/// Reads and writes an image's `metadata.yaml`. The file is untrusted, so only plain YAML values
+/// are accepted and its size is limited.
 final class Manifests {
     static final String FILE = "metadata.yaml";
 
-    /// Bytes.
+    /// Maximum size of the file in bytes.
     static final int LARGEST = 1 << 16;
 
     private Manifests() {}
 
-    /// @throws ApiException 400 when it is none
+    /// @throws ApiException 400 if the content is not valid image metadata
     static ImageManifest parse(byte[] text) {
         var document = load(text);
         var architecture = Architecture.named(text(document, "architecture"));
@@ -80,7 +80,7 @@ final class Manifests {
         return properties;
     }
 
-    /// What its instances want to have written, by path; what makes no sense is left out.
+    /// Returns the image's template rules, sorted by path; entries that are not maps are skipped.
     static List<TemplateRule> templates(byte[] text) {
         var rules = new ArrayList<TemplateRule>();
         if (load(text).get("templates") instanceof Map<?, ?> templates) {
@@ -105,10 +105,10 @@ final class Manifests {
                 properties(keys));
     }
 
-    /// The same about the image that an instance was made from: what it says of templates goes with
-    /// the instance's own image.
+    /// Formats `metadata.yaml` for an image published from an instance, carrying over the template
+    /// rules of the image that the instance was created from.
     ///
-    /// @param origin `metadata.yaml` of the instance
+    /// @param origin the instance's `metadata.yaml`
     static String write(ImageManifest manifest, Optional<byte[]> origin) {
         var document = document(manifest);
         if (origin.isPresent()
@@ -123,8 +123,8 @@ final class Manifests {
         return value == null ? "" : scalar(value);
     }
 
-    /// Lists can hold one long text thousands of times, by its name: as a text they take any
-    /// memory.
+    /// Converts a scalar to a string. Rejects lists and maps: YAML aliases can repeat a long string
+    /// thousands of times, so that converting them could exhaust memory.
     private static String scalar(@Nullable Object value) {
         if (value instanceof Map<?, ?> || value instanceof Collection<?>) {
             throw refusal("there is a list or a map where a text is expected");
@@ -132,7 +132,7 @@ final class Manifests {
         return String.valueOf(value);
     }
 
-    /// Seconds since 1970; 0 means that there is no such moment.
+    /// Reads a time in seconds since the epoch; 0 or a missing key means never.
     private static Instant moment(Map<?, ?> document, String key) {
         var value = document.get(key);
         if (value == null) {
@@ -170,12 +170,12 @@ final class Manifests {
         return new ApiException(400, "Could not parse metadata.yaml: " + why);
     }
 
-    /// A file that an image wants written into its instances.
+    /// A rule by which an image generates a file in its instances.
     ///
-    /// @param path in the instance
-    /// @param when the occasions: `create`, `copy`, `rename`, `start`
-    /// @param createOnly whether a file that is there stays as it is
-    /// @param template a file in the image's folder `templates`
+    /// @param path the file's path in the instance
+    /// @param when the triggers: `create`, `copy`, `rename`, `start`
+    /// @param createOnly whether an existing file is left unchanged
+    /// @param template a file name in the image's `templates` directory
     record TemplateRule(
             String path,
             List<String> when,

@@ -13,13 +13,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Packs folders as images, by GNU tar for the reasons given in [Unpacking].
+/// Packs instance directories as images, using GNU tar for the reasons given in [Unpacking].
 final class Packing {
     private static final String TEMPLATES = "templates";
 
     private Packing() {}
 
-    /// Everything in one tarball, the metadata first: who wants nothing else finds it soon.
+    /// Writes a unified tarball, with the metadata first so that readers find it quickly.
     static void unified(
             Path folder, ImageManifest manifest, Compression compression, ImageUpload upload) {
         compression.demandProgram();
@@ -52,14 +52,14 @@ final class Packing {
         HostPipe.run(command);
     }
 
-    /// Files that lie beside the root file system of an instance, as its image brought them: from
-    /// strangers, so that links among them are not followed, and nothing large is read.
+    /// Reads the image files stored next to an instance's root file system. They are untrusted, so
+    /// symbolic links are not followed and oversized files are treated as missing.
     static final class BesideRootfs {
         private static final String TEMPLATES = "templates";
 
         private BesideRootfs() {}
 
-        /// `metadata.yaml`.
+        /// Returns the content of `metadata.yaml`.
         static Optional<byte[]> manifest(Path folder) throws IOException {
             return read(folder.resolve(Manifests.FILE), Manifests.LARGEST);
         }

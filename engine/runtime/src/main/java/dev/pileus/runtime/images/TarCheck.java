@@ -25,31 +25,32 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 import org.jspecify.annotations.Nullable;
 
-/// Reads a tarball from beginning to end before anybody unpacks it. GNU tar refuses most of what is
-/// refused here as well; but an image is checked once, where it comes in, and unpacked many times,
-/// and then it is too late to say no.
+/// Validates a whole tarball before it is unpacked. GNU tar rejects most of the same entries, but
+/// only while unpacking, when the image has long been accepted; this check runs once, on import.
 ///
-/// Refused are names that leave the folder (`/etc/passwd`, `../x`), files below a link, hard links
-/// to what is outside or a link itself, and whatever ends early. Links with absolute targets are
-/// fine: inside of a container they mean the container's own files. Not for use by several threads.
+/// Rejects names that escape the directory (`/etc/passwd`, `../x`), entries below a symbolic link,
+/// hard links whose target is outside or below a symbolic link, and truncated archives. Symbolic
+/// links with absolute targets are allowed, since they resolve inside the container. Not
+/// thread-safe.
 final class TarCheck {
     private static final int BUFFER = 1 << 16;
     private static final String SPARSE_NAME = "GNU.sparse.name";
 
-    /// Entries; a whole distribution has about 100,000.
+    /// Maximum number of entries; a whole distribution has about 100,000.
     private static final int MOST = 5_000_000;
 
-    /// Folders in one another; paths on the host end at 4,096 bytes.
+    /// Maximum directory depth; paths on the host are limited to 4,096 bytes.
     private static final int DEEPEST = 255;
 
-    /// An image may unpack to so many bytes, or to so many times its size. Distributions have 3 to
-    /// 5 times theirs.
+    /// An image may unpack to this many bytes or to `STRETCH` times its size, whichever is larger.
+    /// Distributions expand by a factor of 3 to 5.
     private static final long LARGEST = 1L << 30;
 
     private static final int STRETCH = 200;
 
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
+    /// Matches a line of the `unsquashfs` listing:
     /// `-rw-r--r-- 0/0 1234 2026-12-23 18:00 squashfs-root/etc/passwd`
     private static final Pattern LISTED =
             Pattern.compile("\\S{10} \\d+/\\d+ +(\\d+) \\S+ \\S+ (.*)");
@@ -61,18 +62,18 @@ final class TarCheck {
     private int count;
     private long size;
 
-    /// @param file it is all in one
+    /// @param file the archive, whose size determines the limit on the unpacked size
     private TarCheck(Path file) throws IOException {
         largest = Math.max(LARGEST, STRETCH * Files.size(file));
     }
 
-    /// What a tarball holds.
+    /// A summary of a tarball's content.
     ///
-    /// @param top the names in its root
-    /// @param manifest `metadata.yaml`, if there is one in the root
+    /// @param top the top-level entry names
+    /// @param manifest the top-level `metadata.yaml`, if any
     record Content(Set<String> top, Optional<byte[]> manifest) {
-        /// Writes each name with a NUL behind it, another NUL, and the manifest. To initialize a
-        /// JSON library would take longer than checking a small image.
+        /// Writes each name terminated by NUL, another NUL, and the manifest. Avoids JSON, since
+        /// initializing the library would take longer than checking a small image.
         private void write(OutputStream out) throws IOException {
             for (var name : top) {
                 out.write((name + '\0').getBytes(StandardCharsets.UTF_8));
@@ -100,9 +101,9 @@ final class TarCheck {
         }
     }
 
-    /// The same in a JVM of its own: names and links can take any memory.
+    /// Checks a file in a separate JVM, because its names and links could exhaust memory.
     ///
-    /// @throws ApiException 400 with the reason
+    /// @throws ApiException 400 with the reason for the rejection
     static Content of(Path file, Compression compression) {
         compression.demandProgram();
         try {
@@ -119,9 +120,9 @@ final class TarCheck {
         }
     }
 
-    /// Writes the [Content] of a file.
+    /// Checks a file and writes its [Content] to standard output; the entry point of the child JVM.
     ///
-    /// @param arguments the file, and how it is compressed
+    /// @param arguments the file's path and the name of its compression format
     static void main(String... arguments) throws IOException {
         try {
             here(Path.of(arguments[0]), Compression.valueOf(arguments[1])).write(System.out);
@@ -131,7 +132,7 @@ final class TarCheck {
         }
     }
 
-    /// The same in this JVM.
+    /// Checks a file in the current JVM.
     static Content here(Path file, Compression compression) {
         try {
             var check = new TarCheck(file);
@@ -155,8 +156,8 @@ final class TarCheck {
         }
     }
 
-    /// What a squashfs file system holds, as its own tool lists it: that refuses all else that
-    /// could leave the folder.
+    /// Checks the size, count and depth limits of a squashfs image from its `unsquashfs` listing.
+    /// That tool itself rejects entries that would escape the directory.
     private void readList(Path file) throws IOException {
         try (var tool = HostPipe.from(List.of("unsquashfs", "-lln", file.toString()))) {
             var lines =
@@ -174,8 +175,8 @@ final class TarCheck {
         }
     }
 
-    /// @param bytes of one entry
-    /// @param depth how many folders it lies in
+    /// @param bytes the size of one entry
+    /// @param depth its directory depth
     private void count(long bytes, int depth) {
         size += bytes;
         if (++count > MOST) {
@@ -204,13 +205,13 @@ final class TarCheck {
             if (!tar.hasEnd) {
                 throw new ApiException(400, "The image is damaged: a tarball ends early");
             }
-            // what follows the end: the program that unpacks must come to its own end
+            // drain the trailing bytes, so that the decompressor can exit
             stream.transferTo(OutputStream.nullOutputStream());
         }
     }
 
-    /// Notices whether the end is marked. Otherwise an image in one file could be cut into two that
-    /// are another image with the same fingerprint.
+    /// Records whether the end-of-archive marker was read. Without that check, a unified image
+    /// could be cut into two files that form a different, split image with the same fingerprint.
     private static final class WholeTar extends TarArchiveInputStream {
         private boolean hasEnd;
 
@@ -235,7 +236,7 @@ final class TarCheck {
         }
         top.add(names.getFirst());
         demand(isOrdinary(entry), entry);
-        // GNU tar takes the name from there, also of what is no sparse file
+        // GNU tar takes the name from this header even for entries that are not sparse files
         demand(
                 entry.getLinkFlag() == TarConstants.LF_NORMAL
                         || !entry.getExtraPaxHeaders().containsKey(SPARSE_NAME),
@@ -249,7 +250,7 @@ final class TarCheck {
         if (entry.isSymbolicLink()) {
             links.add(path);
         } else {
-            // what comes later replaces what was there
+            // a later entry replaces an earlier one with the same path
             links.remove(path);
         }
         if (entry.isLink()) {
@@ -276,7 +277,7 @@ final class TarCheck {
                 || entry.isBlockDevice();
     }
 
-    /// A path's parts; the path must stay where it is unpacked.
+    /// Splits a path into its components; rejects absolute paths, `..` and NUL bytes.
     private static List<String> names(String path) {
         var names = new ArrayList<String>();
         if (path.startsWith("/") || path.indexOf('\0') >= 0) {

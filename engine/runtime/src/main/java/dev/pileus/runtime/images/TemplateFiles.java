@@ -23,11 +23,12 @@ import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Writes files into instances that are down. No path leaves the root file system.
+/// Renders image templates into stopped instances. All paths are confined to the root file system.
 public final class TemplateFiles implements ImageTemplates {
     private static final Logger LOG = LoggerFactory.getLogger(TemplateFiles.class);
 
-    /// Images ask for a handful; more is left out. So is what comes after [#TIMEOUT].
+    /// Maximum number of templates per trigger; images have only a few. Further templates are
+    /// skipped, as are those not started within [#TIMEOUT].
     static final int MOST = 100;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

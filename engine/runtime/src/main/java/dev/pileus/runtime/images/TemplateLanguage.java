@@ -22,12 +22,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// The language of images' templates: Django's, as the stock servers understand it. The common part
-/// of it is Pebble's too; what is written otherwise there is rewritten. Templates come from
-/// strangers: they see texts and maps, and can call nothing. What could take any time or memory,
-/// such as a loop, is filled in elsewhere ([TemplateProgram]).
+/// Renders image templates, which use the Django syntax of LXD and Incus. Pebble shares most of
+/// that syntax, and the differences are rewritten. Templates are untrusted: they see only strings
+/// and maps and cannot call methods. Those with unbounded cost, such as loops, are rendered in a
+/// separate JVM ([TemplateProgram]).
 final class TemplateLanguage {
-    /// Bytes of a template, and of what becomes of it.
+    /// Maximum size of a template in bytes, and of its output in characters.
     static final int LONGEST = 1 << 20;
 
     private static final Pattern TAG = Pattern.compile("\\{\\{.*?}}|\\{%.*?%}", Pattern.DOTALL);
@@ -35,7 +35,8 @@ final class TemplateLanguage {
             Pattern.compile("\\|\\s*(\\w+):(\"[^\"]*\"|'[^']*'|[\\w.]+)");
     private static final Pattern ELIF = Pattern.compile("\\{%(-?\\s*)elif\\b");
 
-    /// Characters: looking whether a longer one is simple could take long itself.
+    /// Maximum length in characters for rendering in this JVM; classifying a longer template could
+    /// itself be slow.
     private static final int SHORT = 8192;
 
     private final PebbleEngine engine =
@@ -50,7 +51,7 @@ final class TemplateLanguage {
                     .extension(new Keys())
                     .build();
 
-    /// What is as long as the template itself: `{{ a.b|default:"c" }}`, `{% if a == "b" %}`.
+    /// Matches tags that cannot multiply the output: `{{ a.b|default:"c" }}`, `{% if a == "b" %}`.
     private static final Pattern SIMPLE =
             Pattern.compile(
                     "\\{\\{[^~*{]*}}|\\{%-?\\s*(if|elif|else|endif)\\b[^~*{]*%}", Pattern.DOTALL);
@@ -60,10 +61,10 @@ final class TemplateLanguage {
     private static final Set<String> HARMLESS =
             Set.of("config_get", "default", "lower", "title", "trim", "upper");
 
-    /// Fills a template in.
+    /// Renders a template, in a separate JVM unless it is short and simple.
     ///
-    /// @param values what it can name; `config` holds what `config_get` looks up
-    /// @throws IOException if it makes no sense
+    /// @param values the template's variables; `config` holds what `config_get` looks up
+    /// @throws IOException if the template is invalid or exceeds a limit
     String render(String template, Map<String, Object> values) throws IOException {
         return template.length() <= SHORT && isSimple(template)
                 ? renderHere(template, values)
@@ -81,7 +82,7 @@ final class TemplateLanguage {
                                         .allMatch(used -> HARMLESS.contains(used.group(1))));
     }
 
-    /// The same, whatever it takes.
+    /// Renders a template in the current JVM, without a time or memory limit.
     String renderHere(String template, Map<String, Object> values) throws IOException {
         var tags = TAG.matcher(template);
         var rewritten = tags.replaceAll(tag -> quoted(rewrite(tag.group())));
@@ -110,7 +111,7 @@ final class TemplateLanguage {
         }
     }
 
-    /// `config_get("user.user-data", "fallback")`.
+    /// Implements the template function `config_get("user.user-data", "fallback")`.
     private static final class ConfigGet implements Function {
         @Override
         public List<String> getArgumentNames() {
@@ -134,23 +135,23 @@ final class TemplateLanguage {
         }
     }
 
-    /// Fills in one template, in a JVM of its own.
+    /// Renders one template in a separate JVM.
     static final class TemplateProgram {
         private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
         private TemplateProgram() {}
 
-        /// What it is given.
+        /// The input of the child JVM, sent as JSON.
         private record Task(String template, Map<String, Object> values) {}
 
-        /// The same as [TemplateLanguage#render], for templates that may take any time and memory.
+        /// Renders like [TemplateLanguage#render], with limits on time and memory.
         static String render(String template, Map<String, Object> values) throws IOException {
             var task = Json.mapper().writeValueAsBytes(new Task(template, values));
             return new String(
                     SeparateJvm.run(TemplateProgram.class, task, TIMEOUT), StandardCharsets.UTF_8);
         }
 
-        /// Reads a [Task] from standard input, and writes the text.
+        /// Reads a [Task] from standard input and writes the rendered text to standard output.
         static void main() throws IOException {
             var task = Json.mapper().readValue(System.in.readAllBytes(), Task.class);
             try {

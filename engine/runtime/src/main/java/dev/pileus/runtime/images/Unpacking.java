@@ -12,22 +12,22 @@ import java.util.List;
 
 /// Unpacks the files of images.
 ///
-/// GNU tar does it, run by root: it is the one program that keeps all that a root file system is
-/// made of - numeric owners, modes with setuid, device nodes, hard links, sparse files, extended
-/// attributes such as `security.capability` - and that never writes through a link which it has
-/// made itself. Java's archive libraries know of none of that.
+/// Uses GNU tar, run as root. Unlike Java's archive libraries, it preserves everything in a root
+/// file system (numeric owners, setuid modes, device nodes, hard links, sparse files, extended
+/// attributes such as `security.capability`) and never writes through a symbolic link that it has
+/// extracted.
 final class Unpacking {
     private static final String ROOTFS = "rootfs";
 
     private Unpacking() {}
 
-    /// A tarball with everything in it.
+    /// Unpacks a unified image: one tarball with the metadata and the root file system.
     static void unified(Path file, Path folder) {
         untar(file, Compression.of(file), folder);
         demandRootfs(folder);
     }
 
-    /// Metadata in one file, the root file system in another.
+    /// Unpacks a split image: the metadata in one file, the root file system in another.
     static void split(Path metadata, Path rootfs, Path folder) {
         untar(metadata, Compression.of(metadata), folder);
         var inside = folder.resolve(ROOTFS);

@@ -1,4 +1,4 @@
-/// Image files on this host: kept, checked, unpacked, packed.
+/// Stores, validates, unpacks and packs image files on this host.
 @NullMarked
 package dev.pileus.runtime.images;
 
