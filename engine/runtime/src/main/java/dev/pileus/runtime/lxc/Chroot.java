@@ -8,14 +8,15 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Runs tools of liblxc where the daemon lives in a chroot. The kernel refuses user namespaces to
-/// whoever has another root than its mount namespace: there, a tool gets a mount namespace of its
-/// own that has the chroot as its root.
+/// Lets liblxc tools run when the daemon is in a chroot. The kernel denies user namespaces to a
+/// process whose root differs from that of its mount namespace, so each tool gets a new mount
+/// namespace whose root is the chroot.
 final class Chroot {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    /// `nsenter` leads out of the chroot, and stays in its directory; programs of the host then
-    /// make it the root. A path leads to what was mounted last, `.` would not.
+    /// The command prefix. `nsenter` leaves the chroot but keeps it as the working directory; host
+    /// programs then make it the root. The `cd` uses the full path, which resolves to the topmost
+    /// mount, whereas `.` would not.
     private static final List<String> LEAVING =
             List.of(
                     "/usr/bin/unshare",
@@ -38,13 +39,13 @@ final class Chroot {
 
     private Chroot() {}
 
-    /// Not a static initializer: who waits in one holds a processor, and the threads that read what
-    /// a program prints would find none.
+    /// Guards the lazy probe. In a static initializer, waiting virtual threads would pin their
+    /// carriers and starve the threads that read the probe's output.
     private static final ReentrantLock ASKING = new ReentrantLock();
 
     private static @Nullable List<String> prefix;
 
-    /// Asked once, when the first container is started.
+    /// Returns the command prefix, empty if none is needed. Probes the host once, on first use.
     private static List<String> prefix() {
         ASKING.lock();
         try {
@@ -61,7 +62,7 @@ final class Chroot {
         }
     }
 
-    /// The same command, so that it may make user namespaces.
+    /// Wraps a command, where necessary, so that it can create user namespaces.
     ///
     /// @param command begins with the path of a program
     static List<String> outside(List<String> command) {

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// How much containers may use, as control groups want to be told.
+/// Translates a container's resource limits into cgroup v1 and v2 settings.
 final class ControlGroupLimits {
     private static final String ALL = "max";
     private static final String ALL_AT_FIRST = "-1";
@@ -18,7 +18,7 @@ final class ControlGroupLimits {
 
     private final int processors;
 
-    /// @param processors how many the host has
+    /// @param processors the number of CPUs of the host
     ControlGroupLimits(int processors) {
         this.processors = processors;
     }
@@ -30,14 +30,14 @@ final class ControlGroupLimits {
                 .toList();
     }
 
-    /// Lets limits hold for a container that is up.
+    /// Applies limits to a running container.
     void apply(ContainerSpec.Limits limits, String handle, ControlGroups groups) {
         settings(limits, true)
                 .forEach(limit ->
                         groups.write(limit.controller(), handle, limit.first(), limit.second()));
     }
 
-    /// @param open also what is not limited
+    /// @param open whether to include unlimited resources too, which resets earlier limits
     private List<Limit> settings(ContainerSpec.Limits limits, boolean open) {
         var settings = new ArrayList<Limit>();
         if (open || !limits.cpus().isEmpty()) {
@@ -77,9 +77,9 @@ final class ControlGroupLimits {
         return (share.quota() < 0 ? ALL : "" + share.quota()) + " " + share.period();
     }
 
-    /// A number means so many processors, whichever; liblxc wants to know which. Of certain ones
-    /// the host may lack some, above all when the container comes from another host: it gets the
-    /// rest of them, or all that there are.
+    /// Converts `limits.cpu` to the explicit CPU list that liblxc needs. A count selects the first
+    /// CPUs. A list is reduced to the CPUs that this host has, which matters after a migration; if
+    /// none remain, all CPUs are used.
     String cpus(String wanted) {
         if (COUNT.matcher(wanted).matches()) {
             return list(IntStream.range(0, Math.clamp(Long.parseLong(wanted), 1, processors)));
@@ -93,7 +93,7 @@ final class ControlGroupLimits {
         return list(present.length == 0 ? IntStream.range(0, processors) : IntStream.of(present));
     }
 
-    /// @param part `2` or `0-3`
+    /// @param part a CPU number or range, such as `2` or `0-3`
     private IntStream present(String part) {
         var ends = part.split("-", -1);
         var first = Math.min(Long.parseLong(ends[0]), processors);

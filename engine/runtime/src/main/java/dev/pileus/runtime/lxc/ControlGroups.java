@@ -15,13 +15,13 @@ import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/// The control groups of this member's containers, each below a folder of the member's own: that is
-/// how they are found again, counted and frozen without running a program. Hosts have controllers
-/// in the second version of control groups, in the first one, or some here and some there.
+/// Accesses the cgroups of this member's containers. They share one parent group per member, so
+/// containers can be found, measured and frozen without running a program. Supports cgroup v1, v2
+/// and hybrid hosts.
 final class ControlGroups {
     private static final Path ROOT = Path.of("/sys/fs/cgroup");
 
-    /// Beside each container's group, for the process that watches it.
+    /// Suffix of the sibling group that holds a container's LXC monitor process.
     private static final String MONITOR = ".monitor";
 
     private static final String INNER = "ns";
@@ -29,16 +29,16 @@ final class ControlGroups {
     private final String base;
     private final List<String> groupsOfInit;
 
-    /// By controller: the hierarchies of a host stay as they are.
+    /// Caches the member's directory by controller; a host's hierarchies do not change.
     private final Map<String, Path> folders = new ConcurrentHashMap<>();
 
-    /// @param base a name that no other member on this host has
+    /// @param base the name of the parent group, unique among the members on this host
     ControlGroups(String base) {
         this.base = base;
         groupsOfInit = HostFiles.ofThisHost().lines("proc/1/cgroup");
     }
 
-    /// What tells a container its groups.
+    /// Returns the LXC configuration lines that assign a container its cgroups.
     List<String> config(String handle) {
         return List.of(
                 "lxc.cgroup.dir.monitor = " + base + "/" + handle + MONITOR,
@@ -46,17 +46,17 @@ final class ControlGroups {
                 "lxc.cgroup.dir.container.inner = " + INNER);
     }
 
-    /// A line of configuration for a controller.
+    /// Returns the LXC configuration line for the cgroup version that a controller uses.
     ///
-    /// @param first its file and value in the first version
-    /// @param second in the second version
+    /// @param first the file and value in cgroup v1
+    /// @param second the file and value in cgroup v2
     static String setting(String controller, Setting first, Setting second) {
         return isFirst(controller)
                 ? "lxc.cgroup.%s = %s".formatted(first.file(), first.value())
                 : "lxc.cgroup2.%s = %s".formatted(second.file(), second.value());
     }
 
-    /// The same for what both versions call alike.
+    /// Returns the configuration line for a setting that is identical in cgroup v1 and v2.
     static String setting(String controller, String file, String value) {
         var setting = new Setting(file, value);
         return setting(controller, setting, setting);
@@ -69,7 +69,7 @@ final class ControlGroups {
                 && !Files.exists(ROOT.resolve("cgroup.controllers"));
     }
 
-    /// The containers with at least one process.
+    /// Returns the handles of the containers with at least one process.
     List<String> populated() {
         var folder = folder("freezer");
         if (!Files.exists(folder)) {
@@ -107,7 +107,7 @@ final class ControlGroups {
                         .contains("frozen 1");
     }
 
-    /// Freezing takes a moment: ask [#isFrozen] afterwards.
+    /// Requests a freeze or thaw, which completes asynchronously: poll [#isFrozen] afterwards.
     void freeze(String handle, boolean frozen) {
         if (isFirst("freezer")) {
             write(group("freezer", handle).resolve("freezer.state"), frozen ? "FROZEN" : "THAWED");
@@ -116,13 +116,13 @@ final class ControlGroups {
         }
     }
 
-    /// A number that a controller tells; absent where it does not, or tells `max`.
+    /// Reads a number from a controller's v1 or v2 file; empty if it is missing or holds `max`.
     OptionalLong number(String controller, String handle, String first, String second) {
         var file = group(controller, handle).resolve(isFirst(controller) ? first : second);
         return number(read(file));
     }
 
-    /// Nanoseconds of processor time.
+    /// Returns the container's CPU time in nanoseconds.
     long processorTime(String handle) {
         if (isFirst("cpuacct")) {
             return number("cpuacct", handle, "cpuacct.usage", "").orElse(0);
@@ -141,7 +141,7 @@ final class ControlGroups {
         var outer = group(controller, handle).resolve(setting.file());
         var inner = group(controller, handle).resolve(INNER).resolve(setting.file());
         if (controller.equals("cpuset") && isFirst(controller) && Files.exists(inner)) {
-            // each has to stay within the other at every moment: less begins inside, more outside
+            // the inner set must stay a subset of the outer: shrink inner first, grow outer first
             if (!tryWrite(outer, setting.value())) {
                 write(inner, setting.value());
                 write(outer, setting.value());
@@ -161,7 +161,7 @@ final class ControlGroups {
         }
     }
 
-    /// The processes of a container, its own containers' included.
+    /// Returns the PIDs in a container, including those in nested containers.
     List<Long> processes(String handle) {
         var found = new ArrayList<Long>();
         try (var groups = Files.walk(group("freezer", handle))) {
@@ -185,13 +185,13 @@ final class ControlGroups {
                 .anyMatch(group -> (group + "/").contains(path));
     }
 
-    /// Removes what is empty.
+    /// Removes the member's parent group from each hierarchy where it is empty.
     void tidy() {
         hierarchies().forEach(hierarchy -> remove(within(hierarchy)));
     }
 
-    /// Removes what a start that failed, or a monitor that was killed, has left of a container's
-    /// groups: liblxc makes new ones only where there are none.
+    /// Removes the groups left by a failed start or a killed monitor, since liblxc creates a
+    /// container's groups only if they do not exist.
     void discard(String handle) {
         for (var hierarchy : hierarchies()) {
             for (var name : List.of(handle, handle + MONITOR)) {
@@ -199,7 +199,7 @@ final class ControlGroups {
                 try (var folders = Files.walk(group)) {
                     folders.filter(Files::isDirectory).toList().reversed().forEach(this::remove);
                 } catch (IOException | UncheckedIOException none) {
-                    // as it should be
+                    // no group is left, which is the normal case
                 }
             }
         }
@@ -209,11 +209,11 @@ final class ControlGroups {
         try {
             Files.deleteIfExists(group);
         } catch (IOException inUse) {
-            // what is in it goes on
+            // the group is still in use and stays
         }
     }
 
-    /// Of every controller, and the one for all.
+    /// Returns the possible hierarchy roots: the unified one, and one per v1 controller.
     private static List<Path> hierarchies() {
         try (var controllers = Files.list(ROOT)) {
             return Stream.concat(Stream.of(ROOT), controllers).toList();
@@ -236,8 +236,8 @@ final class ControlGroups {
         return within(Files.isDirectory(beside) ? beside : ROOT);
     }
 
-    /// This member's groups in a hierarchy: liblxc makes them below the group of the host's first
-    /// process, which is not the uppermost one where the host is itself a container.
+    /// Returns this member's parent group in a hierarchy. liblxc creates it below the group of PID
+    /// 1, which is not the hierarchy's root when the host is itself a container.
     private Path within(Path hierarchy) {
         var name = hierarchy.getFileName().toString();
         return groupsOfInit.stream()
@@ -249,7 +249,7 @@ final class ControlGroups {
                 .orElseGet(() -> hierarchy.resolve(base));
     }
 
-    /// Whether the controllers of a hierarchy, as `/proc/1/cgroup` names them, are in this folder.
+    /// Returns whether a controller list from `/proc/1/cgroup` belongs to a hierarchy's directory.
     private static boolean isOf(String controllers, String folder) {
         return switch (folder) {
             case "cgroup", "unified" -> controllers.isEmpty();

@@ -14,19 +14,19 @@ import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
 
-/// The logs of containers below a member's own folder.
+/// Manages the log files and recorded exec output of containers in a member's state directory.
 public final class HostLogs implements LogFolders, RecordedOutput {
-    /// Files of [#output] that an instance can have.
+    /// Maximum number of files in an instance's [#output] directory.
     static final int LARGEST = 100;
 
-    /// Bytes that they can have together before two more come.
+    /// Maximum total size in bytes of the older files that are kept when a command adds its two.
     static final long MOST_BYTES = 64L << 20;
 
     private final LxcFolders folders;
 
-    /// The logs of one member.
+    /// Creates the log store of one member.
     ///
-    /// @param stateDir everything it keeps
+    /// @param stateDir the member's state directory
     public HostLogs(Path stateDir) {
         folders = new LxcFolders(stateDir);
     }

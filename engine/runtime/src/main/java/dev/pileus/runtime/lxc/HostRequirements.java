@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// What a host lacks to run containers, each with the command that provides it.
+/// Checks that the host can run containers, and suggests a command for each missing prerequisite.
 final class HostRequirements {
     private static final List<String> TOOLS =
             List.of("lxc-start", "lxc-stop", "lxc-info", "lxc-attach");
 
-    /// `CAP_SYS_ADMIN` in the kernel's sets of capabilities.
+    /// Bit index of `CAP_SYS_ADMIN` in a capability set.
     private static final int MAY_MOUNT = 21;
 
     private final HostFiles host;
@@ -27,7 +27,7 @@ final class HostRequirements {
         this.host = host;
     }
 
-    /// What keeps all containers from being started; empty when nothing does.
+    /// Returns the reason why no container can start on this host; empty if there is none.
     Optional<String> missing() {
         if (!status("Uid").startsWith("0")) {
             return Optional.of("the daemon does not run as root (start it with sudo)");
@@ -58,9 +58,9 @@ final class HostRequirements {
                 .orElse("");
     }
 
-    /// What liblxc means by its errors, where more is known than it says.
+    /// Returns a hint to append to liblxc's error message, if its cause is known.
     ///
-    /// @return begins with `; `, or is empty
+    /// @return text that begins with `; `, or an empty string
     String advice(ContainerSpec launch, String errors) {
         if (launch.privileged()) {
             return "";
@@ -91,7 +91,7 @@ final class HostRequirements {
         }
     }
 
-    /// The folders above that they cannot pass.
+    /// Returns the ancestor directories that container users cannot traverse (no `o+x`).
     private static List<Path> closedAbove(Path path) throws IOException {
         var closed = new ArrayList<Path>();
         for (var folder = path.getParent(); folder != null; folder = folder.getParent()) {

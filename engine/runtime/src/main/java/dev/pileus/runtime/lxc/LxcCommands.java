@@ -20,29 +20,32 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs commands in containers by `lxc-attach`, and sits down at their consoles by `lxc-console`.
+/// Runs commands in containers with `lxc-attach`, and attaches to their consoles with
+/// `lxc-console`.
 public final class LxcCommands implements Commands, Consoles {
     private static final Logger LOG = LoggerFactory.getLogger(LxcCommands.class);
 
-    /// The tools' own; a command's is handed over by arguments.
+    /// Environment of the LXC tools; the command's own environment is passed as arguments.
     private static final Map<String, String> ENVIRONMENT =
             Map.of("PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
 
-    /// A tool begins in the container where it began on the host: only this is in both.
+    /// Working directory of the tools. It carries over into the container, so it must exist in
+    /// both.
     private static final Path TOP = Path.of("/");
 
-    /// Begins in another directory; run by the container's own shell with the directory and the
-    /// command as its arguments, never as part of this text.
+    /// Script for the container's shell that changes directory and runs the command. Both are
+    /// passed as arguments, never interpolated into the script.
     private static final String IN_DIRECTORY = "cd \"$0\" || exit 127; exec \"$@\"";
 
-    /// What clients have no key for: their own way to detach is theirs.
+    /// Escape prefix of `lxc-console`, set to a key that clients do not use: they detach on their
+    /// own.
     private static final String NO_ESCAPE = "^_";
 
     private final LxcFolders folders;
 
-    /// The containers of one member.
+    /// Creates the command runner for the containers of one member.
     ///
-    /// @param stateDir everything it keeps
+    /// @param stateDir the member's state directory
     public LxcCommands(Path stateDir) {
         folders = new LxcFolders(stateDir);
     }
@@ -74,7 +77,7 @@ public final class LxcCommands implements Commands, Consoles {
         return run(words, terminal);
     }
 
-    /// Quiet: the streams are the command's.
+    /// Returns a tool's base arguments, with `--quiet` because it shares the command's streams.
     private List<String> tool(String name, HostedInstance guest) {
         var program =
                 HostProgram.find(name)

@@ -18,8 +18,9 @@ final class LxcConfig {
     private static final Path SECCOMP = Path.of("/usr/share/lxc/config/common.seccomp");
     private static final List<String> OFFERED_DEVICES = List.of("dev/fuse", "dev/net/tun");
 
-    /// What containers may open of the host's devices, as stock has it: null, zero, full, random,
-    /// terminals, FUSE and TUN. An image or a volume may bring nodes of others along.
+    /// Host devices that containers may open, as in LXD and Incus: null, zero, full, random,
+    /// terminals, FUSE and TUN. Others are denied, since images and volumes may contain device
+    /// nodes.
     private static final List<String> DEVICES =
             List.of(
                     "b *:* m",
@@ -40,8 +41,8 @@ final class LxcConfig {
 
     private LxcConfig() {}
 
-    /// @param idmap lines that say which ids of the host it runs with; empty when it is privileged
-    /// @param logs a folder for its log and what it writes to its console
+    /// @param idmap the `lxc.idmap` lines; empty for a privileged container
+    /// @param logs the directory for the LXC log and the console log
     static String of(
             ContainerSpec launch,
             List<String> idmap,
@@ -98,7 +99,7 @@ final class LxcConfig {
             return;
         }
         lines.addAll(idmap);
-        // device nodes of images would open the host's devices
+        // nodev: device nodes in an image would give access to the host's devices
         set("lxc.rootfs.options", "idmap=container,nodev");
     }
 
@@ -110,7 +111,7 @@ final class LxcConfig {
         set("lxc.console.size", "1MB");
     }
 
-    /// Leaves out what this host's kernel does not have, or would not take: nothing would start.
+    /// Adds a sysctl unless this host's kernel lacks or rejects it, which would fail the start.
     private void sysctl(String key, String value) {
         if (LxcSyntax.isTaken(key, value)) {
             set("lxc.sysctl." + key, value);
@@ -159,7 +160,7 @@ final class LxcConfig {
         }
     }
 
-    /// A value with a line break could bring keys of its own.
+    /// Adds a line. Rejects control characters, since a line break could inject further keys.
     private void set(String key, String value) {
         var line = key + " = " + value;
         if (line.chars().anyMatch(character -> character < ' ' && character != '\t')) {

@@ -32,13 +32,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Containers by `lxc-start` and its sisters. What is up is read from control groups: a thousand
-/// containers cost no program.
+/// Manages containers with `lxc-start` and the related tools. Power states are read from cgroups,
+/// so listing a thousand containers spawns no process.
 public final class LxcContainers implements Containers, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LxcContainers.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    /// Bytes: a path, a name and a few words.
+    /// Maximum bytes read of a command line; liblxc's hold only a path, a name and a few arguments.
     private static final int LONGEST_COMMAND = 8192;
 
     private static final Path ISOLATING = Path.of("/run/pileus-idmap.lock");
@@ -53,9 +53,9 @@ public final class LxcContainers implements Containers, AutoCloseable {
     private final Lock isolating = new ReentrantLock();
     private final Map<String, Long> pids = new ConcurrentHashMap<>();
 
-    /// The containers of one member.
+    /// Creates the container driver of one member.
     ///
-    /// @param stateDir everything it keeps
+    /// @param stateDir the member's state directory
     public LxcContainers(Path stateDir) {
         folders = new LxcFolders(stateDir);
         groups = new ControlGroups(folders.groupName());
@@ -81,13 +81,13 @@ public final class LxcContainers implements Containers, AutoCloseable {
         }
     }
 
-    /// One after another on this host, where several members may run: ids are free as long as no
-    /// process has them.
+    /// Starts a container with an isolated ID map. A file lock serializes these starts across all
+    /// members on the host, because an ID range counts as free until a process uses it.
     private HostProgram.Ended startIsolated(ContainerSpec launch) {
         isolating.lock();
         try (var file =
                 FileChannel.open(ISOLATING, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            // until the channel is closed
+            // held until the channel is closed
             file.lock();
             return startWithIds(launch);
         } catch (IOException e) {
@@ -97,8 +97,8 @@ public final class LxcContainers implements Containers, AutoCloseable {
         }
     }
 
-    /// Without a `PATH`, liblxc finds no `newuidmap` and sets the ids itself, which root may always
-    /// do. `newuidmap` refuses even root what is not registered.
+    /// Starts a container without `PATH`, so that liblxc finds no `newuidmap` and writes the ID map
+    /// itself, which root may always do. `newuidmap` rejects unregistered ranges even for root.
     private HostProgram.Ended startWithIds(ContainerSpec launch) {
         var handle = launch.handle();
         var text = LxcConfig.of(launch, idmap(launch), groups, limiting, folders.logs(handle));
@@ -138,7 +138,7 @@ public final class LxcContainers implements Containers, AutoCloseable {
         }
     }
 
-    /// A start that hangs leaves processes, and no other start gets past them.
+    /// Kills the processes of a hung start, which would block every later start.
     private void endStart(String handle) {
         watchers(handle)
                 .forEach(process -> {
@@ -147,7 +147,7 @@ public final class LxcContainers implements Containers, AutoCloseable {
                 });
     }
 
-    /// The processes of liblxc that start a container, watch it, and clear up after it.
+    /// Returns the liblxc processes that start, monitor and clean up a container.
     private Stream<ProcessHandle> watchers(String handle) {
         var own = " " + folders.containers() + " ";
         return ProcessHandle.allProcesses()
@@ -159,7 +159,8 @@ public final class LxcContainers implements Containers, AutoCloseable {
                 });
     }
 
-    /// Only of the host's root: those of containers say what they want, and can be of any length.
+    /// Returns the command line of a process owned by the host's root, else an empty string:
+    /// container processes can forge theirs and make them arbitrarily long.
     private static String commandLine(ProcessHandle process) {
         var folder = Path.of("/proc", Long.toString(process.pid()));
         try {
@@ -202,7 +203,7 @@ public final class LxcContainers implements Containers, AutoCloseable {
         if (groups.isFrozen(handle)) {
             unfreeze(handle);
         }
-        // an init that has only just started loses the first request
+        // an init that has only just started misses the first request, so it is sent twice
         var rest = timeout.toSeconds() - 1;
         return endsWithin(handle, 1) || (rest > 0 && endsWithin(handle, rest));
     }
@@ -213,8 +214,8 @@ public final class LxcContainers implements Containers, AutoCloseable {
         return !groups.isPopulated(handle);
     }
 
-    /// Who watches a container learns of its end later than its control group, and only then writes
-    /// the file; until it is gone, nothing else can start the container.
+    /// Waits for the LXC monitor to exit first. It writes the reboot marker only after the cgroup
+    /// is empty, and the container cannot start again until it is gone.
     @Override
     public boolean takeReboot(String handle) {
         if (!becomes(() -> watchers(handle).findAny().isEmpty())) {
@@ -240,7 +241,7 @@ public final class LxcContainers implements Containers, AutoCloseable {
         if (!groups.isPopulated(handle)) {
             return;
         }
-        // whoever watched it is gone; its processes are not
+        // the LXC monitor is gone, but the container's processes remain
         groups.processes(handle).stream()
                 .map(ProcessHandle::of)
                 .flatMap(Optional::stream)
@@ -358,7 +359,7 @@ public final class LxcContainers implements Containers, AutoCloseable {
         return Stream.concat(fixed, Stream.of(arguments)).toList();
     }
 
-    /// Kernels take a moment; nothing tells when they are done.
+    /// Polls a condition for up to 10 seconds, since the change is asynchronous and not signalled.
     private static boolean becomes(BooleanSupplier condition) {
         var end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
         while (!condition.getAsBoolean()) {
@@ -370,7 +371,7 @@ public final class LxcContainers implements Containers, AutoCloseable {
         return true;
     }
 
-    /// Containers go on.
+    /// Removes the member's empty cgroups; containers keep running.
     @Override
     public void close() {
         groups.tidy();

@@ -17,8 +17,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
 
-/// Changes containers that are up through the namespaces of their first process: their own programs
-/// are not asked.
+/// Hotplugs disks and NICs by entering the namespaces of a container's init process. Runs none of
+/// the container's own programs.
 public final class LxcDevices implements LiveDevices {
     private final Pids pids;
     private final MountPoints places = new MountPoints();
@@ -47,19 +47,19 @@ public final class LxcDevices implements LiveDevices {
         }
     }
 
-    /// Finds what containers are shown of the host. Whoever may write to a directory may put links
-    /// there: none leads out of what may be shown. What is mounted is what was found, whatever its
-    /// name leads to by then.
+    /// Resolves a disk's source on the host. Symbolic links cannot escape the base directory, since
+    /// any user with write access could plant one. The descriptor is what gets mounted, even if the
+    /// path changes afterwards.
     private static Descriptor find(Path within, Path path) throws IOException {
         try (var directory = RootDirectory.at(within)) {
             return directory.find(within.relativize(path).toString(), true);
         }
     }
 
-    /// Whether the host has something to show.
+    /// Returns whether a disk's source path exists on the host.
     ///
-    /// @param within the directory that links stay in
-    /// @param path below it
+    /// @param within the directory to which symbolic links are confined
+    /// @param path the source, below that directory
     public static boolean exists(Path within, Path path) {
         try {
             find(within, path).close();
@@ -84,7 +84,7 @@ public final class LxcDevices implements LiveDevices {
         interfaces.disconnect(pid(handle), nic);
     }
 
-    /// Does something with what a container sees.
+    /// An operation on a container's mounts.
     @FunctionalInterface
     private interface Change {
         void make(long process, MountView view) throws IOException;

@@ -12,11 +12,11 @@ import java.util.concurrent.ExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A tool of liblxc at work: its child is what runs in the container.
+/// A running `lxc-attach` or `lxc-console`. The command in the container is the tool's child.
 final class LxcExecution implements Execution {
     private static final Logger LOG = LoggerFactory.getLogger(LxcExecution.class);
 
-    /// How long a program may take to end when it has been told to.
+    /// Grace period for a process to exit after it was signalled or its terminal was closed.
     private static final Duration LAST_MOMENTS = Duration.ofSeconds(2);
 
     private final HostProcess tool;
@@ -37,7 +37,7 @@ final class LxcExecution implements Execution {
         carry(() -> tool.carryErrors(sink::take));
     }
 
-    /// On a platform thread: it waits in the kernel, where a virtual one would hold its carrier.
+    /// Copies output on a platform thread, since blocking system calls would pin a virtual thread.
     private static void carry(Carrying carrying) throws InterruptedException {
         var carried = new CompletableFuture<Boolean>();
         Thread.ofPlatform()
@@ -116,7 +116,7 @@ final class LxcExecution implements Execution {
         }
     }
 
-    /// The child first: it would go on without its tool.
+    /// Kills the child before the tool, because the child would outlive it.
     private void kill() throws InterruptedException {
         if (tool.await(LAST_MOMENTS).isPresent()) {
             return;

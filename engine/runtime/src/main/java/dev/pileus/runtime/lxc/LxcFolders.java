@@ -16,12 +16,13 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// The configurations and logs of containers below a member's own folder.
+/// Manages the LXC configuration and log files of containers in a member's state directory.
 final class LxcFolders {
-    /// Such as `lxc-start: c1: ../src/lxc/parse.c: lxc_file_for_each_line_mmap: 129 `.
+    /// Matches the source location that prefixes a liblxc error, such as
+    /// `lxc-start: c1: ../src/lxc/parse.c: lxc_file_for_each_line_mmap: 129 `.
     private static final Pattern PLACE = Pattern.compile("^[\\w-]+: .*?\\.c: \\w+: \\d+ ");
 
-    /// Characters of what tells this member from others on the host.
+    /// Number of hash digits that distinguish this member from others on the host.
     private static final int MARK = 8;
 
     private static final String LOG = "lxc.log";
@@ -34,7 +35,7 @@ final class LxcFolders {
         this.stateDir = stateDir.toAbsolutePath().normalize();
     }
 
-    /// What liblxc calls its path.
+    /// Returns liblxc's `lxcpath`, which holds one directory per container.
     Path containers() {
         return stateDir.resolve("lxc");
     }
@@ -43,7 +44,7 @@ final class LxcFolders {
         return stateDir.resolve("logs").resolve(handle);
     }
 
-    /// A name for control groups that no other member on this host has.
+    /// Returns a cgroup name that is unique among the members on this host.
     String groupName() {
         try {
             var digest =
@@ -55,14 +56,14 @@ final class LxcFolders {
         }
     }
 
-    /// Where the configuration of a container lies.
+    /// Creates and returns a container's configuration directory.
     Path make(String handle) throws IOException {
         var folder = containers().resolve(handle);
         make(folder);
         return folder;
     }
 
-    /// A file that is there once the container's own programs have asked to begin anew.
+    /// Returns the marker file that is created when a container reboots from inside.
     Path reboot(String handle) {
         return containers().resolve(handle).resolve("reboot");
     }
@@ -76,7 +77,7 @@ final class LxcFolders {
         }
     }
 
-    /// Begins new logs, and keeps those of the last time.
+    /// Rotates the logs, keeping those of the previous run as `.old`.
     void turnLogs(String handle) {
         try {
             make(logs(handle));
@@ -94,7 +95,7 @@ final class LxcFolders {
         }
     }
 
-    /// What the log says went wrong, for people.
+    /// Returns the first three error messages of the LXC log, for display to users.
     Optional<String> errors(String handle) {
         try {
             var errors =
@@ -110,7 +111,8 @@ final class LxcFolders {
         }
     }
 
-    /// What a tool says that cannot write its log yet, without the places in its source.
+    /// Extracts the first two messages from a tool's standard error, without source locations. Used
+    /// for failures that occur before the tool opens its log.
     static String words(String errors) {
         return errors.lines()
                 .map(line -> PLACE.matcher(line).replaceFirst(""))

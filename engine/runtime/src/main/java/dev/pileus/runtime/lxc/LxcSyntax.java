@@ -13,15 +13,15 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// Whether this host's liblxc and kernel understand the settings that are meant for them: they know
-/// them best. Without liblxc everything in `raw.lxc` is accepted.
+/// Validates `raw.lxc` and `linux.sysctl.*` by trying them on this host's liblxc and kernel.
+/// Without liblxc, any `raw.lxc` is accepted.
 public final class LxcSyntax {
     private static final String TOOL = "lxc-info";
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private static final String SYSCTL = "linux.sysctl.";
 
-    /// Containers take only groups that they have: the smallest ones have 65,536.
+    /// This sysctl accepts only GIDs mapped in the container; the smallest maps have 65,536 IDs.
     private static final String GROUPS = "net.ipv4.ping_group_range";
 
     private static final Pattern VISIBLE_GROUPS = Pattern.compile("\\s*\\d{1,5}\\s+\\d{1,5}\\s*");
@@ -30,7 +30,10 @@ public final class LxcSyntax {
 
     private LxcSyntax() {}
 
-    /// What is wrong with the settings of an instance or profile; empty when nothing is.
+    /// Returns the first error in the configuration of an instance or profile; empty if it is
+    /// valid.
+    ///
+    /// @throws ApiException 500 if the check cannot be run
     public static Optional<String> complaint(Map<String, String> config) {
         for (var setting : new TreeMap<>(config).entrySet()) {
             if (setting.getKey().startsWith(SYSCTL)) {
@@ -46,7 +49,8 @@ public final class LxcSyntax {
         return read(config.getOrDefault("raw.lxc", ""));
     }
 
-    /// Parameters of an interface are there once the interface is: `default` has the same.
+    /// Returns a sysctl's file. Per-interface keys map to `default`, which has the same parameters,
+    /// because the interface does not exist yet.
     private static Path file(String key) {
         return Path.of(
                 "/proc/sys",
@@ -54,8 +58,8 @@ public final class LxcSyntax {
                         .replace('.', '/'));
     }
 
-    /// Whether this host's kernel takes a value for a parameter of containers. It is tried in
-    /// namespaces as a container has them; who may not make any does not know better.
+    /// Returns whether this host's kernel accepts a sysctl value, by writing it in new network, IPC
+    /// and UTS namespaces. Assumes that it does if the daemon may not create namespaces.
     static boolean isTaken(String key, String value) {
         if (key.equals(GROUPS) && !VISIBLE_GROUPS.matcher(value).matches()) {
             return false;

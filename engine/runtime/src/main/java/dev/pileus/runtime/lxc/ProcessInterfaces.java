@@ -19,18 +19,19 @@ import java.util.concurrent.Semaphore;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
-/// The network as a process sees it, told by the host's own `ip`.
+/// Reads the interfaces in a process's network namespace with the host's `ip`.
 final class ProcessInterfaces {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    /// Root in a container can make thousands of interfaces: none are told then.
+    /// Maximum bytes of `ip` output. Root in a container can create thousands of interfaces; beyond
+    /// this limit, none are reported.
     private static final int LONGEST = 1 << 18;
 
     private static final Semaphore PLACES = new Semaphore(Parallel.HEAVY_JOBS);
 
     private ProcessInterfaces() {}
 
-    /// By name; empty when the process is gone, or the host has no `ip`.
+    /// Returns the interfaces by name; empty if the process has exited or the host has no `ip`.
     static Map<String, Interface> of(long pid) {
         try {
             PLACES.acquire();
@@ -109,7 +110,7 @@ final class ProcessInterfaces {
                 sent.path("dropped").asLong(0));
     }
 
-    /// The host's ends of pairs of interfaces.
+    /// The host-side interface names of veth pairs.
     record VethPairs(Map<Pair, String> names) {
         static final VethPairs NONE = new VethPairs(Map.of());
 
@@ -119,10 +120,10 @@ final class ProcessInterfaces {
             names = Map.copyOf(names);
         }
 
-        /// Two ends that name each other.
+        /// The interface indexes of a veth pair's two ends.
         ///
-        /// @param here the number of the end on the host
-        /// @param there the number of the other one, where that is
+        /// @param here the index of the end on the host
+        /// @param there the index of the peer in its own namespace
         record Pair(int here, int there) {}
 
         static VethPairs read() {
@@ -134,7 +135,7 @@ final class ProcessInterfaces {
                             found.getFileName().toString());
                 }
             } catch (IOException e) {
-                // one has gone meanwhile: what is known is known
+                // an interface was removed meanwhile: return those read so far
                 return new VethPairs(names);
             }
             return new VethPairs(names);
@@ -144,7 +145,7 @@ final class ProcessInterfaces {
             return Integer.parseInt(Files.readString(found.resolve(file)).strip());
         }
 
-        /// Empty where the host has no such end.
+        /// Returns the name of a pair's host end; empty if the host has no such interface.
         String of(int here, int there) {
             return names.getOrDefault(new Pair(here, there), "");
         }

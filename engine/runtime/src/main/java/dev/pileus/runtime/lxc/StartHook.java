@@ -11,15 +11,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.LongConsumer;
 
-/// Work on a container that has its own view of the system already, but runs no program yet.
+/// Runs a callback during a container's start, after its namespaces exist and before init runs.
 ///
-/// liblxc runs a command at that moment (`lxc.hook.start-host`) and waits for it. The command
-/// writes the number of the container's process into one named pipe and waits for an answer from
-/// another. It ends with the daemon, and the start then fails.
+/// At that point liblxc runs `lxc.hook.start-host` and waits for it. The hook writes the
+/// container's PID to one named pipe and waits for an answer on another. If the daemon exits, the
+/// hook ends and the start fails.
 final class StartHook implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    /// The folder of the pipes is `$0`.
+    /// The hook's shell script; `$0` is the directory of the pipes.
     private static final String SCRIPT =
             "cd \"$0\" && echo $LXC_PID > started && read answer < answer && test \"$answer\" = go";
 
@@ -30,16 +30,16 @@ final class StartHook implements AutoCloseable {
 
     private StartHook(Path folder, LongConsumer work) throws IOException {
         this.folder = folder;
-        // open for both directions, a pipe never blocks whoever opens it
+        // opening a named pipe for both reading and writing never blocks
         started = new RandomAccessFile(folder.resolve("started").toFile(), "rw");
         answer = new RandomAccessFile(folder.resolve("answer").toFile(), "rw");
         this.work = CompletableFuture.runAsync(() -> serve(work), StartHook::run);
     }
 
-    /// Begins to wait for the container.
+    /// Creates the pipes and waits for the container in the background.
     ///
-    /// @param folder of the container's configuration
-    /// @param work is given the container's process; the start fails if it throws
+    /// @param folder the container's configuration directory
+    /// @param work receives the container's PID; the start fails if it throws
     static StartHook in(Path folder, LongConsumer work) throws IOException, InterruptedException {
         for (var name : new String[] {"started", "answer"}) {
             var pipe = folder.resolve(name);
@@ -56,14 +56,14 @@ final class StartHook implements AutoCloseable {
         Thread.ofPlatform().daemon().name("container-start").start(task);
     }
 
-    /// For the container's configuration.
+    /// Returns the LXC configuration line that installs the hook.
     String config() {
         return "lxc.hook.start-host = timeout 60 sh -c '" + SCRIPT + "' " + quoted(folder);
     }
 
-    /// For the configuration of any container: makes a file when its own programs ask to begin
-    /// anew. liblxc itself would start it with what it had before, and fails to map its owners
-    /// again.
+    /// Returns the configuration line of a stop hook that creates a marker file when the container
+    /// reboots from inside. liblxc's own restart would use the old configuration, and fails to set
+    /// up the ID mapping again.
     static String onReboot(Path file) {
         return "lxc.hook.stop = sh -c 'test \"$LXC_TARGET\" != reboot || : > \"$0\"' "
                 + quoted(file);
@@ -91,9 +91,10 @@ final class StartHook implements AutoCloseable {
         }
     }
 
-    /// Once liblxc has ended: tells why the work has failed, if it has.
+    /// Waits for the callback and rethrows its failure, if any. Call it after `lxc-start` has
+    /// exited.
     void finish() throws IOException {
-        // in case that the container did not get as far
+        // unblocks the reader if the start failed before the hook ran
         started.writeBytes("\n");
         try {
             work.join();
@@ -106,7 +107,7 @@ final class StartHook implements AutoCloseable {
     public void close() throws IOException {
         started.close();
         answer.close();
-        // whoever runs the command once more shall not wait for this daemon
+        // a later run of the hook must not block waiting for this daemon
         Files.deleteIfExists(folder.resolve("started"));
         Files.deleteIfExists(folder.resolve("answer"));
     }

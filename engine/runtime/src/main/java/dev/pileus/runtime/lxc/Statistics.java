@@ -7,15 +7,15 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/// What containers use, as the kernel counts it.
+/// Reads the resource usage of containers from cgroups and `/proc`.
 final class Statistics {
     private static final Pattern SPACES = Pattern.compile("\\s+");
     private static final long BILLION = 1_000_000_000L;
 
-    /// Of the kernel's clock each second, on every architecture there is.
+    /// Clock ticks per second (`USER_HZ`), the same on all architectures.
     private static final long TICKS = 100;
 
-    /// Place of the start in `/proc/PID/stat`, counted behind the name.
+    /// Index of `starttime` among the fields of `/proc/PID/stat` that follow the command name.
     private static final int START = 19;
 
     private final ControlGroups groups;

@@ -13,21 +13,22 @@ import java.util.stream.Stream;
 /// `/etc/subuid` and `/etc/subgid` give to root. Where root has none, it is the range that the
 /// package of Incus would register, without the parts that belong to other users (decision 0021).
 record SubordinateIds(Range users, Range groups) {
-    /// Images use ids up to 65534, `nobody`. Narrower entries are meant for single ids.
+    /// Minimum size of a range: images use IDs up to 65534 (`nobody`). Smaller entries are meant
+    /// for single IDs.
     static final long SMALLEST = 65_536;
 
     private static final long USUAL_FIRST = 1_000_000;
     private static final long USUAL_COUNT = 1_000_000_000;
 
-    /// Some programs take higher ids for negative numbers.
+    /// The IDs below 2^31; some programs read higher ones as negative numbers.
     private static final Range POSITIVE = new Range(0, 1L << 31, false);
 
     /// `root:1000000:1000000000`; the owner may also be an id.
     private static final Pattern ENTRY = Pattern.compile("([^:#]+):(\\d{1,10}):(\\d{1,10})\\s*");
 
-    /// Ids of the host from `first` on.
+    /// A range of host IDs that starts at `first`.
     ///
-    /// @param registered whether the host's files give them to root
+    /// @param registered whether `/etc/subuid` or `/etc/subgid` assigns the range to root
     record Range(long first, long count, boolean registered) {
         private long end() {
             return first + count;
@@ -43,7 +44,8 @@ record SubordinateIds(Range users, Range groups) {
             return new Range(begin, Math.max(0, Math.min(end(), other.end()) - begin), registered);
         }
 
-        /// Its beginning, up to where the other one begins.
+        /// Truncates this range where the other one begins, unless the other lies entirely below
+        /// it.
         private Range before(Range other) {
             return other.end() <= first
                     ? this
@@ -66,9 +68,9 @@ record SubordinateIds(Range users, Range groups) {
         }
     }
 
-    /// Reads the host's files.
+    /// Chooses the ranges from the host's `/etc/subuid` and `/etc/subgid`.
     ///
-    /// @throws ApiException 500 if the host has too few ids
+    /// @throws ApiException 500 if the host has too few IDs
     static SubordinateIds of(HostFiles host) {
         return new SubordinateIds(
                 choose(host, "etc/subuid", "uid_map"), choose(host, "etc/subgid", "gid_map"));
@@ -92,7 +94,7 @@ record SubordinateIds(Range users, Range groups) {
 
     /// The ids that this process can use: in a container, only those of that container.
     private static List<Range> existing(HostFiles host, String map) {
-        // first id, the same outside, count
+        // columns: first ID inside the namespace, first ID outside, count
         return host.lines("proc/self/" + map).stream()
                 .map(line -> line.strip().split("\\s+", -1))
                 .map(ids -> new Range(Long.parseLong(ids[0]), Long.parseLong(ids[2]), false))
@@ -109,7 +111,7 @@ record SubordinateIds(Range users, Range groups) {
                 .map(gap -> gap.within(POSITIVE));
     }
 
-    /// What lies between ranges, or at most the beginning of it.
+    /// Returns the gaps between the taken ranges, each cut to a maximum length.
     private static Stream<Range> gaps(List<Range> taken, long from, long longest) {
         return Stream.concat(Stream.of(from), taken.stream().map(Range::end))
                 .filter(first -> first >= from)
@@ -122,7 +124,7 @@ record SubordinateIds(Range users, Range groups) {
                 });
     }
 
-    /// The lowest of the widest.
+    /// Returns the widest usable range; among equally wide ones, the lowest.
     private static Optional<Range> widest(Stream<Range> ranges, List<Range> existing) {
         return ranges.flatMap(range -> existing.stream().map(range::within))
                 .filter(range -> range.count >= SMALLEST)
@@ -132,11 +134,11 @@ record SubordinateIds(Range users, Range groups) {
                                 .thenComparingLong(Range::first));
     }
 
-    /// A part for one container alone: the lowest one that no process of the host has. The first
-    /// ids are left to the users of containers that are not isolated. Where root has no more than
-    /// those, it is a part that belongs to nobody.
+    /// Allocates the ranges of an isolated container: the requested ones, or else the lowest that
+    /// no process on the host uses. The first 65,536 IDs are left to non-isolated containers. If
+    /// root's range has no room, IDs that are not assigned to any user are taken.
     ///
-    /// @throws ApiException 400 if there is none
+    /// @throws ApiException 400 if no range is free
     SubordinateIds isolated(ContainerSpec.Ids wanted, HostFiles host) {
         return new SubordinateIds(
                 isolated(users, wanted, host, "etc/subuid", "uid_map"),
@@ -160,7 +162,7 @@ record SubordinateIds(Range users, Range groups) {
         return wanted.count() == 0 ? SMALLEST : wanted.count();
     }
 
-    /// @param from the lowest id that may be taken, unless a certain one is wanted
+    /// @param from the lowest ID to allocate, unless a specific base is requested
     private static Optional<Range> free(
             Range all, long from, ContainerSpec.Ids wanted, HostFiles host, String map) {
         var count = count(wanted);
@@ -174,7 +176,8 @@ record SubordinateIds(Range users, Range groups) {
                 .min(Comparator.comparingLong(Range::first));
     }
 
-    /// Namespaces that have all ids are those of the host and of containers that are not isolated.
+    /// Returns the ranges mapped by running processes. Skips maps that cover the whole range, which
+    /// belong to the host and to non-isolated containers.
     private static List<Range> inUse(HostFiles host, String map, Range all) {
         return host.names("proc").stream()
                 .filter(name -> Character.isDigit(name.charAt(0)))
@@ -186,7 +189,7 @@ record SubordinateIds(Range users, Range groups) {
                 .toList();
     }
 
-    /// Where they come from, for the log.
+    /// Describes for the log whether the ranges are registered, and if not, how to register them.
     String origin() {
         return users.registered && groups.registered
                 ? "registered for root in /etc/subuid and /etc/subgid"
@@ -194,7 +197,7 @@ record SubordinateIds(Range users, Range groups) {
                         .formatted(users.first, users.count, groups.first, groups.count);
     }
 
-    /// What tells liblxc.
+    /// Returns the `lxc.idmap` configuration lines.
     List<String> config() {
         return List.of(
                 "lxc.idmap = u 0 %d %d".formatted(users.first, users.count),

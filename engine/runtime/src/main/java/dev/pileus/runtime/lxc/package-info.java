@@ -1,4 +1,4 @@
-/// Containers by the tools of liblxc, which carry them on when the daemon ends.
+/// Runs containers with the liblxc tools, which keep them running when the daemon exits.
 @NullMarked
 package dev.pileus.runtime.lxc;
 
