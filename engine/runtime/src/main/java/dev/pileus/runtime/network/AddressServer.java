@@ -21,38 +21,40 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Gives the instances of a network their addresses, and serves their names: a dnsmasq, which goes
-/// on without the daemon.
+/// Manages the dnsmasq process that serves DHCP, router advertisements and DNS on one network. The
+/// process keeps running when the daemon exits.
 final class AddressServer {
     private static final Logger LOG = LoggerFactory.getLogger(AddressServer.class);
     private static final String WITHOUT = "; or set ipv4.dhcp and ipv6.dhcp to false";
     private static final int TIMEOUT_SECONDS = 5;
 
-    /// Also for the user that dnsmasq becomes.
+    /// World-readable, because dnsmasq drops to an unprivileged user.
     private static final Set<PosixFilePermission> READABLE =
             PosixFilePermissions.fromString("rw-r--r--");
 
-    /// Without the names that dnsmasq takes for words and times of its own.
+    /// Matches `MAC,hostname`, except for names that dnsmasq would parse as a keyword or lease
+    /// time.
     private static final Pattern RESERVATION =
             Pattern.compile(
                     "[0-9a-f:]+,(?!(?:ignore|infinite|\\d+[smhdw]?)$)[a-z0-9-]+",
                     Pattern.CASE_INSENSITIVE);
 
-    /// Older ones are of instances that are gone: dnsmasq has no more than 1,000 leases.
+    /// Number of reservations kept. Older ones belong to deleted instances, since dnsmasq holds at
+    /// most 1,000 leases.
     private static final int MAX_RESERVATIONS = 2_000;
 
     private final HostCommand host;
     private final Path folder;
     private final String network;
 
-    /// @param folder what it keeps
+    /// @param folder the directory for dnsmasq's configuration, leases and PID file
     AddressServer(HostCommand host, Path folder, String network) {
         this.host = host;
         this.folder = folder;
         this.network = network;
     }
 
-    /// Refuses what it would not start with, before the present one is stopped.
+    /// Validates a configuration with `dnsmasq --test`, before the running server is stopped.
     void check(Bridge bridge) {
         if (!bridge.serves()) {
             return;
@@ -82,7 +84,7 @@ final class AddressServer {
         }
     }
 
-    /// Starts it where it is needed and does not run.
+    /// Starts dnsmasq if the bridge needs it and it is not running.
     void serve(Bridge bridge) {
         if (!bridge.serves() || process().isPresent()) {
             return;
@@ -141,7 +143,8 @@ final class AddressServer {
         return lines;
     }
 
-    /// An instance has its name at its next request for an address, which it makes when it starts.
+    /// Reserves a host name for a MAC address. It takes effect with the instance's next DHCP
+    /// request, which is sent at startup.
     void reserve(Reservation reservation) {
         var line = reservation.hardwareAddress() + "," + reservation.hostName();
         if (!RESERVATION.matcher(line).matches()) {
@@ -173,7 +176,8 @@ final class AddressServer {
         return folder.resolve("dnsmasq.hosts");
     }
 
-    /// Lines of end, hardware address, address, name and client id; others concern itself.
+    /// Returns the IPv4 leases. Their lines hold expiry, MAC address, IP address, host name and
+    /// client ID; other lines are skipped.
     List<Bridges.Lease> leases() {
         var file = leaseFile();
         try {
@@ -193,7 +197,7 @@ final class AddressServer {
         }
     }
 
-    /// Who has one asks for it again, and may get another.
+    /// Deletes the lease file. Clients request their address again and may get a different one.
     void forgetLeases() {
         discard(leaseFile());
     }
@@ -216,7 +220,8 @@ final class AddressServer {
                 });
     }
 
-    /// Pids are given out again: it has to be one that reads our file.
+    /// Returns the running dnsmasq. PIDs are reused, so its arguments must name this network's
+    /// file.
     private Optional<ProcessHandle> process() {
         try {
             var pid = Long.parseLong(Files.readString(pidFile()).strip());

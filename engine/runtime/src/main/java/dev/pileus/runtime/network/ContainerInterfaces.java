@@ -11,11 +11,13 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Interfaces of processes that run already, by the host's own `ip`.
+/// Adds and removes the network interfaces of running containers with the host's `ip`.
 public final class ContainerInterfaces {
     private static final Logger LOG = LoggerFactory.getLogger(ContainerInterfaces.class);
 
-    /// Makes it, plugs it in and switches it on.
+    /// Creates a NIC in a process's network namespace, attaches it to its parent and brings it up.
+    ///
+    /// @throws ApiException 500 if `ip` fails, or for a physical NIC, which cannot be hotplugged
     public void connect(long process, ContainerSpec.Nic nic) {
         var host = host(nic);
         switch (nic.kind()) {
@@ -75,12 +77,14 @@ public final class ContainerInterfaces {
         return nic.mtu() == 0 ? List.of() : List.of("mtu", Integer.toString(nic.mtu()));
     }
 
-    /// Takes it away; one that is gone already is no problem.
+    /// Deletes a NIC; does nothing if it is already gone.
+    ///
+    /// @throws ApiException 500 if `ip` fails, or for a physical NIC, which cannot be hotplugged
     public void disconnect(long process, ContainerSpec.Nic nic) {
         var host = host(nic);
         switch (nic.kind()) {
             case BRIDGED, POINT_TO_POINT -> {
-                // somebody else may have taken the name since the interface was gone
+                // a bridge may have taken the name since the interface disappeared
                 if (!Files.exists(Path.of("/sys/class/net", nic.hostName(), "bridge"))) {
                     unlessGone(() -> host.ip("link", "delete", "dev", nic.hostName()));
                 }
@@ -101,7 +105,7 @@ public final class ContainerInterfaces {
         }
     }
 
-    /// In the network of the process, with the host's own files.
+    /// Runs the host's `ip` in the network namespace of a process.
     private static String inside(long process, HostCommand host, String... arguments) {
         var words = new ArrayList<>(List.of("--net=/proc/" + process + "/ns/net", "ip"));
         Collections.addAll(words, arguments);

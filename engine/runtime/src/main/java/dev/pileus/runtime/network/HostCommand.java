@@ -9,13 +9,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Runs what a network or an interface needs of the host, or says what the host lacks.
+/// Runs host commands for a network or interface, and reports failures and missing programs.
 final class HostCommand {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final String what;
 
-    /// @param what for the beginning of refusals, such as `Network "br0"`
+    /// @param what the prefix of error messages, such as `Network "br0"`
     HostCommand(String what) {
         this.what = what;
     }
@@ -24,10 +24,10 @@ final class HostCommand {
         return new HostCommand("Network \"%s\"".formatted(name));
     }
 
-    /// Runs a program to its end.
+    /// Runs a program to completion and returns its standard output.
     ///
-    /// @param debian the package that it is in
-    /// @param without how to do without it, for the admin
+    /// @param debian the Debian package that provides the program
+    /// @param without a hint on how to do without the program, shown if it is missing
     /// @throws ApiException 500 if it is missing or fails
     String run(String program, String debian, String without, String... arguments) {
         var found =
@@ -55,7 +55,7 @@ final class HostCommand {
         return run("ip", "iproute2", "", arguments);
     }
 
-    /// Sets a value of the kernel, where the kernel has it.
+    /// Sets a sysctl below `/proc/sys/net`; does nothing if the kernel lacks it.
     void sysctl(String path, String value) {
         var file = Path.of("/proc/sys/net", path);
         if (!Files.exists(file)) {
@@ -70,7 +70,7 @@ final class HostCommand {
         }
     }
 
-    /// Hosts can go without.
+    /// Returns whether IPv6 is available and enabled on the host.
     static boolean hasIpv6() {
         var off = Path.of("/proc/sys/net/ipv6/conf/all/disable_ipv6");
         try {

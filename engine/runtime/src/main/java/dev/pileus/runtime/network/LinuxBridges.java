@@ -19,8 +19,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/// Bridges of a Linux host. Which are ours is written on them as their alias; what they were made
-/// from lies in the state directory. Safe for use by many threads.
+/// Manages the bridges of a Linux host. The interface alias marks a bridge as owned by this member,
+/// and its last applied configuration is kept in the state directory. Thread-safe.
 public final class LinuxBridges implements Bridges {
     private static final String NET = "sys/class/net/";
     private static final Duration UNPLUGGING = Duration.ofSeconds(10);
@@ -32,9 +32,9 @@ public final class LinuxBridges implements Bridges {
     private final Path folder;
     private final String mark;
 
-    /// The bridges of one member.
+    /// Creates the bridge manager of one member.
     ///
-    /// @param stateDir everything it keeps
+    /// @param stateDir the member's state directory
     public LinuxBridges(HostFiles files, Path stateDir) {
         this.files = files;
         this.folder = stateDir.toAbsolutePath().normalize().resolve("networks");
@@ -46,8 +46,8 @@ public final class LinuxBridges implements Bridges {
         return files.names(NET).stream().filter(this::isOwn).collect(Collectors.toSet());
     }
 
-    /// The kernel removes the interface of a container some time after the container has ended, and
-    /// other members on this host may be stopping theirs.
+    /// Waits up to 10 seconds for veth ports to disappear. The kernel removes them some time after
+    /// a container exits, and other members on this host may still be stopping containers.
     @Override
     public boolean awaitUnused(String name) {
         var ports = NET + name + "/brif";
@@ -81,7 +81,7 @@ public final class LinuxBridges implements Bridges {
         var name = wanted.name();
         var host = HostCommand.network(name);
         if (!files.exists(NET + name) && !create(name, host)) {
-            // another member on this host was faster
+            // another member on this host created it first
             return;
         }
         if (!isOwn(name)) {
@@ -95,7 +95,7 @@ public final class LinuxBridges implements Bridges {
             demandPorts(wanted, host);
             forget(name, host);
             server.stop();
-            // instances keep their addresses unless these have changed
+            // leases survive unless the IPv4 configuration has changed
             if (!applied.contains("ipv4=" + wanted.ipv4())) {
                 server.forgetLeases();
             }
@@ -106,11 +106,11 @@ public final class LinuxBridges implements Bridges {
         server.serve(wanted);
     }
 
-    /// Makes it.
+    /// Creates the bridge and marks it as owned by this member.
     ///
-    /// @return false if somebody else has
+    /// @return false if an interface of that name was created concurrently
     private boolean create(String name, HostCommand host) {
-        // marked before it has its name: without a mark it would be somebody else's for good
+        // set the alias under a temporary name: an unmarked bridge would stay foreign forever
         var draft = "pnew" + Integer.toHexString((mark + name).hashCode());
         if (files.exists(NET + draft)) {
             host.ip("link", "delete", "dev", draft);
@@ -130,7 +130,7 @@ public final class LinuxBridges implements Bridges {
         return true;
     }
 
-    /// Before anything is stopped.
+    /// Checks that the external interfaces exist; called before anything is stopped.
     private void demandPorts(Bridge wanted, HostCommand host) {
         for (var port : wanted.ports()) {
             if (!files.exists(NET + port)) {
@@ -150,7 +150,7 @@ public final class LinuxBridges implements Bridges {
         if (wanted.mtu() != 0) {
             host.ip("link", "set", "dev", name, "mtu", Integer.toString(wanted.mtu()));
         }
-        // also where the kernel chose it: else it changes with what is plugged in
+        // pin even a kernel-chosen MAC address, which would otherwise change with the ports
         var address =
                 wanted.hardwareAddress().isEmpty()
                         ? files.text(NET + name + "/address").orElse("")
@@ -172,7 +172,8 @@ public final class LinuxBridges implements Bridges {
         }
     }
 
-    /// Instances are plugged in as well: only what was a port of the network before is unplugged.
+    /// Attaches the external interfaces. Detaches only those recorded as configured earlier, since
+    /// instance NICs are ports of the bridge too.
     private void plug(Bridge wanted, HostCommand host) {
         var name = wanted.name();
         var file = folder.resolve(name).resolve("ports");
@@ -205,7 +206,7 @@ public final class LinuxBridges implements Bridges {
         }
     }
 
-    /// It holds files only.
+    /// Deletes a directory that has no subdirectories.
     private static void deleteFolder(Path folder) throws IOException {
         try (var entries = Files.newDirectoryStream(folder)) {
             for (var entry : entries) {
@@ -240,7 +241,7 @@ public final class LinuxBridges implements Bridges {
         try {
             for (var one : List.of(folder, folder.resolve(name))) {
                 Files.createDirectories(one);
-                // the address server reads its files as another user
+                // dnsmasq reads its files as another user
                 Files.setPosixFilePermissions(one, PASSABLE);
             }
             Files.deleteIfExists(appliedFile(name));
@@ -253,14 +254,14 @@ public final class LinuxBridges implements Bridges {
         return folder.resolve(name).resolve("applied");
     }
 
-    /// Lets a host pass on what is not for itself.
+    /// Enables IP forwarding on the host.
     private static final class IpForwarding {
         private static final Path INTERFACES = Path.of("/proc/sys/net/ipv6/conf");
 
         private IpForwarding() {}
 
-        /// Routers do not take their own address from other routers any more, unless told to: hosts
-        /// that did so before go on.
+        /// Enables IPv6 forwarding. That makes interfaces with `accept_ra=1` ignore router
+        /// advertisements, so they are first set to 2 to keep their autoconfiguration.
         static void allowIpv6(HostCommand host) {
             if (!Files.isDirectory(INTERFACES)) {
                 return;
@@ -279,8 +280,8 @@ public final class LinuxBridges implements Bridges {
         }
     }
 
-    /// The host stands for the instances of a network, or lets nothing out of it: one table of its
-    /// own in the host's packet filter.
+    /// Maintains a network's own nftables table, which masquerades its traffic (NAT) or blocks
+    /// forwarding.
     private static final class PacketFilter {
         private static final String WITHOUT =
                 "; or set ipv4.nat and ipv6.nat to false, ipv4.routing and ipv6.routing to true";
@@ -314,7 +315,7 @@ public final class LinuxBridges implements Bridges {
             if (bridge.ipv6().filter(Predicate.not(Bridge.Ipv6::routing)).isPresent()) {
                 barriers.append(barrier("ipv6"));
             }
-            // all or nothing: what was there is replaced
+            // replaces the existing table in one atomic transaction
             apply(
                     """
                     add table %1$s
@@ -331,7 +332,7 @@ public final class LinuxBridges implements Bridges {
                             .formatted(table, rules, barriers));
         }
 
-        /// Nothing goes from the bridge to other interfaces, or comes from there.
+        /// Returns rules that drop packets forwarded between the bridge and other interfaces.
         private String barrier(String family) {
             return """
                 meta nfproto %1$s iifname "%2$s" oifname != "%2$s" drop
@@ -340,7 +341,7 @@ public final class LinuxBridges implements Bridges {
                     .formatted(family, network);
         }
 
-        /// The filter makes the network's address of the bridge's by itself.
+        /// Returns the masquerade rule; nftables derives the subnet from the bridge's CIDR address.
         private static String rule(String family, String address) {
             return "    %1$s saddr %2$s %1$s daddr != %2$s masquerade\n".formatted(family, address);
         }

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The interfaces of a Linux host.
+/// Reports the network interfaces of a Linux host and their state.
 public final class LinuxInterfaces implements HostInterfaces {
     private static final Logger LOG = LoggerFactory.getLogger(LinuxInterfaces.class);
     private static final String NET = "sys/class/net/";
@@ -29,7 +29,7 @@ public final class LinuxInterfaces implements HostInterfaces {
         this.files = files;
     }
 
-    /// In the order in which they came to be.
+    /// Returns the interfaces by index, which is their creation order.
     @Override
     public List<HostInterface> list() {
         return files.names(NET).stream()
@@ -90,7 +90,8 @@ public final class LinuxInterfaces implements HostInterfaces {
         return files.number(folder + "/statistics/" + name).orElse(0);
     }
 
-    /// Java writes IPv6 addresses with all their zeros, and with the name of their interface.
+    /// Formats an address in its short form; Java prints IPv6 with all zero groups and a zone
+    /// suffix.
     private static String text(InetAddress address) {
         var text = address.getHostAddress().split("%", 2)[0];
         return ZEROS.matcher(text)

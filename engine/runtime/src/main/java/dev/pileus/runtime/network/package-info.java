@@ -1,4 +1,4 @@
-/// The network interfaces of the host.
+/// Host networking: interfaces, managed bridges with dnsmasq and nftables, and NIC hotplug.
 @NullMarked
 package dev.pileus.runtime.network;
 
