@@ -9,15 +9,15 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
-/// An open file of the kernel's. Closing it waits for calls under way, none of which takes long:
-/// nobody ever reads from a number that belongs to something else by now. Thread-safe.
+/// An open file descriptor. Closing waits for the calls in progress, which are all short, so that
+/// none uses a descriptor number that has been reused. Thread-safe.
 public final class Descriptor implements AutoCloseable {
     /// `struct pollfd`.
     private static final MemoryLayout WAITING =
             MemoryLayout.structLayout(
                     ValueLayout.JAVA_INT, ValueLayout.JAVA_SHORT, ValueLayout.JAVA_SHORT);
 
-    /// Bytes that a pipe with any room at all takes without blocking (`PIPE_BUF`).
+    /// Number of bytes that a writable pipe accepts without blocking (`PIPE_BUF`).
     static final int ROOM = 4096;
 
     private static final int O_WRONLY = 1;
@@ -39,16 +39,16 @@ public final class Descriptor implements AutoCloseable {
         return number;
     }
 
-    /// Where Java's own file system finds it. What is opened there is the very same file, wherever
-    /// its name leads by now.
+    /// Returns the `/proc/self/fd` path, through which Java's file API reaches this same file even
+    /// if it has been renamed or replaced.
     public Path path() {
         return Path.of("/proc/self/fd/" + number);
     }
 
-    /// Opens the same file once more, without waiting for anybody who has a lease on it. As long as
-    /// the result is open, nobody gets one.
+    /// Reopens the file without blocking on a file lease (`fcntl(2)`). While the result is open, no
+    /// process can take a conflicting lease.
     ///
-    /// @throws ErrnoException `EAGAIN` if somebody has
+    /// @throws ErrnoException `EAGAIN` if another process holds a conflicting lease
     public Descriptor withoutLease(boolean writing) throws IOException {
         return new Descriptor(
                 whileOpen(arena ->
@@ -57,7 +57,7 @@ public final class Descriptor implements AutoCloseable {
                                 O_NONBLOCK | O_CLOEXEC | (writing ? O_WRONLY : 0))));
     }
 
-    /// Waits until there is something to read, or the other end is gone.
+    /// Waits up to the given milliseconds for data to read, or for the other end to close.
     boolean isReadable(int millis) throws IOException {
         return is(READABLE, millis);
     }
@@ -77,9 +77,9 @@ public final class Descriptor implements AutoCloseable {
                 > 0;
     }
 
-    /// Reads what is there into the buffer.
+    /// Reads the available bytes into the buffer.
     ///
-    /// @return how much, 0 at the end
+    /// @return the number of bytes read, 0 at end of file
     int read(MemorySegment buffer) throws IOException {
         return (int) whileOpen(arena -> Libc.READ.call(number, buffer, buffer.byteSize()));
     }
@@ -96,7 +96,7 @@ public final class Descriptor implements AutoCloseable {
         bytes.position(bytes.position() + Math.toIntExact(written));
     }
 
-    /// Does something with the number while it is certain to be ours.
+    /// Runs a call while the descriptor cannot be closed, and retries it on `EINTR`.
     long whileOpen(Call call) throws IOException {
         use.readLock().lock();
         try (var arena = Arena.ofConfined()) {
@@ -117,7 +117,7 @@ public final class Descriptor implements AutoCloseable {
         }
     }
 
-    /// Something that uses the number.
+    /// A system call that uses the descriptor number.
     @FunctionalInterface
     interface Call {
         long run(Arena arena) throws IOException;
@@ -132,7 +132,7 @@ public final class Descriptor implements AutoCloseable {
                 Libc.CLOSE.call(number);
             }
         } catch (ErrnoException e) {
-            // the kernel has let go of the number all the same
+            // the kernel releases the descriptor even if close fails
         } finally {
             use.writeLock().unlock();
         }

@@ -5,7 +5,7 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.ValueLayout;
 
-/// Files of the host as a mount of their own that stands nowhere yet (Linux 5.12).
+/// Creates bind mounts that are not yet attached to any mount point (`open_tree(2)`, Linux 5.12).
 final class DetachedMount {
     static final long READ_ONLY = 1;
     static final long NO_DEVICES = 4;
@@ -27,11 +27,11 @@ final class DetachedMount {
 
     private DetachedMount() {}
 
-    /// Takes them with everything mounted below. What is mounted there later, on either side, is
-    /// not seen on the other.
+    /// Clones a source and its submounts. Propagation is private, so later mounts on either side
+    /// are invisible to the other.
     ///
-    /// @param attributes of the mount, such as [#READ_ONLY]
-    /// @param users file of the user namespace for [#MAPPED_OWNERS]; else 0
+    /// @param attributes the mount attributes, such as [#READ_ONLY]
+    /// @param users the descriptor of the user namespace for [#MAPPED_OWNERS]; else 0
     static Descriptor of(Descriptor source, long attributes, int users) throws IOException {
         var mount = new Descriptor(source.whileOpen(arena -> copy(arena, source.number(), "")));
         try {
@@ -43,14 +43,14 @@ final class DetachedMount {
         }
     }
 
-    /// Takes what is mounted at a place that this thread sees, with its attributes.
+    /// Clones the mount at a path in the current thread's mount namespace, with its attributes.
     static Descriptor at(String place) throws IOException {
         try (var arena = Arena.ofConfined()) {
             return new Descriptor(copy(arena, AT_FDCWD, place));
         }
     }
 
-    /// Has others see nothing of what this thread mounts below a place from now on.
+    /// Makes the mounts below a path private, so that this thread's later mounts do not propagate.
     static void isolate(String place) throws IOException {
         try (var arena = Arena.ofConfined()) {
             change(arena, AT_FDCWD, place, 0, 0);

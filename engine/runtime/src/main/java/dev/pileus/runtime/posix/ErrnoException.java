@@ -3,7 +3,7 @@ package dev.pileus.runtime.posix;
 import java.io.IOException;
 import java.util.Map;
 
-/// A call that the kernel refused.
+/// Signals a failed system call and carries its Linux `errno`.
 public final class ErrnoException extends IOException {
     public static final int EPERM = 1;
     public static final int ENOENT = 2;
@@ -53,6 +53,7 @@ public final class ErrnoException extends IOException {
 
     private final int errno;
 
+    /// Creates an exception whose message is the name of the call and the description of the error.
     public ErrnoException(String call, int errno) {
         super(call + ": " + words(errno));
         this.errno = errno;
@@ -62,7 +63,7 @@ public final class ErrnoException extends IOException {
         return errno;
     }
 
-    /// Such as `directory not empty`.
+    /// Returns the description of the error, such as `directory not empty`.
     public String words() {
         return words(errno);
     }

@@ -7,10 +7,10 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.time.Instant;
 
-/// What the kernel tells of a file (`statx(2)`), as the host sees it.
+/// A file's metadata from `statx(2)`, with the owner as host IDs.
 ///
-/// @param mode what it is, and who may do what
-/// @param size bytes
+/// @param mode the file type and permission bits
+/// @param size in bytes
 public record FileStatus(
         int mode, long uid, long gid, long size, Instant accessed, Instant modified) {
     private static final int AT_EMPTY_PATH = 0x1000;
@@ -19,7 +19,7 @@ public record FileStatus(
     private static final int LINK = 0120000;
     private static final int STICKY = 01000;
 
-    /// Bytes of `struct statx`, which is alike everywhere; and where in it things are.
+    /// Size of `struct statx` in bytes, followed by its field offsets; equal on all architectures.
     private static final int LENGTH = 256;
 
     private static final int UID = 20;
@@ -29,7 +29,7 @@ public record FileStatus(
     private static final int ACCESSED = 64;
     private static final int MODIFIED = 112;
 
-    /// Looks at what was found.
+    /// Reads the status of the file that a descriptor refers to.
     public static FileStatus of(Descriptor found) throws IOException {
         try (var arena = Arena.ofConfined()) {
             var status = arena.allocate(LENGTH, Long.BYTES);
@@ -60,27 +60,28 @@ public record FileStatus(
                 status.get(ValueLayout.JAVA_INT, offset + Long.BYTES));
     }
 
-    /// As whom files are made. On a file system whose owners are a container's, the host's root is
-    /// nobody and can make nothing (`EOVERFLOW`).
+    /// The file system UID and GID with which files are created. On a file system owned by a
+    /// container, the host's root is unmapped and cannot create files (`EOVERFLOW`).
     ///
-    /// @param uid on the host
-    /// @param gid on the host
+    /// @param uid the user ID on the host
+    /// @param gid the group ID on the host
     public record FileIdentity(long uid, long gid) {
-        /// The host's own root, which needs no disguise.
+        /// The host's root, which needs no change of identity.
         public static final FileIdentity ROOT = new FileIdentity(0, 0);
 
         private static final int PR_SET_SECUREBITS = 28;
 
-        /// Another identity takes no rights away.
+        /// `SECBIT_NO_SETUID_FIXUP`: keeps the thread's capabilities when its UID changes.
         private static final long NO_SETUID_FIXUP = 1 << 2;
 
-        /// Makes something.
+        /// An operation that creates a file, directory or link.
         @FunctionalInterface
         public interface Making<T> {
             T make() throws IOException;
         }
 
-        /// Has it made in a thread of its own: who one is belongs to the thread.
+        /// Runs an operation under this identity. Any identity but root gets a dedicated thread,
+        /// because the file system UID and GID are per thread.
         public <T> T make(Making<T> making) throws IOException {
             if (equals(ROOT)) {
                 return making.make();

@@ -16,7 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
-/// A program that runs on this host. Thread-safe; to be closed when it has ended.
+/// A child process started with `posix_spawn`. Close it after it has exited, to release its
+/// streams. Thread-safe.
 public final class HostProcess implements AutoCloseable {
     public static final int SIGKILL = 9;
 
@@ -28,11 +29,11 @@ public final class HostProcess implements AutoCloseable {
     private static final int SIGNAL_BITS = 0x7f;
     private static final int SIGNALLED = 128;
 
-    /// How soon it is noticed that a program has ended whose children hold its streams.
-    /// Milliseconds.
+    /// Poll timeout in milliseconds: the delay in noticing an exit while the process's children
+    /// keep its streams open.
     private static final int GLANCE = 200;
 
-    /// Longest rest of somebody who waits for a program to read. Milliseconds.
+    /// Maximum backoff in milliseconds while waiting for the process to read its input.
     private static final long LONGEST_REST = 20;
 
     private static final int CHUNK = 1 << 15;
@@ -46,17 +47,18 @@ public final class HostProcess implements AutoCloseable {
         this.streams = streams;
     }
 
-    /// Takes what a program writes.
+    /// Receives the output of a process.
     @FunctionalInterface
     public interface Sink {
-        /// Uses the bytes before it returns.
+        /// Consumes the bytes before returning, since the buffer is reused.
         void take(ByteBuffer bytes) throws InterruptedException;
     }
 
-    /// Starts a program as the leader of a session of its own.
+    /// Starts a program as the leader of a new session.
     ///
-    /// @param command the program's path, and its arguments
-    /// @param environment all of it: nothing is inherited
+    /// @param command the program's path and its arguments
+    /// @param environment the complete environment; nothing is inherited
+    /// @throws IOException if the program cannot be started
     public static HostProcess start(
             List<String> command,
             Map<String, String> environment,
@@ -73,7 +75,8 @@ public final class HostProcess implements AutoCloseable {
         return process;
     }
 
-    /// The number is ours until the end has been taken note of: nobody signals another program.
+    /// Waits for the exit, then reaps the process under the lock, so that no signal hits a reused
+    /// PID.
     private void reap() {
         try (var arena = Arena.ofConfined()) {
             var status = arena.allocate(ValueLayout.JAVA_INT);
@@ -105,9 +108,9 @@ public final class HostProcess implements AutoCloseable {
         return signal == 0 ? status >> 8 & 0xff : SIGNALLED + signal;
     }
 
-    /// Waits for its end.
+    /// Waits for the process to exit.
     ///
-    /// @return its exit code, or 128 and the signal that ended it
+    /// @return the exit code, or 128 plus the number of the terminating signal
     public int await() throws InterruptedException {
         try {
             return exit.get();
@@ -116,7 +119,7 @@ public final class HostProcess implements AutoCloseable {
         }
     }
 
-    /// Waits for its end, but no longer than that.
+    /// Waits for the process to exit and returns its exit code; empty if the timeout elapses first.
     public OptionalInt await(Duration timeout) throws InterruptedException {
         try {
             return OptionalInt.of(exit.get(timeout.toMillis(), TimeUnit.MILLISECONDS));
@@ -131,21 +134,21 @@ public final class HostProcess implements AutoCloseable {
         return !exit.isDone();
     }
 
-    /// Signals it; one that has ended is left alone.
+    /// Sends a signal to the process; does nothing if it has exited.
     public synchronized void signal(int signal) throws IOException {
         if (isAlive()) {
             Libc.KILL.call(pid, signal);
         }
     }
 
-    /// Sends `SIGHUP`: servers read their files again.
+    /// Sends `SIGHUP`, on which servers reload their configuration.
     public static void reload(ProcessHandle server) throws IOException {
         Libc.KILL.call(Math.toIntExact(server.pid()), SIGHUP);
     }
 
-    /// Signals its children.
+    /// Sends a signal to the direct children of the process.
     ///
-    /// @return whether there was one
+    /// @return whether there was at least one child
     public synchronized boolean signalChildren(int signal) throws IOException {
         var children = isAlive() ? children() : List.<Long>of();
         for (var child : children) {
@@ -163,13 +166,14 @@ public final class HostProcess implements AutoCloseable {
                 .toList();
     }
 
-    /// Carries what it writes until it has ended, or nobody is left who could write. Holds its
-    /// thread: a platform thread.
+    /// Copies standard output to the sink until the process has exited or all writers have closed
+    /// it. Blocks in system calls, so call it on a platform thread.
     public void carryOutput(Sink sink) throws IOException, InterruptedException {
         carry(streams.output(), sink);
     }
 
-    /// The same for what it complains of; a terminal mixes both.
+    /// Copies standard error like [#carryOutput]. Returns at once for a terminal, which merges
+    /// both.
     public void carryErrors(Sink sink) throws IOException, InterruptedException {
         carry(streams.errors(), sink);
     }
@@ -179,7 +183,7 @@ public final class HostProcess implements AutoCloseable {
         if (stream.isEmpty()) {
             return;
         }
-        // of nobody in particular: who takes it may pass it on to other threads, and be interrupted
+        // not a confined arena: the sink may pass the buffer to other threads, and be interrupted
         var buffer = Arena.ofAuto().allocate(CHUNK);
         try {
             while (true) {
@@ -198,11 +202,13 @@ public final class HostProcess implements AutoCloseable {
             if (e.errno() != ErrnoException.EIO) {
                 throw e;
             }
-            // a terminal that nobody has open any more
+            // EIO is the end of file of a terminal that no process has open
         }
     }
 
-    /// Gives it something to read; rests while it takes nothing.
+    /// Writes to standard input, backing off while it is full. Returns early if the process exits.
+    ///
+    /// @throws IOException if the process has no input stream, or the stream is closed
     public void write(ByteBuffer bytes) throws IOException, InterruptedException {
         var input = streams.input().orElseThrow(() -> new IOException("it reads nothing"));
         var rest = 1L;
@@ -217,7 +223,7 @@ public final class HostProcess implements AutoCloseable {
         }
     }
 
-    /// Lets it read the end. A terminal is cut by that.
+    /// Closes standard input, so that the process reads end of file. This hangs up a terminal.
     public void closeInput() {
         streams.input().ifPresent(Descriptor::close);
     }
@@ -227,17 +233,17 @@ public final class HostProcess implements AutoCloseable {
         streams.close();
     }
 
-    /// What a program's standard streams are.
+    /// Selects what a process's standard streams are connected to.
     public sealed interface StandardStreams {
-        /// A terminal, which the program's session then owns.
+        /// A pseudoterminal, which becomes the controlling terminal of the process's session.
         record Terminal(Pty pty) implements StandardStreams {}
 
-        /// Three pipes to us.
+        /// Three pipes to the daemon.
         record Pipes() implements StandardStreams {}
 
-        /// Nothing to read, and files to write to.
+        /// No input; standard output and standard error go to files.
         record Files(Path output, Path errors) implements StandardStreams {
-            /// All that it writes is lost.
+            /// Returns streams that discard all output.
             public static Files none() {
                 return new Files(Path.of("/dev/null"), Path.of("/dev/null"));
             }

@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.lang.foreign.ValueLayout;
 import java.util.Set;
 
-/// File systems whose files are switches and windows of the host's kernel. Containers see them,
-/// too, but with the rights of their own root; whoever opens them for a container from outside
-/// would have those of the host's.
+/// Denies access to kernel pseudo file systems such as procfs and sysfs. A container accesses them
+/// with the privileges of its own root, but the daemon, acting on its behalf, would have those of
+/// the host's root.
 public final class KernelFiles {
-    /// `struct statfs` is shorter everywhere.
+    /// Buffer size in bytes; larger than `struct statfs` on every architecture.
     private static final int LENGTH = 256;
 
     /// From `linux/magic.h`.
@@ -33,9 +33,9 @@ public final class KernelFiles {
 
     private KernelFiles() {}
 
-    /// Refuses what belongs to the kernel.
+    /// Rejects a file that is on a kernel pseudo file system.
     ///
-    /// @throws ErrnoException `EACCES`
+    /// @throws ErrnoException `EACCES` for such a file
     public static void refuse(Descriptor found) throws IOException {
         var kind = new long[1];
         found.whileOpen(arena -> {

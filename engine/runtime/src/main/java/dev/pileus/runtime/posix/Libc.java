@@ -17,8 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Functions of the C library (glibc 2.34 or newer). Arguments are `int`, `long`, `short` or, for
-/// pointers, a [MemorySegment], as the function declares them. A call holds its carrier: what may
-/// block belongs on a platform thread.
+/// pointers, a [MemorySegment], as the function declares them. A call pins a virtual thread's
+/// carrier, so blocking calls belong on a platform thread.
 enum Libc {
     CLOSE("close", JAVA_INT, JAVA_INT),
     FCHOWNAT("fchownat", JAVA_INT, JAVA_INT, ADDRESS, JAVA_INT, JAVA_INT, JAVA_INT),
@@ -105,7 +105,7 @@ enum Libc {
                                 });
     }
 
-    /// For functions that answer -1 and tell the reason in `errno`.
+    /// Calls a function that returns -1 on failure and sets `errno`.
     long call(Object... arguments) throws ErrnoException {
         try (var arena = Arena.ofConfined()) {
             var state = arena.allocate(STATE);
@@ -117,7 +117,7 @@ enum Libc {
         }
     }
 
-    /// For functions that answer the reason themselves.
+    /// Calls a function that returns 0 on success and the error number on failure.
     void callForError(Object... arguments) throws ErrnoException {
         try (var arena = Arena.ofConfined()) {
             var error = (int) invoke(arena.allocate(STATE), arguments);

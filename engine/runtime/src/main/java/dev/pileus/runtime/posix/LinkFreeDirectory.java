@@ -3,11 +3,11 @@ package dev.pileus.runtime.posix;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/// A directory as programs of the host can read it while somebody in a container changes it: a
-/// mount of its own in which the kernel follows no link (Linux 5.14). A program that walks by names
-/// would else leave the directory when a folder is swapped for a link at the right moment.
+/// A view of a directory that host programs can read safely while a container modifies it: a
+/// detached `nosymfollow` mount (Linux 5.14). Without it, a program that walks by path could escape
+/// the directory when a subdirectory is swapped for a symbolic link.
 ///
-/// Without the rights of root it is the directory itself; then no container runs either.
+/// Without root privileges, the view is the directory itself; no container can run then either.
 public final class LinkFreeDirectory implements AutoCloseable {
     private final Descriptor mount;
     private final Path path;
@@ -17,7 +17,7 @@ public final class LinkFreeDirectory implements AutoCloseable {
         this.path = path;
     }
 
-    /// Takes a directory; links on the way to it are followed.
+    /// Creates the view of a directory; symbolic links in the given path are followed.
     public static LinkFreeDirectory at(Path directory) throws IOException {
         try (var root = RootDirectory.at(directory);
                 var source = root.find("", true)) {
@@ -33,7 +33,7 @@ public final class LinkFreeDirectory implements AutoCloseable {
         }
     }
 
-    /// Where programs that this process starts find it.
+    /// Returns the path at which child processes reach the view while it is open.
     public Path path() {
         return path;
     }

@@ -7,29 +7,30 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// Keeps the root of a container from making a mount writable again. Whoever rules a mount
-/// namespace may take `readonly` back from a mount that came later, but not from one that was there
-/// when the namespace was copied for him (`mount_namespaces(7)`). So one more copy is made for the
-/// container's users, with the mount in it, and the mount is taken from there.
+/// Prevents a container's root from remounting a read-only mount as writable. The owner of a mount
+/// namespace may clear `readonly` on mounts added later, but not on those inherited when the
+/// namespace was copied for it (`mount_namespaces(7)`). The mount is therefore attached in a
+/// temporary namespace, which is copied for the container's user namespace, and cloned from that
+/// copy.
 final class LockedMount {
-    /// Where the mount stands meanwhile, in a namespace that nobody else sees.
+    /// Temporary mount points for a directory and for a file, used only in a private namespace.
     private static final String DIRECTORY = "/sys";
 
     private static final String FILE = "/proc/version";
 
     private LockedMount() {}
 
-    /// Whether the users of a container are others than the host's. The host's root can do
-    /// everything anyway.
+    /// Returns whether the container has its own user namespace. Without one, its root is the
+    /// host's root, which a lock cannot restrict.
     static boolean isPossible(Descriptor users) throws IOException {
         return !Files.readSymbolicLink(users.path())
                 .equals(Files.readSymbolicLink(Path.of("/proc/self/ns/user")));
     }
 
-    /// Takes a mount that stands nowhere, and gives back another one.
+    /// Returns a locked, detached clone of a detached mount.
     ///
-    /// @param directory whether it shows one, or a single file
-    /// @param users file of the container's user namespace
+    /// @param directory whether the mount is of a directory rather than a single file
+    /// @param users the container's user namespace
     static Descriptor of(Descriptor mount, boolean directory, Descriptor users) throws IOException {
         var place = directory ? DIRECTORY : FILE;
         try (var namespace = namespaceWith(mount, place);
@@ -45,7 +46,7 @@ final class LockedMount {
         }
     }
 
-    /// A copy of the host's mount namespace, with the mount in it.
+    /// Returns a private copy of the host's mount namespace, with the mount attached in it.
     private static Descriptor namespaceWith(Descriptor mount, String place) throws IOException {
         return DedicatedThread.call(
                 "mounts",
@@ -57,7 +58,7 @@ final class LockedMount {
                 });
     }
 
-    /// A process that does nothing, in a copy of a mount namespace for other users.
+    /// An idle process that holds a copy of a mount namespace, owned by another user namespace.
     private static final class Copy implements AutoCloseable {
         private final Process process;
 
@@ -76,7 +77,7 @@ final class LockedMount {
                                             "cat"))
                             .redirectErrorStream(true)
                             .start();
-            // it answers when it is there
+            // cat echoes the line once the namespace has been created
             process.getOutputStream().write('\n');
             process.getOutputStream().flush();
             if (process.getInputStream().read() != '\n') {

@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/// What a process sees mounted, to be changed from outside while it runs (Linux 5.12). Something of
-/// the host is taken as a mount that is nowhere yet, and put to its place by a thread that sees
-/// what the process sees: links there lead where they lead for the process, never to the host.
+/// Changes the mounts of a running process from outside (Linux 5.12). A host path is cloned as a
+/// detached mount and attached by a thread that has entered the process's mount namespace, so
+/// symbolic links in the target resolve as they do for the process, never to the host.
 public final class MountView implements AutoCloseable {
     private static final long MOVE_MOUNT = 429;
 
@@ -28,7 +28,7 @@ public final class MountView implements AutoCloseable {
         this.users = users;
     }
 
-    /// What a process sees from now on, also when its number belongs to another one later.
+    /// Opens the mount and user namespaces of a process; they stay valid even if its PID is reused.
     public static MountView of(long process) throws IOException {
         var namespaces = Path.of("/proc", Long.toString(process), "ns");
         var mounts = open(namespaces.resolve("mnt"));
@@ -40,10 +40,11 @@ public final class MountView implements AutoCloseable {
         }
     }
 
-    /// Shows it something of the host, with everything mounted below.
+    /// Bind-mounts a host file or directory, with its submounts and `nodev`, into the namespace.
     ///
-    /// @param target as the process sees it; something has to be there
-    /// @param shifted whether owners are those of the process' user namespace, not the host's
+    /// @param target an existing mount point, as the process sees it
+    /// @param shifted whether to map the owners through the process's user namespace (idmapped
+    ///   mount)
     public void show(Descriptor source, String target, boolean readOnly, boolean shifted)
             throws IOException {
         var attributes =
@@ -62,7 +63,7 @@ public final class MountView implements AutoCloseable {
         }
     }
 
-    /// Puts a mount that stands nowhere to a place that this thread sees.
+    /// Attaches a detached mount at a path in the current thread's mount namespace.
     static long move(Arena arena, Descriptor mount, String place) throws IOException {
         return Libc.MOVE_MOUNT.call(
                 MOVE_MOUNT,
@@ -73,8 +74,8 @@ public final class MountView implements AutoCloseable {
                 MOVE_MOUNT_F_EMPTY_PATH);
     }
 
-    /// Takes away what is mounted there; who has files of it open keeps them. Nothing happens where
-    /// nothing is mounted.
+    /// Unmounts a path lazily, so that open files stay usable. Does nothing if it is not a mount
+    /// point.
     public void hide(String target) throws IOException {
         inside(arena -> {
             try {
@@ -110,18 +111,18 @@ public final class MountView implements AutoCloseable {
         mounts.close();
     }
 
-    /// Does something in a thread that is nothing but that: what the kernel keeps per thread (who
-    /// it is, which files it sees) may be changed there, and ends with it.
+    /// Runs work on a new platform thread, so that changes to per-thread kernel state (credentials,
+    /// mount namespace) end with that thread.
     static final class DedicatedThread {
         private DedicatedThread() {}
 
-        /// Some work.
+        /// The work to run on the thread.
         @FunctionalInterface
         interface Work<T> {
             T run() throws IOException;
         }
 
-        /// Waits for it.
+        /// Runs the work on a new thread and waits uninterruptibly for its result.
         static <T> T call(String name, Work<T> work) throws IOException {
             var done = new CompletableFuture<T>();
             Thread.ofPlatform()

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Our ends of a program's standard streams; absent where it has none of ours.
+/// The daemon's ends of a child's standard streams; empty for a stream not connected to the daemon.
 record ProcessStreams(
         Optional<Descriptor> input, Optional<Descriptor> output, Optional<Descriptor> errors)
         implements AutoCloseable {
@@ -19,7 +19,7 @@ record ProcessStreams(
     private static final int O_TRUNC = 01000;
     private static final int O_CLOEXEC = 02000000;
 
-    /// Starts a program with such streams.
+    /// Sets up the requested streams and starts a program with them.
     static HostProcess start(HostProgramCall call, StandardStreams plumbing) throws IOException {
         try (var spawn = new Spawn()) {
             return switch (plumbing) {
@@ -69,7 +69,7 @@ record ProcessStreams(
         }
     }
 
-    /// The end to read from, and the one to write to.
+    /// Creates a pipe and returns its read end and its write end, in that order.
     private static List<Descriptor> pipe() throws IOException {
         try (var arena = Arena.ofConfined()) {
             var ends = arena.allocate(ValueLayout.JAVA_INT, 2);
@@ -80,7 +80,7 @@ record ProcessStreams(
         }
     }
 
-    /// Starts the program once its streams are laid.
+    /// Starts the program once its streams are set up.
     @FunctionalInterface
     interface HostProgramCall {
         HostProcess start(Spawn spawn, ProcessStreams streams) throws IOException;

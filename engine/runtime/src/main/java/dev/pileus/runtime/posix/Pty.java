@@ -6,9 +6,9 @@ import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.ValueLayout;
 import java.nio.charset.StandardCharsets;
 
-/// A terminal without a screen: what is written to our end is what somebody types, what is read
-/// from it is what programs print. When our end is closed the line is cut, and the kernel tells the
-/// session that owns the terminal (SIGHUP).
+/// The master end of a pseudoterminal: writes are the programs' keyboard input, and reads return
+/// their output. Closing it hangs up the terminal, and the kernel sends SIGHUP to the session that
+/// it controls.
 public final class Pty implements AutoCloseable {
     private static final int O_RDWR = 2;
     private static final int O_NOCTTY = 0400;
@@ -17,7 +17,7 @@ public final class Pty implements AutoCloseable {
     private static final long TIOCSWINSZ = 0x5414;
     private static final int LONGEST_NAME = 64;
 
-    /// `struct winsize`: rows, columns, and two that nobody uses.
+    /// `struct winsize`: rows, columns, and two unused fields.
     private static final MemoryLayout SIZE = MemoryLayout.sequenceLayout(4, ValueLayout.JAVA_SHORT);
 
     private final Descriptor end;
@@ -28,8 +28,8 @@ public final class Pty implements AutoCloseable {
         this.name = name;
     }
 
-    /// Makes one. It becomes nobody's controlling terminal by that, not even of a daemon that leads
-    /// its session.
+    /// Opens a pseudoterminal. It does not become the daemon's controlling terminal, even if the
+    /// daemon is a session leader.
     public static Pty open(int columns, int rows) throws IOException {
         var end =
                 new Descriptor(Libc.POSIX_OPENPT.call(O_RDWR | O_NOCTTY | O_NONBLOCK | O_CLOEXEC));
@@ -47,7 +47,7 @@ public final class Pty implements AutoCloseable {
         }
     }
 
-    /// Tells the programs at the other end (SIGWINCH).
+    /// Sets the window size; the kernel notifies the foreground programs with SIGWINCH.
     public void resize(int columns, int rows) throws IOException {
         end.whileOpen(arena -> {
             var size = arena.allocate(SIZE);
@@ -57,7 +57,7 @@ public final class Pty implements AutoCloseable {
         });
     }
 
-    /// The other end, such as `/dev/pts/3`.
+    /// Returns the path of the slave end, such as `/dev/pts/3`.
     String name() {
         return name;
     }

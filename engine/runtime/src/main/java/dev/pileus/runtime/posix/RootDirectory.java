@@ -13,21 +13,21 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A directory that is `/` for every path given here. The kernel itself walks them so (`openat2(2)`
-/// with `RESOLVE_IN_ROOT`, Linux 5.6): absolute links and `..` lead back into the directory, and
-/// whoever swaps a component for a link during the walk gains nothing. Links of `/proc` that lead
-/// anywhere are refused.
+/// Resolves paths with a directory as their root. The kernel enforces this (`openat2(2)` with
+/// `RESOLVE_IN_ROOT`, Linux 5.6): absolute symbolic links and `..` stay inside the directory, even
+/// if a component is swapped for a link during resolution. The magic links of `/proc` are rejected.
 ///
-/// What is made, moved or removed is named by its last component inside of a directory that was
-/// walked to, and that is never followed. Nothing of it happens in [KernelFiles].
+/// Creating, renaming and removing resolve the parent directory and never follow the last
+/// component. They are denied on [KernelFiles]. Failed system calls throw [ErrnoException].
 public final class RootDirectory implements AutoCloseable {
-    /// Whoever has a container can fill a folder with names until they fit into no memory.
+    /// Limit on the size of a listing, since a container can create enough entries to exhaust
+    /// memory.
     private static final long MOST_CHARACTERS = 8L << 20;
 
-    /// What a name takes besides its letters.
+    /// Estimated memory overhead of one listed name, counted in addition to its characters.
     private static final int NAME_OVERHEAD = 48;
 
-    /// As Linux itself takes them.
+    /// Linux's `PATH_MAX`.
     private static final int LONGEST_PATH = 4096;
 
     private static final long OPENAT2 = 437;
@@ -46,16 +46,16 @@ public final class RootDirectory implements AutoCloseable {
     private static final int O_CLOEXEC = 02000000;
     private static final int O_PATH = 010000000;
 
-    /// Differs between processors.
+    /// Differs between CPU architectures.
     private static final int O_NOFOLLOW =
             System.getProperty("os.arch").equals("aarch64") ? 0100000 : 0400000;
 
-    /// How often a walk begins anew because somebody moved directories meanwhile.
+    /// Maximum attempts of `openat2`, which fails with `EAGAIN` on a concurrent rename.
     private static final int ATTEMPTS = 64;
 
     private static final int LONGEST_LINK = 4096;
 
-    /// As Linux itself follows.
+    /// Maximum number of symbolic links followed in one path, as in Linux.
     private static final int MOST_LINKS = 40;
 
     private static final int LISTING = 1 << 15;
@@ -71,20 +71,19 @@ public final class RootDirectory implements AutoCloseable {
         this.guard = guard;
     }
 
-    /// Decides what may be done with directories on behalf of somebody who may do less than the
-    /// host's root.
+    /// Checks permissions on behalf of a user with fewer privileges than the host's root.
     public interface Guard {
-        /// Throws unless the way may lead through a directory.
+        /// Throws unless the directory may be traversed.
         void enter(Descriptor directory) throws IOException;
 
         /// Throws unless entries of a directory may be made, moved or removed.
         void change(Descriptor directory) throws IOException;
 
-        /// Throws unless a file may be treated as by its owner.
+        /// Throws unless the user has the owner's rights to the file.
         void own(Descriptor file) throws IOException;
     }
 
-    /// A place in a directory: where something is, or could be.
+    /// A resolved parent directory and an entry name, which need not exist.
     private record Place(Descriptor parent, String name) implements AutoCloseable {
         @Override
         public void close() {
@@ -92,26 +91,27 @@ public final class RootDirectory implements AutoCloseable {
         }
     }
 
-    /// Takes a directory of the host; links on the way to it are followed.
+    /// Opens a host directory as the root; symbolic links in the given path are followed.
     public static RootDirectory at(Path path) throws IOException {
         return new RootDirectory(open(AT_FDCWD, path.toString(), O_PATH, 0, 0), null);
     }
 
-    /// The same, where not everything may be done.
-    ///
-    /// @param path of the directory
+    /// Opens a host directory as the root, with a guard that checks each traversal and change.
     public static RootDirectory at(Path path, Guard guard) throws IOException {
         return new RootDirectory(open(AT_FDCWD, path.toString(), O_PATH, 0, 0), guard);
     }
 
-    /// Finds what is there; not yet opened for anything, whatever it is.
+    /// Resolves a path to an `O_PATH` descriptor, which identifies a file without opening its
+    /// content.
     ///
-    /// @param follow whether a link at the end leads on
+    /// @param follow whether to follow a symbolic link in the last component
     public Descriptor find(String path, boolean follow) throws IOException {
         return walk(path, follow);
     }
 
-    /// Makes a file where nothing is yet, open for writing.
+    /// Creates a file and opens it for writing.
+    ///
+    /// @throws ErrnoException `EEXIST` if the path exists
     public Descriptor makeFile(String path, int mode) throws IOException {
         try (var place = place(path)) {
             return open(
@@ -130,7 +130,7 @@ public final class RootDirectory implements AutoCloseable {
         }
     }
 
-    /// Makes a link; where it leads does not matter here.
+    /// Creates a symbolic link; its target is stored as given and not resolved.
     public void makeLink(String path, String target) throws IOException {
         try (var place = place(path);
                 var arena = Arena.ofConfined()) {
@@ -139,7 +139,7 @@ public final class RootDirectory implements AutoCloseable {
         }
     }
 
-    /// Gives a file a second name.
+    /// Creates a hard link to an existing file.
     public void makeName(String path, String existing) throws IOException {
         try (var from = place(existing);
                 var to = place(path);
@@ -169,9 +169,11 @@ public final class RootDirectory implements AutoCloseable {
         }
     }
 
-    /// Moves it.
+    /// Renames a file or directory.
     ///
-    /// @param replace whether what is at the new place may vanish
+    /// @param replace whether an existing destination is replaced
+    /// @throws ErrnoException `EEXIST` if the destination exists and may not be replaced; `EBUSY`
+    ///   for a mount point
     public void rename(String from, String to, boolean replace) throws IOException {
         try (var before = place(from);
                 var after = place(to);
@@ -187,9 +189,9 @@ public final class RootDirectory implements AutoCloseable {
         }
     }
 
-    /// In a sticky directory, such as `/tmp`, everybody moves and removes only what is his. Mount
-    /// points stay: the kernel protects them only within their own mount namespace, and from here
-    /// would unmount them.
+    /// Checks that an entry may be renamed or removed. In a sticky directory, such as `/tmp`, that
+    /// requires ownership. Mount points fail with `EBUSY`: the kernel protects them only within
+    /// their own mount namespace, and would unmount them for a call from the daemon's.
     private void demandMovable(Place place) throws IOException {
         long resolve = IN_ROOT | NO_MAGIC_LINKS | NO_XDEV;
         try (var entry = open(place.parent.number(), place.name, O_PATH | O_NOFOLLOW, 0, resolve)) {
@@ -206,9 +208,9 @@ public final class RootDirectory implements AutoCloseable {
         }
     }
 
-    /// Where a link leads.
+    /// Returns the target of a symbolic link.
     ///
-    /// @param link found without following it
+    /// @param link a descriptor of the link itself, resolved without following it
     public static String target(Descriptor link) throws IOException {
         try (var arena = Arena.ofConfined()) {
             var buffer = arena.allocate(LONGEST_LINK);
@@ -223,7 +225,7 @@ public final class RootDirectory implements AutoCloseable {
         }
     }
 
-    /// Whose it shall be, links not followed.
+    /// Changes a file's owner and group to the given host IDs, without following symbolic links.
     public static void own(Descriptor found, long uid, long gid) throws IOException {
         found.whileOpen(arena ->
                 Libc.FCHOWNAT.call(
@@ -234,8 +236,11 @@ public final class RootDirectory implements AutoCloseable {
                         AT_EMPTY_PATH));
     }
 
-    /// The names in a directory, in no order. Java's own listing knows only names in the encoding
-    /// of the host's locale.
+    /// Returns the unsorted entry names of a directory, decoded as UTF-8. Java's own listing
+    /// supports only names in the encoding of the host's locale.
+    ///
+    /// @throws IOException if the directory cannot be read, or its listing exceeds about 8 million
+    ///   characters
     public static List<String> names(Descriptor found) throws IOException {
         try (var opened = open(found.number(), ".", O_RDONLY, 0, IN_ROOT | NO_MAGIC_LINKS);
                 var arena = Arena.ofConfined()) {
@@ -299,8 +304,9 @@ public final class RootDirectory implements AutoCloseable {
                 : walk(path, follow || path.endsWith("/"), guard);
     }
 
-    /// Goes step by step, as the kernel does, and asks before each one. A step begins at what the
-    /// last one has found: whoever swaps a directory for a link meanwhile gains nothing.
+    /// Resolves a path component by component, as the kernel does, and consults the guard before
+    /// each. Every step starts from the previous descriptor, so swapping a directory for a symbolic
+    /// link meanwhile has no effect.
     private Descriptor walk(String path, boolean follow, Guard asked) throws IOException {
         var way = new ArrayDeque<Descriptor>();
         var steps = new ArrayDeque<>(steps(path));
@@ -350,7 +356,7 @@ public final class RootDirectory implements AutoCloseable {
         return open(from.number(), name, O_PATH | O_NOFOLLOW, 0, IN_ROOT | NO_MAGIC_LINKS);
     }
 
-    /// C's texts end at the first zero.
+    /// Rejects overlong paths and NUL bytes, which terminate C strings.
     private static void check(String text) throws ErrnoException {
         if (text.length() > LONGEST_PATH) {
             throw new ErrnoException("name", ErrnoException.ENAMETOOLONG);

@@ -8,11 +8,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/// Starts one program as the leader of a session of its own. Java's own way to start programs opens
-/// terminals as a daemon must not: it would own them.
+/// Starts one program as the leader of a new session, with `posix_spawn`. `ProcessBuilder` would
+/// open a terminal in the daemon, where it could become the daemon's controlling terminal.
 final class Spawn implements AutoCloseable {
-    /// Bytes; more than any C library's `posix_spawn_file_actions_t`, `posix_spawnattr_t`,
-    /// `sigset_t`.
+    /// Buffer size in bytes; larger than `posix_spawn_file_actions_t`, `posix_spawnattr_t` and
+    /// `sigset_t` in any C library.
     private static final int OPAQUE = 1024;
 
     private static final short SETSIGDEF = 0x04;
@@ -29,7 +29,8 @@ final class Spawn implements AutoCloseable {
         Libc.SPAWN_ATTRIBUTES.callForError(attributes);
     }
 
-    /// What is opened first of all terminals becomes the session's.
+    /// Has the child open a file as a standard stream. The first terminal that it opens becomes its
+    /// controlling terminal.
     void open(int stream, String path, int flags) throws ErrnoException {
         Libc.SPAWN_OPEN.callForError(actions, stream, arena.allocateFrom(path), flags, 0600);
     }
@@ -38,9 +39,9 @@ final class Spawn implements AutoCloseable {
         Libc.SPAWN_DUP.callForError(actions, from, stream);
     }
 
-    /// Starts it with nothing of ours open beside its streams, and no signal blocked or ignored.
+    /// Starts the program with only its standard streams open, and no signal blocked or ignored.
     ///
-    /// @return its number
+    /// @return its PID
     int start(List<String> command, Map<String, String> environment, Path directory)
             throws IOException {
         Libc.SPAWN_CHDIR.callForError(actions, arena.allocateFrom(directory.toString()));

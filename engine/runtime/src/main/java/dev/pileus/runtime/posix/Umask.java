@@ -3,7 +3,7 @@ package dev.pileus.runtime.posix;
 import dev.pileus.runtime.HostFiles;
 import java.io.IOException;
 
-/// The permissions that new files do not get, in this process and in the programs that it starts.
+/// Sets the umask of this process, which the programs that it starts inherit.
 public final class Umask {
     private static final int USUAL = 022;
 

@@ -1,5 +1,5 @@
-/// What the host's C library offers and Java does not: terminals, processes that own one, and paths
-/// that the kernel itself keeps inside of a directory.
+/// Bindings to C library features that Java lacks: pseudoterminals, processes with a controlling
+/// terminal, mounts, and path resolution that the kernel confines to a directory.
 @NullMarked
 package dev.pileus.runtime.posix;
 
