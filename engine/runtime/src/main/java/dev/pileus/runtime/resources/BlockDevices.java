@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Disks: block devices that have hardware behind them.
+/// Reads the host's disks: the block devices that are backed by hardware.
 final class BlockDevices {
     private static final String BLOCK = "sys/class/block/";
 
-    /// What the kernel counts sizes in, whatever the device has.
+    /// The unit of sizes in sysfs, in bytes, regardless of the device's sector size.
     private static final int SECTOR = 512;
 
     private final HostFiles files;
@@ -68,7 +68,7 @@ final class BlockDevices {
         return files.number(folder + "/size").orElse(0) * SECTOR;
     }
 
-    /// Names of the devices that have file systems in use.
+    /// Returns the names of the devices that are mounted.
     private Set<String> mounted() {
         return files.lines("proc/self/mounts").stream()
                 .filter(line -> line.startsWith("/dev/"))

@@ -6,7 +6,7 @@ import dev.pileus.domain.resources.ResourcesService.Host;
 import dev.pileus.runtime.HostFiles;
 import java.util.List;
 
-/// A Linux host. Everything is read anew for each question.
+/// Reports the hardware resources and load of a Linux host. Nothing is cached between calls.
 public final class LinuxHost implements Host {
     private final Processors processors;
     private final Memory memory;
@@ -15,7 +15,7 @@ public final class LinuxHost implements Host {
     private final Firmware firmware;
     private final Load load;
 
-    /// Looks at a host.
+    /// Creates a reader for the host that the given files describe.
     ///
     /// @param architecture as the kernel names it, such as `x86_64`
     public LinuxHost(HostFiles files, String architecture) {
@@ -46,7 +46,7 @@ public final class LinuxHost implements Host {
         return load.read(memory.figures());
     }
 
-    /// What the machine is called.
+    /// Reads the machine's DMI identification, and detects whether it is a container or a VM.
     private static final class Firmware {
         private static final String DMI = "sys/class/dmi/id/";
 

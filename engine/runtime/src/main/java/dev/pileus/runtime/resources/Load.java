@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/// How busy the host is.
+/// Reads the host's load averages, process count and uptime.
 final class Load {
-    /// Three averages, running and existing tasks, the newest process.
+    /// Matches `/proc/loadavg`: three averages, runnable and total tasks, and the latest PID.
     private static final Pattern LOADAVG =
             Pattern.compile("([\\d.]+) ([\\d.]+) ([\\d.]+) \\d+/(\\d+) \\d+");
 

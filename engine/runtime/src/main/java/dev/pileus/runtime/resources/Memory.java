@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/// The memory, and its parts near each processor.
+/// Reads the host's memory usage, in total and per NUMA node.
 final class Memory {
     /// `MemTotal: 24684084 kB`, `Node 0 MemTotal: 24684084 kB`, `HugePages_Total: 0`.
     private static final Pattern LINE =
@@ -22,7 +22,7 @@ final class Memory {
         this.files = files;
     }
 
-    /// The kernel's figures by their names: bytes, or counts.
+    /// Returns the values of `/proc/meminfo` by name: sizes in bytes, or counts.
     Map<String, Long> figures() {
         return figures("proc/meminfo");
     }

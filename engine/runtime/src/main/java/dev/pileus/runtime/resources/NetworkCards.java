@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Network cards: interfaces that have a device.
+/// Reads the host's network cards: the interfaces that are backed by a device.
 final class NetworkCards {
     private static final String NET = "sys/class/net/";
     private static final int ETHERNET = 1;
@@ -63,7 +63,7 @@ final class NetworkCards {
         return files.text(path).map(id -> id.startsWith("0x") ? id.substring(2) : id);
     }
 
-    /// The last part of the device's path that is one.
+    /// Returns the last component of a device's sysfs path that is a PCI address.
     private static Optional<String> pciAddress(String device) {
         var address = Optional.<String>empty();
         for (var part : device.split("/", -1)) {

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Sockets, cores and threads.
+/// Reads the host's CPU topology: sockets, cores and threads.
 final class Processors {
     private static final String CPUS = "sys/devices/system/cpu";
     private static final Pattern CPU = Pattern.compile("cpu(\\d{1,6})");
@@ -104,7 +104,7 @@ final class Processors {
                 .toList();
     }
 
-    /// `/proc/cpuinfo` by number of the processor.
+    /// Returns the fields of `/proc/cpuinfo` by CPU number.
     private Map<Integer, Map<String, String>> described() {
         var all = new HashMap<Integer, Map<String, String>>();
         var current = new HashMap<String, String>();
@@ -124,7 +124,7 @@ final class Processors {
         return all;
     }
 
-    /// Such as `2-3,8`.
+    /// Returns the isolated CPUs, which the kernel lists in the form `2-3,8`.
     private Set<Integer> isolated() {
         var ids = new HashSet<Integer>();
         for (var range : files.text(CPUS + "/isolated").orElse("").split(",", -1)) {
@@ -148,7 +148,7 @@ final class Processors {
                 .orElse(0);
     }
 
-    /// Some kernels say -1 for "unknown".
+    /// Reads a topology ID; 0 if it is missing or -1, which some kernels use for "unknown".
     private int topology(int id, String what) {
         var number = files.number(CPUS + "/cpu" + id + "/topology/" + what).orElse(0);
         return (int) Math.max(0, number);

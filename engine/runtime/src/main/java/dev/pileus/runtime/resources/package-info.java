@@ -1,4 +1,4 @@
-/// Finds out what the host is made of and how busy it is: Linux, from /proc and /sys.
+/// Reads the hardware resources and load of a Linux host from `/proc` and `/sys`.
 @NullMarked
 package dev.pileus.runtime.resources;
 
