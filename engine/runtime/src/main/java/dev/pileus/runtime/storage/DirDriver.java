@@ -21,14 +21,15 @@ import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Pools that are plain directories: below the member's own, or anywhere else.
+/// The `dir` storage driver: a pool is a plain directory, in the member's state directory or at the
+/// path in its `source` key.
 public final class DirDriver implements PoolDriver {
     private static final String SOURCE = "source";
 
-    /// Guests' users go through to their own files, and see nothing on the way.
+    /// Lets container users traverse a directory to their own files without listing it.
     private static final String PASSABLE = "rwx--x--x";
 
-    /// Says whose a folder is.
+    /// Marker file that names the member and pool that own a directory.
     private static final String OWNER = ".pileus-pool";
 
     private static final String PRIVATE = "rwx------";
@@ -45,9 +46,9 @@ public final class DirDriver implements PoolDriver {
     private final Path pools;
     private final Path stateDir;
 
-    /// Pools of one member.
+    /// Creates the driver for one member.
     ///
-    /// @param stateDir everything it keeps
+    /// @param stateDir the member's state directory
     public DirDriver(Path stateDir) {
         this.stateDir = stateDir.toAbsolutePath().normalize();
         this.pools = this.stateDir.resolve("storage-pools");
@@ -90,7 +91,8 @@ public final class DirDriver implements PoolDriver {
         }
     }
 
-    /// An earlier try may have made the parts.
+    /// Checks that a directory is empty, except for what an earlier attempt to create the pool
+    /// left.
     private void demandEmpty(Path place, String pool) throws IOException {
         try (var entries = Files.list(place)) {
             for (var entry : entries.toList()) {
@@ -103,7 +105,7 @@ public final class DirDriver implements PoolDriver {
         }
     }
 
-    /// Two pools in one folder would take each other's volumes for their own.
+    /// Rejects a directory marked by another pool; each pool would claim the other's volumes.
     private void demandOwn(Path mark, String pool) throws IOException {
         if (!Files.readString(mark).equals(owner(pool))) {
             throw new ApiException(
@@ -175,12 +177,12 @@ public final class DirDriver implements PoolDriver {
                 500, "Cannot use '%s' for a storage pool: %s".formatted(place, why.getMessage()));
     }
 
-    /// How full a file system is. Java knows nothing of inodes, so they come from the C library
-    /// where it is laid out as on 64-bit Linux.
+    /// Reads the space and inode usage of a file system. Java has no API for inodes, so they come
+    /// from `statvfs` on 64-bit Linux and are 0 elsewhere.
     private static final class FileSystemUsage {
         private static final Logger LOG = LoggerFactory.getLogger(FileSystemUsage.class);
 
-        /// `struct statvfs` is smaller on every Linux.
+        /// Buffer size in bytes; larger than `struct statvfs` on every Linux.
         private static final int STATVFS_SIZE = 256;
 
         private static final int FILES_OFFSET = 40;
@@ -190,7 +192,7 @@ public final class DirDriver implements PoolDriver {
         private FileSystemUsage() {}
 
         static PoolUsage of(Path path) throws IOException {
-            // a FileStore would need the mount point, which is not to be seen in a chroot
+            // a FileStore would need the mount point, which is not visible in a chroot
             var folder = path.toRealPath().toFile();
             var total = folder.getTotalSpace();
             return new PoolUsage(new Usage(total - folder.getFreeSpace(), total), inodes(path));

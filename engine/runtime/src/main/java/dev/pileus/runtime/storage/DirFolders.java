@@ -23,26 +23,26 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Instances' folders in pools that are plain directories. Links are never followed: what they lead
-/// to is the instance's business, not the host's.
+/// Creates, copies, moves and deletes volume directories in `dir` pools. Symbolic links are never
+/// followed, since their targets are paths in the instance, not on the host.
 public final class DirFolders implements VolumeFolders {
     private static final Logger LOG = LoggerFactory.getLogger(DirFolders.class);
     private static final Duration TIMEOUT = Duration.ofHours(12);
 
     private static final String DELETED = ".deleted-";
 
-    /// Begins the names of what this daemon sets aside to delete it.
+    /// Name prefix of the directories that this daemon has renamed for deletion.
     private static final String OWN = DELETED + UUID.randomUUID() + "-";
 
-    /// What is being deleted at this moment.
+    /// The directories whose deletion is in progress.
     private static final Set<Path> UNDER_WAY = ConcurrentHashMap.newKeySet();
 
-    /// What could not be deleted, and has been logged.
+    /// The directories whose failed deletion has already been logged.
     private static final Set<Path> LEFT = ConcurrentHashMap.newKeySet();
 
     private static final AtomicLong COUNT = new AtomicLong();
 
-    /// Guests' users go through to their own files, and see nothing on the way.
+    /// Lets container users traverse a directory to their own files without listing it.
     private static final String PASSABLE = "rwx--x--x";
 
     @Override
@@ -79,7 +79,7 @@ public final class DirFolders implements VolumeFolders {
                                     source.path() + "/.",
                                     to.toString())
                             .run(TIMEOUT));
-            // whoever copies may delete the source next
+            // sync, because the caller may delete the source next
             settle(to);
         } catch (IOException e) {
             throw refusal("make", to, e);
@@ -89,13 +89,13 @@ public final class DirFolders implements VolumeFolders {
         }
     }
 
-    /// Returns when all that has been written into a folder is safe from a loss of power.
+    /// Syncs the file system of a directory, so that its content survives a power loss.
     static void settle(Path folder) {
         HostPipe.run(List.of("sync", "--file-system", folder.toString()));
     }
 
-    /// One that is there keeps its permissions: the parts of a pool are closed, so that nobody on
-    /// the host can start the programs of instances.
+    /// Creates a missing parent directory. An existing one keeps its mode: a pool's subdirectories
+    /// are private, so that host users cannot run the programs of instances.
     static void makeParent(Path folder) throws IOException {
         var parent = folder.toAbsolutePath().getParent();
         if (parent != null && !Files.isDirectory(parent)) {
@@ -117,7 +117,8 @@ public final class DirFolders implements VolumeFolders {
         }
     }
 
-    /// The folder of a volume may itself be immutable, which keeps even its name.
+    /// Renames a directory. On failure, clears its immutable and append-only flags, which prevent a
+    /// rename, and retries.
     private static void rename(Path from, Path to) throws IOException {
         try {
             Files.move(from, to);
@@ -132,7 +133,7 @@ public final class DirFolders implements VolumeFolders {
         }
     }
 
-    /// At every moment one of both is there.
+    /// Replaces the target such that either the source or the target exists at every moment.
     @Override
     public void moveIfThere(Path from, Path to) {
         if (!exists(from)) {
@@ -178,7 +179,7 @@ public final class DirFolders implements VolumeFolders {
 
     private static Path setAside(Path folder) {
         var aside = folder.resolveSibling(OWN + COUNT.incrementAndGet());
-        // nobody else finishes this deletion
+        // keeps concurrent cleanups from deleting it too
         UNDER_WAY.add(aside);
         try {
             rename(folder, aside);
@@ -190,8 +191,8 @@ public final class DirFolders implements VolumeFolders {
         }
     }
 
-    /// Removes a folder. What is left of one that was set aside is in nobody's way: it is tried
-    /// again with later deletions.
+    /// Deletes a directory tree. If it was renamed for deletion, a failure is only logged: the
+    /// remains block no name, and later deletions retry them.
     private static void remove(Path folder) {
         try {
             var ended = removal(folder);
@@ -215,21 +216,22 @@ public final class DirFolders implements VolumeFolders {
         }
     }
 
-    /// It walks by descriptors: nobody can swap a folder for a link on its way.
+    /// Runs `rm`, which walks by descriptor, so swapping a directory for a symbolic link is
+    /// harmless.
     private static HostProgram.Ended removal(Path folder) throws InterruptedException {
         return HostProgram.of("rm", "--recursive", "--force", "--", folder.toString()).run(TIMEOUT);
     }
 
-    /// Users of privileged containers can make files immutable, even for root. This walks by
-    /// descriptors too, to any depth.
+    /// Clears the immutable and append-only flags, which privileged containers can set and which
+    /// block even root. `find` also walks by descriptor, to any depth.
     private static void makeDeletable(Path folder) throws InterruptedException {
         var find = List.of("find", folder.toString(), "-xdev", "(", "-type", "f", "-o", "-type");
         var change = List.of("d", ")", "-execdir", "chattr", "-f", "-ai", "--", "{}", "+");
         HostProgram.of(Stream.concat(find.stream(), change.stream()).toList()).run(TIMEOUT);
     }
 
-    /// Folders of instances and volumes in projects have an underscore, whatever the project is
-    /// called; others never begin with a dot.
+    /// Returns whether a directory was renamed for deletion. No volume matches: names with a
+    /// project prefix contain an underscore, and the others never begin with a dot.
     private static boolean isSetAside(Path folder) {
         var name = String.valueOf(folder.getFileName());
         return name.startsWith(DELETED) && !name.contains("_");
@@ -244,7 +246,7 @@ public final class DirFolders implements VolumeFolders {
         }
     }
 
-    /// Deletes what was set aside and could not be deleted then.
+    /// Retries the deletion of the directories that were renamed for it but not removed.
     static void finishDeletionsIn(@Nullable Path parent) {
         if (parent == null) {
             return;
@@ -274,7 +276,7 @@ public final class DirFolders implements VolumeFolders {
         return refusal(what, folder, reason == null ? why.getClass().getSimpleName() : reason);
     }
 
-    /// The log tells where; clients are told why.
+    /// Logs a failure with its path, and returns a 500 error that gives clients only the reason.
     private static ApiException refusal(String what, Path folder, String words) {
         LOG.error("Cannot {} {}: {}", what, folder, words);
         var reason = words.substring(words.lastIndexOf(": ") + 1).strip();

@@ -21,8 +21,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Folders as tarballs followed by their SHA-256: a tarball that lacks its last files looks like a
-/// whole one.
+/// Streams directories as tarballs followed by their SHA-256, because a tarball that lacks its last
+/// files looks complete.
 public final class TarStreams implements FolderStreams {
     private static final int BUFFER = 1 << 16;
     private static final int DIGEST = 32;
@@ -54,9 +54,11 @@ public final class TarStreams implements FolderStreams {
         }
     }
 
-    /// Holds the last bytes back until it is known whether more come: they are the digest.
+    /// Copies the tarball to tar and verifies the trailing digest, which is held back from the
+    /// output.
     ///
-    /// @return false when not all has come, or tar takes no more of it, which says why itself
+    /// @return false if the digest does not match, or if tar stopped reading and reports its own
+    ///   error
     private static boolean pump(InputStream input, OutputStream output) throws IOException {
         var digest = sha256();
         var held = input.readNBytes(DIGEST);
@@ -127,7 +129,7 @@ public final class TarStreams implements FolderStreams {
         }
     }
 
-    /// What tar writes, and then the digest of it, unless tar has failed.
+    /// Yields tar's output followed by its digest; throws instead of the digest if tar fails.
     private static final class DigestedTarball extends InputStream {
         private final HostPipe tar;
         private final MessageDigest digest = sha256();
@@ -171,9 +173,9 @@ public final class TarStreams implements FolderStreams {
         }
     }
 
-    /// GNU tar, run by root: it keeps numeric owners, modes with setuid, device nodes, hard links,
-    /// sparse files and extended attributes, and never writes through a link which it has made
-    /// itself.
+    /// Runs GNU tar as root. It preserves numeric owners, setuid modes, device nodes, hard links,
+    /// sparse files and extended attributes, and never writes through a symbolic link that it has
+    /// extracted.
     private static final class Tar {
         private static final List<String> EVERYTHING =
                 List.of(
@@ -184,13 +186,13 @@ public final class TarStreams implements FolderStreams {
                         "--format=posix",
                         "--file=-");
 
-        /// What tar ends with when files were changed or deleted while it read them: volumes may be
-        /// copied while they are in use.
+        /// Exit code of tar when files changed or were deleted while it read them. It counts as
+        /// success, since volumes may be copied while in use.
         private static final int CHANGED = 1;
 
         private Tar() {}
 
-        /// Reads a folder; its output is the archive.
+        /// Starts archiving a directory to the pipe's output.
         static HostPipe reading(Path folder) {
             return HostPipe.from(
                     Stream.concat(
@@ -200,7 +202,7 @@ public final class TarStreams implements FolderStreams {
                             .toList());
         }
 
-        /// Fills a folder that is there; its input is the archive.
+        /// Starts extracting the pipe's input into an existing directory.
         static HostPipe filling(Path folder) {
             return HostPipe.into(
                     command(

@@ -1,4 +1,4 @@
-/// Storage drivers: what pools need on the host.
+/// Storage drivers: manage the directories of pools and volumes on the host.
 @NullMarked
 package dev.pileus.runtime.storage;
 
