@@ -8,12 +8,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// Small files by which a Linux kernel tells of itself. Kernels, containers and rights differ: what
-/// is missing or unreadable is empty.
+/// Reads the small files in which Linux reports its state, such as those in `/proc` and `/sys`.
+/// Paths are relative to the root directory. Missing and unreadable files yield empty results,
+/// since kernels, containers and permissions differ.
 public final class HostFiles {
     private final Path root;
 
-    /// Reads below another directory than `/`.
+    /// Creates a reader that resolves paths against the given directory instead of `/`.
     public HostFiles(Path root) {
         this.root = root;
     }
@@ -22,6 +23,8 @@ public final class HostFiles {
         return new HostFiles(Path.of("/"));
     }
 
+    /// Returns a file's content as stripped UTF-8 text; empty if it is missing, unreadable or
+    /// blank.
     public Optional<String> text(String path) {
         try {
             var bytes = Files.readAllBytes(at(path));
@@ -36,6 +39,7 @@ public final class HostFiles {
         return text(path).map(text -> text.lines().toList()).orElse(List.of());
     }
 
+    /// Returns a file's content as a decimal number; empty if it is missing or not a number.
     public OptionalLong number(String path) {
         try {
             return text(path)
@@ -56,7 +60,7 @@ public final class HostFiles {
         return Files.exists(at(path));
     }
 
-    /// The names in a directory, sorted.
+    /// Returns the sorted entry names of a directory.
     public List<String> names(String directory) {
         try (var entries = Files.list(at(directory))) {
             return entries.map(entry -> entry.getFileName().toString()).sorted().toList();
@@ -65,12 +69,12 @@ public final class HostFiles {
         }
     }
 
-    /// The last part of what a link finally leads to.
+    /// Returns the last component of a path after resolving all symbolic links.
     public Optional<String> linkName(String path) {
         return target(path).map(target -> target.getFileName().toString());
     }
 
-    /// What a link finally leads to.
+    /// Returns a path with all symbolic links resolved.
     public Optional<Path> target(String path) {
         try {
             return Optional.of(at(path).toRealPath());

@@ -12,9 +12,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/// A program of the host through which a stream runs: a list of arguments, never a line for a
-/// shell. It sees nothing of the daemon's environment and is never left behind: it ends with its
-/// input, with this object, or when its time is over.
+/// Runs a host program whose input or output is streamed. The command is an argument list, never a
+/// shell line, and the daemon's environment is not inherited. The process is never leaked: it ends
+/// at the end of its input, on [#close], or after 12 hours.
 public final class HostPipe implements AutoCloseable {
     /// Long enough for any image or volume on a slow disk.
     private static final Duration TIMEOUT = Duration.ofHours(12);
@@ -22,7 +22,7 @@ public final class HostPipe implements AutoCloseable {
     private static final String SEARCHED =
             "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
-    /// Bytes of its complaints that are kept.
+    /// Maximum number of bytes kept from standard error.
     private static final int WORDS = 2000;
 
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(2);
@@ -43,24 +43,30 @@ public final class HostPipe implements AutoCloseable {
                         .exceptionally(late -> process.destroyForcibly());
     }
 
-    /// Starts it with a file as its input; what it prints is to be read from [#output].
+    /// Starts a command with a file as standard input; read its standard output from [#output].
+    ///
+    /// @throws ApiException 500 if the command cannot be started
     public static HostPipe from(Path input, List<String> command) {
         return start(command, Redirect.from(input.toFile()), Redirect.PIPE);
     }
 
-    /// Starts it without input; what it prints is to be read from [#output].
+    /// Starts a command without input; read its standard output from [#output].
+    ///
+    /// @throws ApiException 500 if the command cannot be started
     public static HostPipe from(List<String> command) {
         return from(NOTHING, command);
     }
 
-    /// Starts it; its input is to be written to [#input], and nobody reads what it prints.
+    /// Starts a command and discards its standard output; write its standard input to [#input].
+    ///
+    /// @throws ApiException 500 if the command cannot be started
     public static HostPipe into(List<String> command) {
         return start(command, Redirect.PIPE, Redirect.to(NOTHING.toFile()));
     }
 
-    /// Runs it to its end, without input; what it prints goes into a file.
+    /// Runs a command to completion without input, and writes its standard output to a file.
     ///
-    /// @throws ApiException 500 with its last words unless it ended well
+    /// @throws ApiException 500 if it cannot be started, or with its standard error if it fails
     public static void run(List<String> command, Path output) {
         try (var pipe =
                 start(command, Redirect.from(NOTHING.toFile()), Redirect.to(output.toFile()))) {
@@ -68,9 +74,9 @@ public final class HostPipe implements AutoCloseable {
         }
     }
 
-    /// Runs it to its end, without input; nobody reads what it prints.
+    /// Runs a command to completion without input, and discards its standard output.
     ///
-    /// @throws ApiException 500 with its last words unless it ended well
+    /// @throws ApiException 500 if it cannot be started, or with its standard error if it fails
     public static void run(List<String> command) {
         run(command, NOTHING);
     }
@@ -98,13 +104,15 @@ public final class HostPipe implements AutoCloseable {
         return process.getOutputStream();
     }
 
-    /// Waits for its end.
+    /// Waits for the process to exit, and checks that its exit code is 0.
     ///
-    /// @param status of the refusal if it did not end well
+    /// @param status the HTTP status to report for any other exit code
+    /// @throws ApiException with the start of standard error if the process failed; 500 if the wait
+    ///   is interrupted
     public void demandSuccess(int status) {
         try {
             var code = process.waitFor();
-            // somebody that it started may hold its pipe: what it has said itself is there by now
+            // bounded wait: a child of the process may keep standard error open
             listener.join(DRAIN_TIMEOUT);
             if (code != 0) {
                 throw new ApiException(
@@ -120,10 +128,10 @@ public final class HostPipe implements AutoCloseable {
         try (var errors = process.getErrorStream()) {
             var begin = errors.readNBytes(WORDS);
             words = new String(begin, StandardCharsets.UTF_8).strip();
-            // or it would wait for us
+            // drain the rest, or the process would block on a full pipe
             errors.transferTo(OutputStream.nullOutputStream());
         } catch (IOException ended) {
-            // somebody has lost interest, and has closed the pipe
+            // the pipe was closed, so the output is no longer needed
         }
     }
 

@@ -16,14 +16,14 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/// A program of the host, run to its end: a list of arguments, never a line for a shell. It has no
-/// input, and is never left behind. Its environment is the daemon's, by which what it starts in
-/// turn can be told from what others have started.
+/// Runs a host program to completion and captures its output. The command is an argument list,
+/// never a shell line. The process has no input and is never leaked. It inherits the daemon's
+/// environment, which distinguishes its descendants from unrelated processes.
 public final class HostProgram {
     private static final String SEARCHED =
             "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
-    /// Bytes of each of its outputs that are kept; the rest is read and dropped.
+    /// Default number of bytes kept from each output stream; the rest is read and dropped.
     private static final int KEPT = 1 << 22;
 
     private final List<String> command;
@@ -44,19 +44,19 @@ public final class HostProgram {
         return new HostProgram(command, true, KEPT);
     }
 
-    /// The same without a `PATH`, so that it finds no optional programs of the host.
+    /// Returns a copy that runs without `PATH`, so that it finds no optional host programs.
     public HostProgram withoutPath() {
         return new HostProgram(command, false, kept);
     }
 
-    /// The same for a program whose output somebody else can make long.
+    /// Returns a copy with another output limit, for output whose length untrusted users control.
     ///
-    /// @param bytes of each of its outputs that are kept
+    /// @param bytes the number of bytes kept from each output stream
     public HostProgram keeping(int bytes) {
         return new HostProgram(command, searching, bytes);
     }
 
-    /// Where a program is; absent when the host does not have it.
+    /// Looks up an executable in the standard system directories; empty if the host lacks it.
     public static Optional<Path> find(String name) {
         return Stream.of(SEARCHED.split(":", -1))
                 .map(folder -> Path.of(folder, name))
@@ -64,9 +64,9 @@ public final class HostProgram {
                 .findFirst();
     }
 
-    /// Runs it.
+    /// Runs the program and waits for it to exit. A non-zero exit code is returned, not thrown.
     ///
-    /// @throws ApiException 500 if it cannot be run, or takes longer
+    /// @throws ApiException 500 if it cannot be started or exceeds the timeout
     public Ended run(Duration timeout) throws InterruptedException {
         var process = start();
         try {
@@ -86,7 +86,7 @@ public final class HostProgram {
 
     private Process start() {
         var builder = new ProcessBuilder(new ArrayList<>(command));
-        // the daemon's own PATH may lack the folders of administration
+        // the daemon's own PATH may lack the sbin directories
         find(command.getFirst()).ifPresent(program -> builder.command().set(0, program.toString()));
         if (searching) {
             builder.environment().put("PATH", SEARCHED);
@@ -103,17 +103,18 @@ public final class HostProgram {
         }
     }
 
-    /// How it ended.
+    /// The exit code and captured output of a finished program.
     ///
-    /// @param output what it printed
-    /// @param errors what it printed as errors
+    /// @param output its standard output
+    /// @param errors its standard error
     public record Ended(int code, String output, String errors) {
+        /// Returns whether the exit code is 0.
         public boolean well() {
             return code == 0;
         }
     }
 
-    /// One of its outputs, read as it comes so that the program never waits for us.
+    /// Drains one output stream in the background, so that the program never blocks on a full pipe.
     private static final class Reading {
         private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
         private final int most;
@@ -136,7 +137,7 @@ public final class HostProgram {
         }
 
         String text() throws InterruptedException {
-            // a daemon that it started may hold the pipe: what it has said is there by now
+            // bounded wait: a daemon it started may keep the pipe open; its own output has arrived
             thread.join(Duration.ofSeconds(2));
             return kept.toString(StandardCharsets.UTF_8);
         }

@@ -15,8 +15,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/// Work on what comes from strangers, in a JVM of its own. It may want all memory, or never come to
-/// an end: then it dies, and nothing else does.
+/// Processes untrusted input in a child JVM, so that memory exhaustion or an endless loop kills
+/// only that JVM and not the daemon.
 public final class SeparateJvm {
     private static final List<String> OPTIONS =
             List.of(
@@ -26,24 +26,25 @@ public final class SeparateJvm {
                     "-XX:TieredStopAtLevel=1",
                     "-XX:+ExitOnOutOfMemoryError");
 
-    /// Bytes of its answer.
+    /// Maximum number of bytes read from each output stream of the child.
     private static final int LONGEST = 1 << 23;
 
-    /// What [#OPTIONS] make of too much memory.
+    /// Exit code of a JVM that runs out of memory under [#OPTIONS].
     private static final int OUT_OF_MEMORY = 3;
 
-    /// How many may run at once of each program; others wait.
+    /// Maximum number of concurrent JVMs per main class; further calls wait.
     private static final int MOST = 4;
 
     private static final Map<Class<?>, Semaphore> FREE = new ConcurrentHashMap<>();
 
     private SeparateJvm() {}
 
-    /// Runs a program, and returns what it has written.
+    /// Runs a main class in a child JVM and returns its standard output.
     ///
-    /// @param program reads from standard input and writes to standard output; tells on standard
-    ///   error why it fails
-    /// @throws IOException if it fails, takes too long or needs too much memory
+    /// @param program reads standard input, writes standard output, and reports failures on
+    ///   standard error
+    /// @param timeout applies separately to the wait for a free slot and to the run
+    /// @throws IOException if the program fails, times out or runs out of memory
     public static byte[] run(Class<?> program, byte[] input, Duration timeout, String... arguments)
             throws IOException {
         var free = FREE.computeIfAbsent(program, _ -> new Semaphore(MOST));
@@ -99,17 +100,17 @@ public final class SeparateJvm {
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), program.getName()));
         command.addAll(List.of(arguments));
         var builder = new ProcessBuilder(command);
-        // they are meant for the daemon
+        // these options are meant for the daemon's JVM only
         builder.environment().keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"));
         return builder.start();
     }
 
-    /// Nobody has to read what he is given.
+    /// Writes the child's input, ignoring errors: the child need not read it.
     private static void write(OutputStream stream, byte[] input) {
         try (stream) {
             stream.write(input);
         } catch (IOException e) {
-            // how it ends tells whether it should have
+            // the exit code shows whether the unread input mattered
         }
     }
 

@@ -1,4 +1,4 @@
-/// What every look at the host needs.
+/// Shared access to the host: reading kernel files, and running programs and child JVMs.
 @NullMarked
 package dev.pileus.runtime;
 
