@@ -14,7 +14,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// Starts the admin tool. Expected failures are one line and exit code 1, wrong use is exit code 2.
+/// Entry point of the admin tool. An expected failure prints one line and exits with code 1; a
+/// usage error exits with code 2.
 @Command(
         name = "pileus engine",
         description = "Administers members of our engine on this computer.",
@@ -55,7 +56,8 @@ public final class AdminMain {
         out.flush();
     }
 
-    /// `shutdown`: ends the daemon of a member, in order.
+    /// `shutdown`: stops a member's instances and daemon gracefully, and waits for the daemon to
+    /// exit.
     @Command(
             name = "shutdown",
             description = "Stops a member's instances and its daemon, and waits for the end.",

@@ -5,7 +5,7 @@ import dev.pileus.client.Failure;
 import dev.pileus.client.Failure.Unreachable.Reason;
 import org.jspecify.annotations.Nullable;
 
-/// A command cannot do its work; the message is one sentence for the person who typed it.
+/// Thrown when a command fails; the message is one sentence for the user.
 public final class CommandException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -13,7 +13,8 @@ public final class CommandException extends RuntimeException {
         super(message);
     }
 
-    /// What the daemon itself refuses, in its own words; any other trouble with who was asked what.
+    /// Converts a client failure. A rejection by the daemon keeps the daemon's error text; any
+    /// other failure keeps the client's message, which names the server and the request.
     public static CommandException of(ClientException problem) {
         var text =
                 switch (problem.failure()) {

@@ -6,8 +6,8 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/// Whether a member's daemon runs: it holds its lock until everything else is closed. Whoever takes
-/// it instead keeps a daemon from starting.
+/// The lock on a member's `daemon.lock` file, which a daemon holds until everything else is closed.
+/// Acquiring it prevents the daemon from starting.
 public final class DaemonLock implements AutoCloseable {
     private final FileChannel file;
 
@@ -15,9 +15,9 @@ public final class DaemonLock implements AutoCloseable {
         this.file = file;
     }
 
-    /// Whether a daemon runs.
+    /// Returns whether the member's daemon is running.
     ///
-    /// @param stateDirectory of the member
+    /// @throws CommandException if the lock file cannot be opened
     public static boolean isHeld(Path stateDirectory) {
         try (var file = open(stateDirectory)) {
             return !isFree(file);
@@ -26,9 +26,9 @@ public final class DaemonLock implements AutoCloseable {
         }
     }
 
-    /// Takes it.
+    /// Acquires the lock without waiting.
     ///
-    /// @throws CommandException if a daemon runs
+    /// @throws CommandException if the daemon is running, or the lock file cannot be opened
     public static DaemonLock take(Path stateDirectory) {
         try {
             var file = open(stateDirectory);

@@ -8,7 +8,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Asks a person, in the words of the stock clients, and asks again until an answer makes sense.
+/// Prompts the user in the format of the stock clients, and repeats a prompt until the answer is
+/// valid. A prompt throws [CommandException] at the end of the input.
 public final class Dialogue {
     private final BufferedReader in;
     private final PrintWriter out;
@@ -18,11 +19,12 @@ public final class Dialogue {
         this.out = out;
     }
 
+    /// Asks a yes/no question; an empty answer selects the given default.
     public boolean confirm(String question, boolean usual) {
         return confirm(question, usual, ": ");
     }
 
-    /// A question that no habit answers.
+    /// Asks a question without a default; only a full "yes" or "no" is accepted.
     public boolean confirm(String question) {
         while (true) {
             say(question + " (yes/no): ");
@@ -34,9 +36,9 @@ public final class Dialogue {
         }
     }
 
-    /// A question with its usual answer.
+    /// Asks a yes/no question; an empty answer selects the given default.
     ///
-    /// @param end what stands behind the question
+    /// @param end the text printed after the prompt
     public boolean confirm(String question, boolean usual, String end) {
         while (true) {
             say("%s (yes/no) [default=%s]%s".formatted(question, usual ? "yes" : "no", end));
@@ -55,9 +57,9 @@ public final class Dialogue {
         }
     }
 
-    /// A text; the usual one is taken for an empty answer.
+    /// Asks for a string; an empty answer selects the given default.
     ///
-    /// @param complaint what is wrong with an answer; empty when nothing
+    /// @param complaint returns the error message for an invalid answer, or empty for a valid one
     public String ask(String question, String usual, Function<String, Optional<String>> complaint) {
         while (true) {
             say("%s [default=%s]: ".formatted(question, usual));
@@ -71,12 +73,13 @@ public final class Dialogue {
         }
     }
 
-    /// A text that may be empty.
+    /// Asks for a string, which may be empty.
     public String ask(String question) {
         say(question + ": ");
         return line();
     }
 
+    /// Prints the error message for an invalid answer.
     public void complain(String text) {
         out.println(text);
         out.flush();

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/// Says which member a command is about.
+/// The `--state-dir` option, which selects the member that a command acts on.
 public final class MemberOption {
     @Option(
             names = "--state-dir",
@@ -15,6 +15,9 @@ public final class MemberOption {
             description = "the member's directory (else: PILEUS_DIR)")
     private @Nullable Path path;
 
+    /// Returns the absolute path of the state directory.
+    ///
+    /// @throws CommandException if neither the option nor `PILEUS_DIR` is set
     public Path path() {
         if (path == null || path.toString().isEmpty()) {
             throw new CommandException("say which member: --state-dir DIR, or PILEUS_DIR=DIR");
@@ -22,7 +25,7 @@ public final class MemberOption {
         return path.toAbsolutePath();
     }
 
-    /// A connection to the member's daemon.
+    /// Opens a client for the Unix socket of the member's daemon.
     public ServerClient open() {
         return ServerClient.open(ClientSettings.unix(path().resolve("unix.socket")));
     }

@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/// Where a command reads and writes.
+/// The standard input and output of a command, as a picocli mixin.
 @Command
 public final class Terminal {
     @Spec(Spec.Target.MIXEE)
@@ -25,7 +25,7 @@ public final class Terminal {
         out.flush();
     }
 
-    /// Everything on standard input.
+    /// Reads standard input to its end, as UTF-8.
     public String input() {
         try {
             return new String(System.in.readAllBytes(), StandardCharsets.UTF_8);
@@ -34,7 +34,7 @@ public final class Terminal {
         }
     }
 
-    /// Whether a person sits at both ends.
+    /// Returns whether both standard input and standard output are attached to a terminal.
     public boolean isTerminal() {
         return Optional.ofNullable(System.console())
                 .filter(java.io.Console::isTerminal)

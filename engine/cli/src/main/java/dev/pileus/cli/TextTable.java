@@ -5,17 +5,18 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Tables in boxes, as the stock clients draw them.
+/// A text table in the format of the stock clients.
 ///
-/// @param columns their titles
-/// @param rows as many texts in each as there are titles
+/// @param columns the column titles
+/// @param rows the rows, each with one cell per column
 public record TextTable(List<String> columns, List<List<String>> rows) {
     public TextTable {
         columns = List.copyOf(columns);
         rows = rows.stream().map(List::copyOf).toList();
     }
 
-    /// With a line break at its end. A text of several lines stays in its column.
+    /// Renders the table with borders and a trailing newline. A multi-line cell stays in its
+    /// column.
     public String text() {
         var widths = IntStream.range(0, columns.size()).map(this::width).toArray();
         var rule =
@@ -33,7 +34,7 @@ public record TextTable(List<String> columns, List<List<String>> rows) {
         return String.join("\n", lines) + "\n";
     }
 
-    /// Without the boxes.
+    /// Renders the table without borders.
     public String compact() {
         var widths = IntStream.range(0, columns.size()).map(this::width).toArray();
         var lines = new ArrayList<String>();
@@ -59,7 +60,7 @@ public record TextTable(List<String> columns, List<List<String>> rows) {
                 .toList();
     }
 
-    /// A row as the lines that it takes, each with a text for every column.
+    /// Splits a row into output lines, each with a padded string for every column.
     private static List<List<String>> lines(List<String> row, int[] widths) {
         var texts = row.stream().map(text -> text.lines().toList()).toList();
         var height = Math.max(1, texts.stream().mapToInt(List::size).max().orElse(1));

@@ -8,7 +8,7 @@ import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.representer.Representer;
 import org.yaml.snakeyaml.resolver.Resolver;
 
-/// YAML as people read and write it.
+/// Reads and writes the YAML that users see and edit.
 public final class YamlText {
     private YamlText() {}
 
@@ -21,9 +21,9 @@ public final class YamlText {
         return new Yaml(new Representer(options), options).dump(document);
     }
 
-    /// A reader of plain maps, lists and scalars.
+    /// Returns a parser that builds only maps, lists and scalars, and rejects duplicate keys.
     ///
-    /// @param resolver says what scalars mean
+    /// @param resolver determines the types of untagged scalars
     public static Yaml reader(Resolver resolver) {
         var options = new LoaderOptions();
         options.setAllowDuplicateKeys(false);
@@ -33,7 +33,7 @@ public final class YamlText {
                 new SafeConstructor(options), new Representer(dumper), dumper, options, resolver);
     }
 
-    /// What is wrong with a text, in one line.
+    /// Returns the message of a parse error as a single line.
     public static String problem(YAMLException e) {
         return String.valueOf(e.getMessage()).replaceAll("\\s+", " ");
     }

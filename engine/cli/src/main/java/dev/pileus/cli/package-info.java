@@ -1,4 +1,4 @@
-/// The admin tool: what an administrator runs beside the daemon.
+/// The admin tool: the commands that an administrator runs on a member's host.
 @NullMarked
 package dev.pileus.cli;
 

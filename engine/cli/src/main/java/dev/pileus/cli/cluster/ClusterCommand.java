@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `cluster`: who holds the database, and what to do when it has lost its majority (contract 19.4).
+/// `cluster`: shows the members' database roles and recovers from quorum loss (contract 19.4).
 @Command(
         name = "cluster",
         description = "Low-level administration of the cluster's database.",
@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
         synopsisSubcommandLabel = "COMMAND")
 public final class ClusterCommand {
 
-    /// `cluster list-database`: works with the daemon up or down.
+    /// `cluster list-database`: lists the voters, whether or not the daemon is running.
     @Command(
             name = "list-database",
             description = "Writes the addresses of the members that vote on the database.",
@@ -51,7 +51,8 @@ public final class ClusterCommand {
         }
     }
 
-    /// `cluster remove-raft-node`: through the running daemon.
+    /// `cluster remove-raft-node`: removes a lost member from the Raft group. Needs a running
+    /// daemon.
     @Command(
             name = "remove-raft-node",
             description =
@@ -82,7 +83,7 @@ public final class ClusterCommand {
                 throw new CommandException("No raft node is named: host:port or an id");
             }
             try (var member = directory.open()) {
-                // before anybody is asked: is there a daemon at all
+                // fails before the confirmation prompt if the daemon is not running
                 member.server().get();
                 confirm();
                 member.internal().delete("cluster", "raft-node", address);
@@ -102,8 +103,8 @@ public final class ClusterCommand {
         }
     }
 
-    /// `cluster show`: what this member knows of the database's members. With the daemon stopped it
-    /// tells how far this member's copy goes as well.
+    /// `cluster show`: prints the database members known to this member. With the daemon stopped,
+    /// it also prints the latest log entry of the local replica.
     @Command(
             name = "show",
             description = {

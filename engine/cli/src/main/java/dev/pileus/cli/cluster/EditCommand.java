@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/// `cluster edit`: other addresses or roles, while all daemons are stopped.
+/// `cluster edit`: changes members' addresses or roles while all daemons are stopped.
 @Command(
         name = "edit",
         description = {
@@ -63,8 +63,8 @@ final class EditCommand implements Runnable {
         }
     }
 
-    /// A member without a copy of the database knows only those that have one; the list is another
-    /// member's then, and counts as far as it concerns them and this one.
+    /// Computes the edit. A member without a replica knows only the voters and stand-bys, so its
+    /// list is first completed from the wanted one, which comes from another member.
     private static MemberListEdit edit(MemberList before, MemberList wanted, StoppedMember member) {
         return MemberListEdit.of(member.hasReplica() ? before : member.extended(wanted), wanted);
     }
@@ -84,11 +84,11 @@ final class EditCommand implements Runnable {
         }
     }
 
-    /// The person's own editor: `VISUAL`, `EDITOR`, or `vi`.
+    /// Runs the user's editor: `VISUAL`, `EDITOR`, or `vi`.
     static final class Editor {
         private Editor() {}
 
-        /// Waits until the person is done with the text.
+        /// Opens the text in the editor, waits for the editor to exit, and returns the edited text.
         static String edit(String text) {
             try {
                 var file = Files.createTempFile("pileus-cluster-", ".yaml");
@@ -111,7 +111,7 @@ final class EditCommand implements Runnable {
                             .filter(name -> !name.isBlank())
                             .findFirst()
                             .orElseThrow();
-            // editors come with options: the shell takes them apart
+            // the variable may contain options, so the shell has to split it
             var command = List.of("sh", "-c", editor + " \"$1\"", "sh", file.toString());
             try {
                 if (new ProcessBuilder(command).inheritIO().start().waitFor() != 0) {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// What a member knows about the cluster from its own disk: `database/local.db`.
+/// The cluster membership as recorded in a member's local database, `database/local.db`.
 final class LocalMember implements AutoCloseable {
     private static final String CLUSTER = "cluster.https_address";
     private static final String HTTPS = "core.https_address";
@@ -23,7 +23,7 @@ final class LocalMember implements AutoCloseable {
         this.database = database;
     }
 
-    /// Whether its daemon runs or not.
+    /// Opens the local database, whether or not the daemon is running.
     static LocalMember open(Path stateDirectory) {
         try {
             return new LocalMember(
@@ -33,7 +33,7 @@ final class LocalMember implements AutoCloseable {
         }
     }
 
-    /// Voters and stand-bys, as this member has heard of them last.
+    /// Returns the voters and stand-bys last known to this member.
     List<Entry> holders() {
         return database.read(reader ->
                         reader.select("SELECT id, name, address, role FROM raft_nodes ORDER BY id"))
@@ -45,7 +45,7 @@ final class LocalMember implements AutoCloseable {
                                 role(row.number("role"))));
     }
 
-    /// Addresses that were edited and that the cluster's own table does not have yet, by id.
+    /// Returns the edited addresses that the global database does not have yet, by member ID.
     Map<Long, String> edited() {
         return database
                 .read(reader -> reader.select("SELECT id, address FROM edited_addresses"))
@@ -54,8 +54,8 @@ final class LocalMember implements AutoCloseable {
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    /// Takes new addresses and roles: its own network address as well, if it is this member that
-    /// moves.
+    /// Stores the new addresses and roles. If this member's address changes, also updates its
+    /// listen addresses.
     void apply(MemberListEdit edit, long own) {
         var batch = Batch.builder().run("DELETE FROM raft_nodes");
         for (var member : edit.wanted().members()) {
@@ -83,7 +83,7 @@ final class LocalMember implements AutoCloseable {
         }
     }
 
-    /// Nobody else has the database any more.
+    /// Records this member as the only voter, and forgets all other replicas.
     void becomeOnlyHolder(long own) {
         var batch =
                 Batch.builder()
@@ -106,7 +106,7 @@ final class LocalMember implements AutoCloseable {
         return number == 0 ? RaftRole.VOTER : number == 1 ? RaftRole.STANDBY : RaftRole.SPARE;
     }
 
-    /// Clients come the same way where they did before.
+    /// Sets `cluster.https_address`, and `core.https_address` too if the two were equal.
     private static Batch move(String address) {
         return Batch.builder()
                 .run(

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.resolver.Resolver;
 
-/// The members of a cluster and their parts in its database, as `show` writes and `edit` reads it.
+/// The cluster members and their database roles, as `show` writes and `edit` reads them.
 record MemberList(List<Entry> members) {
     MemberList {
         members = List.copyOf(members);
@@ -33,7 +33,7 @@ record MemberList(List<Entry> members) {
         return YamlText.of(Map.of("members", members.stream().map(MemberList::row).toList()));
     }
 
-    /// @throws CommandException if the text is no such list
+    /// @throws CommandException if the text is not a valid YAML member list
     static MemberList parse(String text) {
         try {
             var tree = YamlText.reader(new Resolver()).<Object>load(text);

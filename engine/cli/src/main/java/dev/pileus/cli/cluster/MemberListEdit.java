@@ -6,22 +6,22 @@ import dev.pileus.database.raft.RaftRole;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// What somebody has changed in the list of members: addresses and roles, nothing else.
+/// A validated edit of the member list; only addresses and roles may change.
 ///
-/// @param moved members with another address, as they are to be
-/// @param roles whether any role is another one
+/// @param moved the members whose address changes, with the new address
+/// @param roles whether any role changes
 record MemberListEdit(MemberList wanted, List<Entry> moved, boolean roles) {
     private static final Pattern ADDRESS =
             Pattern.compile("(?:\\[[0-9a-fA-F:.]+]|[A-Za-z0-9._-]+):[0-9]{1,5}");
 
-    /// Somewhere to listen, nowhere to go to.
+    /// Matches wildcard addresses, which can be bound but not connected to.
     private static final Pattern WILDCARD = Pattern.compile("(?:0\\.0\\.0\\.0|\\[[0:]+]):.*");
 
     MemberListEdit {
         moved = List.copyOf(moved);
     }
 
-    /// @throws CommandException if the change is none that may be made
+    /// @throws CommandException if the change is not allowed
     static MemberListEdit of(MemberList before, MemberList wanted) {
         if (wanted.members().size() != before.members().size()) {
             throw new CommandException("Removing/Adding cluster members is not supported");

@@ -16,7 +16,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/// `cluster recover-from-quorum-loss`: this member goes on alone, or follows one that did.
+/// `cluster recover-from-quorum-loss`: makes this member the only voter or, with `--follow`, a
+/// spare of a member that was recovered that way.
 @Command(
         name = "recover-from-quorum-loss",
         description =
@@ -81,7 +82,7 @@ final class RecoverCommand implements Runnable {
         }
     }
 
-    /// As `recover-from-quorum-loss` prints it.
+    /// Parses the database ID that `recover-from-quorum-loss` prints.
     static final class DatabaseId implements ITypeConverter<UUID> {
         @Override
         public UUID convert(String text) {

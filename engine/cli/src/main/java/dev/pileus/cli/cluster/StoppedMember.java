@@ -20,7 +20,8 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
-/// A member whose daemon is stopped, and stays so while this is open.
+/// Offline access to a member's databases. Holds the daemon lock until closed, so that the daemon
+/// cannot start.
 final class StoppedMember implements AutoCloseable {
     private static final int PENDING = 1;
 
@@ -37,7 +38,7 @@ final class StoppedMember implements AutoCloseable {
         this.repair = repair;
     }
 
-    /// @throws CommandException if there is none, or its daemon runs
+    /// @throws CommandException if the directory contains no member, or its daemon is running
     static StoppedMember open(Path stateDirectory) {
         var lock = DaemonLock.take(stateDirectory);
         try {
@@ -57,7 +58,7 @@ final class StoppedMember implements AutoCloseable {
         return repair.hasReplica();
     }
 
-    /// All members where this one has a copy of the database, else those that have one.
+    /// Returns all members if this member has a replica, otherwise only the voters and stand-bys.
     MemberList members() {
         var holders = local.holders();
         if (!repair.hasReplica()) {
@@ -66,7 +67,7 @@ final class StoppedMember implements AutoCloseable {
         var known = holders.stream().collect(Collectors.toMap(Entry::id, Function.identity()));
         var roles = repair.roles();
         var members = new ArrayList<>(table(known, roles));
-        // a leftover: it holds the database and is in no list
+        // a leftover Raft node: it has a role but no row in the members table
         roles.forEach((id, role) -> {
             if (members.stream().noneMatch(member -> member.id() == id)) {
                 members.add(new Entry(id, "", "", role));
@@ -76,7 +77,8 @@ final class StoppedMember implements AutoCloseable {
         return new MemberList(members);
     }
 
-    /// Another member's list with what this one knows of it: the holders as they are here.
+    /// Returns another member's list with each entry as this member knows it, which is only the
+    /// case for voters and stand-bys.
     MemberList extended(MemberList other) {
         var holders = new MemberList(local.holders());
         return new MemberList(
@@ -85,7 +87,7 @@ final class StoppedMember implements AutoCloseable {
                         .toList());
     }
 
-    /// Whatever address is wanted for it counts as new here.
+    /// Clears the address, so that any wanted address counts as a change.
     private static Entry unknown(Entry member) {
         return new Entry(member.id(), member.name(), "", member.role());
     }
@@ -121,9 +123,9 @@ final class StoppedMember implements AutoCloseable {
         }
     }
 
-    /// Makes this member go on alone.
+    /// Makes this member the only voter of a new Raft group.
     ///
-    /// @return the id of the database that it goes on with
+    /// @return the ID of the new group
     UUID becomeOnlyVoter(RandomGenerator random) {
         var database = repair.becomeOnlyVoter(random);
         local.becomeOnlyHolder(repair.member());
@@ -134,9 +136,9 @@ final class StoppedMember implements AutoCloseable {
         repair.becomeSpareOf(database);
     }
 
-    /// Copies the database before something is done to it.
+    /// Copies the global database before a repair.
     ///
-    /// @return where the copy is
+    /// @return the path of the copy
     Path backup(String name) {
         var copy = stateDirectory.resolve("database").resolve(name);
         repair.copyTo(copy);
@@ -154,7 +156,7 @@ final class StoppedMember implements AutoCloseable {
         lock.close();
     }
 
-    /// Names of copies that are made before a database is mended.
+    /// Generates timestamped names for the backups made before a repair.
     static final class BackupNames {
         private static final DateTimeFormatter TIME =
                 DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);

@@ -1,4 +1,4 @@
-/// `cluster`: looks at a member's part in the database, and mends it where the cluster cannot.
+/// `cluster`: shows the members' database roles, and repairs them where the cluster itself cannot.
 @NullMarked
 package dev.pileus.cli.cluster;
 

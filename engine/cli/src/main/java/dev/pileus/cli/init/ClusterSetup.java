@@ -23,7 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// Makes a member the first of a cluster, or one more.
+/// Bootstraps a new cluster on a member, or joins the member to an existing one.
 final class ClusterSetup {
     private static final Duration TIMEOUT = Duration.ofMinutes(15);
     private static final String LISTEN_KEY = "core.https_address";
@@ -32,7 +32,7 @@ final class ClusterSetup {
     private final Preseed.ClusterSeed seed;
     private final Map<String, String> config;
 
-    /// @param config of the same preseed
+    /// @param config the server configuration from the same preseed
     ClusterSetup(ServerApi member, Preseed.ClusterSeed seed, Map<String, String> config) {
         this.member = member;
         this.seed = seed;
@@ -72,7 +72,7 @@ final class ClusterSetup {
                                         seed.memberConfig())));
     }
 
-    /// With the password of the cluster, or when the cluster trusts this server already.
+    /// Joins with the cluster's trust password, or without one if this server is already trusted.
     private void joinByPassword() {
         await(
                 member.cluster()
@@ -121,7 +121,7 @@ final class ClusterSetup {
                 case OperationOutcome.StillRunning running ->
                         throw new CommandException(
                                 "it still goes on after " + TIMEOUT.toMinutes() + " minutes");
-                // a daemon that changes its listeners may forget; the cluster itself tells
+                // a daemon that rebinds its listeners may lose the operation; check the result
                 case OperationOutcome.Forgotten forgotten -> {
                     if (!member.cluster().get().enabled()) {
                         throw new CommandException("the server does not say why; see its log");
@@ -131,9 +131,9 @@ final class ClusterSetup {
         }
     }
 
-    /// A member of the cluster to join, which has proved that it is one.
+    /// A verified member of the cluster to join: its certificate matches the token's fingerprint.
     ///
-    /// @param certificate PEM of what it presents
+    /// @param certificate the certificate that it presents, in PEM format
     record TargetMember(String address, String certificate) {
         /// Asks the members that a token names, in order, until one answers.
         ///

@@ -4,7 +4,7 @@ import dev.pileus.api.Project;
 import dev.pileus.client.ServerApi;
 import java.util.List;
 
-/// Writes what a member is as a preseed.
+/// Exports a member's current configuration as a preseed, for `init --dump`.
 final class Dump {
     private Dump() {}
 
@@ -81,7 +81,7 @@ final class Dump {
                 .toList();
     }
 
-    /// Groups are there in a cluster only.
+    /// Returns the cluster groups, or an empty list for a standalone server.
     private static List<Preseed.GroupSeed> groups(ServerApi member) {
         if (!member.server().get().environment().serverClustered()) {
             return List.of();

@@ -23,7 +23,7 @@ public final class InitCommand implements Runnable {
     @Mixin private final MemberOption directory = new MemberOption();
     @ArgGroup private @Nullable Way way;
 
-    /// How to know what is wanted; without any of these a person is asked.
+    /// The mutually exclusive modes; without any of them, the command is interactive.
     static final class Way {
         @Option(names = "--preseed", description = "read YAML from standard input")
         private boolean preseed;
@@ -61,7 +61,8 @@ public final class InitCommand implements Runnable {
         new PreseedRun(member, preseed).run();
     }
 
-    /// A pool only where there is none.
+    /// Returns a preseed that gives the default profile a root disk, and creates a pool only if
+    /// none exists.
     private static Preseed minimal(ServerApi member) {
         var pools = member.storagePools().list();
         var pool = pools.isEmpty() ? "default" : pools.getFirst().name();

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The questions of `init`, in the order of the stock clients (contract 19.1). The answers are a
-/// preseed.
+/// Asks the questions of interactive `init` in the order of the stock clients (contract 19.1), and
+/// builds a preseed from the answers.
 final class Interview {
     private static final String LISTEN_KEY = "core.https_address";
 
@@ -108,7 +108,7 @@ final class Interview {
         return preseed(null);
     }
 
-    /// @param fixed its name; empty: to be asked for
+    /// @param fixed the pool's name, or empty to prompt for it
     private void askPool(String question, Optional<String> fixed) {
         if (!dialogue.confirm(question, true)) {
             return;
@@ -238,34 +238,34 @@ final class Interview {
         return text.isEmpty() ? Optional.of("An answer is needed") : Optional.empty();
     }
 
-    /// What the questions need to know.
+    /// Provides the host's defaults and the cluster access that the questions need.
     interface InitEnvironment {
         String hostName();
 
-        /// An address of this host under which others may reach it.
+        /// Returns an address of this host that other servers may be able to reach.
         String address();
 
-        /// Where pools are unless somebody wants otherwise.
+        /// Returns the default parent directory of storage pools.
         String poolDirectory();
 
         /// Whether this host has such an interface, and whether it is a bridge.
         InterfaceKind interfaceKind(String name);
 
-        /// Has this server trusted by the cluster that a token is for.
+        /// Uses a join token to add this server's certificate to the cluster's trust store.
         ///
-        /// @throws dev.pileus.cli.CommandException when the cluster refuses
+        /// @throws dev.pileus.cli.CommandException if the cluster rejects the token
         Invitation redeem(JoinToken token);
 
-        /// What an interface is.
+        /// The result of looking up a host interface by name.
         enum InterfaceKind {
             MISSING,
             BRIDGE,
             OTHER
         }
 
-        /// What the cluster says to somebody whom it trusts.
+        /// The result of redeeming a join token.
         ///
-        /// @param form the keys to fill in
+        /// @param form the member-specific configuration keys that the joining member must provide
         record Invitation(TargetMember target, List<MemberConfigKey> form) {
             public Invitation {
                 form = List.copyOf(form);

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// What a member shall be: the document of `init --preseed` (contract 19.2).
+/// The desired configuration of a member: the document of `init --preseed` (contract 19.2).
 ///
-/// @param certificates whom the member, or its cluster, trusts
-/// @param clusterGroups made when the cluster begins
-/// @param cluster null: the member stays on its own
+/// @param certificates the entries to add to the trust store
+/// @param clusterGroups the groups to create once the cluster is bootstrapped
+/// @param cluster null for a standalone server
 record Preseed(
         Map<String, String> config,
         List<NetworkSeed> networks,
@@ -35,7 +35,7 @@ record Preseed(
         clusterGroups = present(clusterGroups);
     }
 
-    /// Without volumes, certificates and groups.
+    /// Creates a preseed without volumes, certificates and groups.
     static Preseed of(
             Map<String, String> config,
             List<NetworkSeed> networks,
@@ -55,7 +55,7 @@ record Preseed(
                 cluster);
     }
 
-    /// Whether it says anything that a cluster decides for those who join it.
+    /// Returns whether it defines any object that a joining member gets from the cluster instead.
     boolean hasObjects() {
         return !(networks.isEmpty()
                 && storagePools.isEmpty()
@@ -109,7 +109,7 @@ record Preseed(
         }
     }
 
-    /// A profile; `default` is there already and is added to.
+    /// A profile; `default` always exists, and the seed is merged into it.
     record ProfileSeed(
             String name,
             String project,
@@ -135,8 +135,8 @@ record Preseed(
 
     /// A custom volume.
     ///
-    /// @param type empty: `custom`, the only one that is made by itself
-    /// @param contentType empty: a file system
+    /// @param type empty for `custom`, the only type that can be created directly
+    /// @param contentType empty for a filesystem volume
     record VolumeSeed(
             String name,
             String pool,
@@ -157,7 +157,7 @@ record Preseed(
         }
     }
 
-    /// A group of members; `default` is there already.
+    /// A cluster group; `default` always exists.
     record GroupSeed(String name, String description, Map<String, String> config) {
         GroupSeed {
             name = text(name);
@@ -166,11 +166,11 @@ record Preseed(
         }
     }
 
-    /// Which cluster the member begins or joins.
+    /// The cluster that the member bootstraps or joins.
     ///
-    /// @param clusterAddress of a member of the cluster; empty with a token, or to begin a new one
+    /// @param clusterAddress the address of an existing member; empty with a token, or to bootstrap
     /// @param clusterCertificatePath a file to read the certificate from
-    /// @param serverAddress under which the others will reach this member
+    /// @param serverAddress the address at which the other members will reach this one
     /// @param clusterToken never log it
     /// @param clusterPassword never log it
     record ClusterSeed(
@@ -194,7 +194,7 @@ record Preseed(
             clusterPassword = text(clusterPassword);
         }
 
-        /// A cluster that this member is the first of.
+        /// Returns the seed that bootstraps a new cluster.
         static ClusterSeed first(String serverName) {
             return new ClusterSeed(serverName, true, List.of(), "", "", "", "", "", "");
         }
@@ -209,9 +209,9 @@ record Preseed(
         }
     }
 
-    /// One thing to do for a preseed.
+    /// One step of applying a preseed.
     ///
-    /// @param what for people, such as `create storage pool local`
-    /// @param action throws what the server refuses
+    /// @param what a description for error messages, such as `set up storage pool local`
+    /// @param action performs the step; throws if the server rejects it
     record PreseedStep(String what, Runnable action) {}
 }

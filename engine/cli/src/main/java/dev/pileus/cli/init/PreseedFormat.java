@@ -15,7 +15,7 @@ import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.exc.UnrecognizedPropertyException;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Preseeds as YAML, of which JSON is a part.
+/// Reads and writes preseeds as YAML. JSON is accepted too, as a subset of YAML.
 final class PreseedFormat {
     private static final JsonMapper MAPPER =
             Json.mapper()
@@ -28,7 +28,7 @@ final class PreseedFormat {
 
     /// Reads a preseed.
     ///
-    /// @throws CommandException if it is no preseed, or has keys that nobody would obey
+    /// @throws CommandException if the text is not a valid preseed, or has unknown keys
     static Preseed read(String text) {
         try {
             var tree = yaml().<Object>load(text);
@@ -52,7 +52,8 @@ final class PreseedFormat {
         return YamlText.of(MAPPER.convertValue(preseed, Object.class));
     }
 
-    /// Every scalar stays the text it is: `yes` and `10` are values of keys, which are texts.
+    /// Returns a parser that keeps scalars such as `yes` and `10` as strings, since configuration
+    /// values are strings.
     private static Yaml yaml() {
         return YamlText.reader(new TextResolver());
     }
@@ -69,7 +70,7 @@ final class PreseedFormat {
         return keys.isEmpty() ? "the top" : keys.toString();
     }
 
-    /// Knows nothing but "nothing".
+    /// Resolves only null; every other untagged scalar stays a string.
     private static final class TextResolver extends Resolver {
         private static final Pattern NULL = Pattern.compile("~|null|");
 

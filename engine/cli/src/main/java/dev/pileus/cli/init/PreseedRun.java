@@ -21,8 +21,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Makes a member what a preseed says, step by step. What is there already is added to. A step that
-/// fails ends it: what was done stays, and is told.
+/// Applies a preseed step by step, merging it into existing objects. Stops at the first failed step
+/// without rolling back; the error lists the completed and the skipped steps.
 final class PreseedRun {
     private final ServerApi member;
     private final Preseed preseed;
@@ -180,7 +180,7 @@ final class PreseedRun {
         }
     }
 
-    /// The steps of a preseed that say who comes in, and which members belong together.
+    /// The preseed steps for trusted certificates and cluster groups.
     static final class AccessSteps {
         private final ServerApi member;
 

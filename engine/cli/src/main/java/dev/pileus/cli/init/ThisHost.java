@@ -20,7 +20,7 @@ import java.net.SocketException;
 import java.nio.file.Path;
 import java.util.List;
 
-/// The member whose directory was given, and the host it runs on.
+/// Provides the environment of interactive `init` from the selected member and its host.
 final class ThisHost implements InitEnvironment {
     private static final String LOOPBACK = "127.0.0.1";
 
@@ -72,7 +72,7 @@ final class ThisHost implements InitEnvironment {
                 .orElse(InterfaceKind.MISSING);
     }
 
-    /// With the member's own key: whoever may read that may speak for the member.
+    /// Authenticates with the member's own key: read access to it is enough to act as the member.
     @Override
     public Invitation redeem(JoinToken token) {
         var target = TargetMember.of(token);

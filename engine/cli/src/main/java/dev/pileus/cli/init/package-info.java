@@ -1,4 +1,4 @@
-/// Sets a new member up: from a preseed, from questions, or as plainly as possible.
+/// Sets up a new member: from a preseed, interactively, or with a minimal configuration.
 @NullMarked
 package dev.pileus.cli.init;
 

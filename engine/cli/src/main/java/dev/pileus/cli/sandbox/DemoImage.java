@@ -10,15 +10,15 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 
-/// A system of a few hundred kilobytes for demonstrations: this computer's busybox, a shell, and an
-/// init that waits for signals. Made without root: owners stand in the archive only.
+/// Builds a demo image of a few hundred kilobytes: the host's busybox, a shell, and an init that
+/// waits for signals. Needs no root privileges, since file owners are set only in the archive.
 final class DemoImage {
     private static final Path BUSYBOX = Path.of("/bin/busybox");
     private static final int PROGRAM = 0755;
     private static final int TEXT = 0644;
 
-    /// SIGPWR is how a container is asked to end. It also ends when its files are gone: without
-    /// `sleep` it would never rest.
+    /// The init script. Exits on SIGPWR, a container's shutdown signal, and when its files are
+    /// deleted, since it would busy-loop without `sleep`.
     private static final String INIT =
             """
             #!/bin/sh
@@ -54,8 +54,8 @@ final class DemoImage {
     private final Path busybox;
     private final String architecture;
 
-    /// @param busybox linked statically
-    /// @param architecture in the server's words, such as `x86_64`
+    /// @param busybox a statically linked binary
+    /// @param architecture as the server names it, such as `x86_64`
     DemoImage(Path busybox, String architecture) {
         this.busybox = busybox;
         this.architecture = architecture;
@@ -74,7 +74,7 @@ final class DemoImage {
         return new DemoImage(BUSYBOX, architecture);
     }
 
-    /// Writes the archive that image imports take.
+    /// Writes the image as a unified tarball.
     void write(Path tarball) throws IOException {
         try (var out = new TarArchiveOutputStream(Files.newOutputStream(tarball))) {
             put(out, "metadata.yaml", metadata(), TEXT);

@@ -9,8 +9,8 @@ import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Map;
 
-/// How to see a sandbox live from another computer. It listens on the loopback interface only, so
-/// the way there is a tunnel through `ssh`.
+/// Builds the instructions for connecting to a sandbox from another computer. The sandbox listens
+/// only on the loopback interface, so they use an `ssh` tunnel.
 final class Invitation {
     private static final String CLIENT = "workstation";
 
@@ -21,7 +21,7 @@ final class Invitation {
 
     private Invitation() {}
 
-    /// A token for one workstation; the one of an earlier invitation ends.
+    /// Returns the instructions with a new trust token, and revokes the token of an earlier call.
     static String to(SandboxMember member, Map<String, String> environment) {
         try (var client = ServerClient.open(ClientSettings.unix(member.socket()))) {
             client.operations().list().stream()
@@ -48,7 +48,8 @@ final class Invitation {
                 && request.path("name").asString("").equals(CLIENT);
     }
 
-    /// To the address under which the workstation knows this computer, where that is known.
+    /// Returns the tunnel command, with the address from `SSH_CONNECTION` if set, else the host
+    /// name.
     private static String tunnel(SandboxMember member, Map<String, String> environment) {
         var ssh = environment.getOrDefault("SSH_CONNECTION", "").split(" ", -1);
         var known = ssh.length > SERVER_PORT;

@@ -17,13 +17,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// The daemon of one member as a process of this computer. Its pid and start time are noted in its
-/// folder, so that a later command finds it, and never takes another process for it.
+/// Controls the daemon process of a sandbox member. The PID and start time are stored in the
+/// member's directory, so that a later command finds the process and detects a reused PID.
 final class MemberProcess {
     private static final Path SESSION = Path.of("/usr/bin/setsid");
 
-    /// Starts the daemon again when it has run out of memory (`-XX:+ExitOnOutOfMemoryError`), as
-    /// its service manager does elsewhere. It ends when the daemon does.
+    /// A shell wrapper that restarts the daemon after it runs out of memory
+    /// (`-XX:+ExitOnOutOfMemoryError`), as a service manager would. Any other exit ends the
+    /// wrapper.
     private static final List<String> SUPERVISOR =
             List.of(
                     "/bin/sh",
@@ -48,7 +49,7 @@ final class MemberProcess {
         this.member = member;
     }
 
-    /// The daemon, where it runs.
+    /// Returns the daemon's process, or empty if it is not running.
     Optional<ProcessHandle> handle() {
         try {
             if (!Files.exists(note())) {
@@ -66,7 +67,7 @@ final class MemberProcess {
         return handle().isPresent();
     }
 
-    /// Starts it in a session of its own: Ctrl-C in the terminal is not for it.
+    /// Starts the daemon in a new session, so that Ctrl-C in the terminal does not reach it.
     ///
     /// @param program makes the command line of a daemon from its state directory
     void start(Function<Path, List<String>> program) {
@@ -90,7 +91,7 @@ final class MemberProcess {
         }
     }
 
-    /// Asks it to stop its instances and itself, and waits.
+    /// Shuts down the daemon and its instances, and waits for the process to exit.
     void stop(Duration timeout) {
         var running = handle();
         if (running.isPresent()) {
@@ -115,7 +116,7 @@ final class MemberProcess {
         }
     }
 
-    /// A daemon that does not answer ends by a signal, and leaves its instances running.
+    /// Requests a shutdown. Falls back to SIGTERM, which leaves the instances running.
     private void askToEnd(ProcessHandle process) {
         try (var client = ServerClient.open(ClientSettings.unix(member.socket()))) {
             client.internal().shutdown();
@@ -124,7 +125,7 @@ final class MemberProcess {
         }
     }
 
-    /// Its last words, for an error text.
+    /// Returns the last lines of the daemon's log, for an error message.
     String lastWords() {
         try {
             var lines = Files.readAllLines(member.log(), StandardCharsets.UTF_8);
@@ -140,9 +141,8 @@ final class MemberProcess {
         return member.folder().resolve("daemon.pid");
     }
 
-    /// The pid and the time of the start; only the pid of a process that has ended. Linux keeps
-    /// that time in ticks since its own start. Java makes a time of day of it, which is another one
-    /// after each change of the clock.
+    /// Returns the PID and start time, or only the PID if the process has exited. On Linux, uses
+    /// clock ticks since boot: Java's start instant shifts whenever the system clock is set.
     private static String identity(ProcessHandle process) {
         var status = Path.of("/proc", Long.toString(process.pid()), "stat");
         try {
@@ -156,9 +156,8 @@ final class MemberProcess {
         }
     }
 
-    /// The 22nd field of `/proc/PID/stat`. The second one, the program's name in brackets, may
-    /// contain spaces. Empty for a process that has ended and that nobody has asked about yet: in
-    /// many containers nobody ever does.
+    /// Returns the 22nd field of `/proc/PID/stat`; the second, the command name in parentheses, may
+    /// contain spaces. Returns an empty string for a zombie, since many containers never reap them.
     private static String startTime(String status) {
         var fields = status.substring(status.lastIndexOf(')')).split(" ", -1);
         return fields[1].equals("Z") ? "" : fields[20];

@@ -17,12 +17,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// A cluster of our engine on this computer. What it holds stays on disk until it is deleted, so
-/// `up` after `down`, or after half an `up`, goes on where it was.
+/// A Pileus cluster on the local host. Its state stays on disk until it is deleted, so `up` resumes
+/// after `down` or after an interrupted `up`.
 final class Sandbox {
     private static final Duration STOP = Duration.ofSeconds(40);
 
-    /// Two on each of three members.
+    /// The default number of demo instances: two on each of three members.
     private static final int INSTANCES = 6;
 
     private final SandboxFolder folder;
@@ -30,19 +30,18 @@ final class Sandbox {
     private final Consumer<String> progress;
 
     /// @param daemon makes the command line of a daemon from its state directory
-    /// @param progress is told what happens, a line at a time
+    /// @param progress receives progress messages, one line at a time
     Sandbox(SandboxFolder folder, Function<Path, List<String>> daemon, Consumer<String> progress) {
         this.folder = folder;
         this.daemon = daemon;
         this.progress = progress;
     }
 
-    /// Starts what does not run, adds members that are missing, and waits until all are in the
-    /// cluster.
+    /// Starts stopped members, adds missing ones, and waits until all are in the cluster.
     ///
-    /// @param members how many at least; a sandbox that is larger stays so
-    /// @param port of the first member, for a new sandbox; the others follow
-    /// @param instances how many demo instances shall run; absent: a few, where containers can run
+    /// @param members the minimum number of members; a larger sandbox is not shrunk
+    /// @param port the first member's port in a new sandbox; the others use consecutive ports
+    /// @param instances the number of demo instances; if absent, six where containers can run
     List<SandboxMember> up(int members, int port, OptionalInt instances) {
         return folder.exclusively(() -> {
             var there = folder.members();
@@ -62,8 +61,8 @@ final class Sandbox {
         });
     }
 
-    /// Starts one more server, which can join a cluster; one that stands alone since the last time
-    /// is taken again.
+    /// Starts a standalone server that can join a cluster. Reuses the last server if it is running
+    /// and still standalone.
     SandboxMember addServer() {
         return folder.exclusively(() -> {
             var there = folder.members();
@@ -95,7 +94,7 @@ final class Sandbox {
         }
     }
 
-    /// Stops all members in order; the data stay.
+    /// Shuts down all members gracefully.
     ///
     /// @param delete whether to remove the data as well
     void down(boolean delete) {
@@ -123,12 +122,13 @@ final class Sandbox {
         stopped.forEach(member -> new MemberProcess(member).start(daemon));
     }
 
-    /// At the same time, as a power cut would: one after the other would move roles in vain.
+    /// Stops the members in parallel; stopping them one by one would cause needless role handovers.
     private static void stop(List<SandboxMember> running) {
         SandboxInstances.inParallel(running, member -> new MemberProcess(member).stop(STOP));
     }
 
-    /// A sandbox that is there keeps its ports: its members know each other by them.
+    /// Fails if the port of a stopped member is in use. An existing sandbox cannot change its
+    /// ports, since they are part of the members' cluster addresses.
     private static void checkPorts(List<SandboxMember> all, List<SandboxMember> there) {
         for (var member : all) {
             if (!new MemberProcess(member).isRunning() && LoopbackPorts.isTaken(portOf(member))) {
@@ -167,12 +167,12 @@ final class Sandbox {
         }
     }
 
-    /// Containers of a member whose daemon is gone: they outlive it on purpose, but not their
-    /// files.
+    /// The containers of a member whose daemon has exited. They outlive the daemon by design, but
+    /// must be killed before their files are deleted.
     record Orphans(SandboxMember member) {
         private static final int TIMEOUT = 20;
 
-        /// Kills them all. Where the tools of liblxc are missing, there are none.
+        /// Kills all of them. Does nothing if the LXC tools are not installed.
         void kill() {
             var containers = member.folder().resolve("lxc");
             if (!Files.isDirectory(containers)) {
@@ -183,7 +183,7 @@ final class Sandbox {
                     kill(containers, String.valueOf(name.getFileName()));
                 }
             } catch (IOException noTools) {
-                // then nothing can have been started
+                // without the LXC tools, no container can have been started
             }
         }
 

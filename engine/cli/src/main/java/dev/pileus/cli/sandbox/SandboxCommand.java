@@ -38,7 +38,7 @@ public final class SandboxCommand implements Runnable {
             })
     private @Nullable Path directory;
 
-    /// What `up` makes of a sandbox, started or found running.
+    /// Creates or resumes the sandbox, and prints its status.
     @Command(
             description = "Starts the sandbox, or what of it does not run.",
             mixinStandardHelpOptions = true)
@@ -84,7 +84,7 @@ public final class SandboxCommand implements Runnable {
         }
     }
 
-    /// For consoles, which let it join as any other server.
+    /// Starts a standalone server, which the console can then join to the cluster like any other.
     @Command(
             description = {
                 "Starts one more server that stands alone, and prints its unix socket",
@@ -96,7 +96,7 @@ public final class SandboxCommand implements Runnable {
         print("%s%n%s%n".formatted(added.socket(), added.address()));
     }
 
-    /// What runs and how the cluster is.
+    /// Prints which members are running, and their cluster status.
     @Command(description = "Tells which members run, and where.", mixinStandardHelpOptions = true)
     void status() {
         var members = folder().members();
@@ -107,7 +107,7 @@ public final class SandboxCommand implements Runnable {
         return "There is no sandbox in %s.%n".formatted(folder().path());
     }
 
-    /// Stops it in order.
+    /// Shuts the sandbox down gracefully.
     @Command(description = "Stops the sandbox; its data stay.", mixinStandardHelpOptions = true)
     void down(@Option(names = "--delete", description = "remove its data too") boolean delete) {
         if (folder().members().isEmpty()) {
@@ -125,7 +125,8 @@ public final class SandboxCommand implements Runnable {
         throw wrong("sandbox needs a command: up, add, status or down");
     }
 
-    /// Answers go to the standard output, what happens meanwhile to the other one.
+    /// Creates the sandbox with a separate writer for progress, so that standard output has only
+    /// results.
     private Sandbox sandbox(PrintWriter progress) {
         return new Sandbox(
                 folder(),
@@ -151,8 +152,8 @@ public final class SandboxCommand implements Runnable {
                                 () -> standard(System.getenv(), System.getProperty("user.name"))));
     }
 
-    /// Not below root's own home, which is closed: containers have a root of their own, who is
-    /// nobody there and could not reach their files.
+    /// Returns the default directory. Avoids root's home, which other users cannot traverse: a
+    /// container's root is an unprivileged user on the host and could not reach its files.
     static Path standard(Map<String, String> environment, String user) {
         var data =
                 Optional.ofNullable(environment.get("XDG_DATA_HOME"))
@@ -168,7 +169,7 @@ public final class SandboxCommand implements Runnable {
         return data.resolve("pileus").resolve("sandbox");
     }
 
-    /// The door starts daemons, too: flags of the JVM stand there only.
+    /// Builds daemon command lines that use the launcher script, the only place with the JVM flags.
     private static Function<Path, List<String>> daemon() {
         var door = System.getProperty("pileus.door");
         if (door == null) {

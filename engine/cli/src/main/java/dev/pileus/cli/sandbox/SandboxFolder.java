@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 /// What a sandbox keeps on disk: `sandbox.properties` (how many members, first port) and one folder
 /// for each member.
 final class SandboxFolder {
-    /// Bytes that Java leaves of the 108 in `struct sockaddr_un`.
+    /// The longest socket path that Java accepts, in bytes; `struct sockaddr_un` has room for 108.
     private static final int LONGEST_SOCKET = 106;
 
     private static final String MEMBERS = "members";
@@ -34,7 +34,7 @@ final class SandboxFolder {
         return folder;
     }
 
-    /// The members that were made here; none where no sandbox is.
+    /// Returns the sandbox's members, or an empty list if the directory has no sandbox.
     List<SandboxMember> members() {
         if (!Files.exists(file())) {
             return List.of();
@@ -43,12 +43,12 @@ final class SandboxFolder {
         return members(number(values, MEMBERS), number(values, PORT));
     }
 
-    /// What so many members would be; nothing is made.
+    /// Computes the members of a sandbox of the given size, without creating anything.
     List<SandboxMember> members(int count, int port) {
         return IntStream.range(0, count).mapToObj(i -> member(i + 1, port + i)).toList();
     }
 
-    /// Makes it so many members; those that are there stay as they are.
+    /// Stores the size and first port, and creates the missing member directories.
     void make(int members, int port) {
         var values = new Properties();
         values.setProperty(MEMBERS, Integer.toString(members));
@@ -67,7 +67,8 @@ final class SandboxFolder {
         }
     }
 
-    /// Users of containers have to pass through it, also with a `umask` of 077.
+    /// Creates missing directories with mode 0711 regardless of the umask, since container users
+    /// must traverse them.
     private static void make(Path folder) throws IOException {
         if (Files.isDirectory(folder)) {
             return;
@@ -82,12 +83,12 @@ final class SandboxFolder {
         }
     }
 
-    /// Does what a second `up` or `down` must not do at the same time.
+    /// Runs the work under the sandbox's file lock; fails if another command holds it.
     <T> T exclusively(Supplier<T> work) {
         try {
             make(folder);
             try (var channel = FileChannel.open(lock(), CREATE, WRITE)) {
-                // deleted: by a `down --delete` that has just ended
+                // the lock file is missing if a `down --delete` has just finished
                 if (channel.tryLock() == null || !Files.exists(lock())) {
                     throw new CommandException("another command works on the sandbox in " + folder);
                 }

@@ -19,9 +19,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/// Makes one cluster of running members, the way an administrator would: bootstrap the first, then
-/// let each other join with a token of its own. Members that are in it already are left alone; any
-/// of them lets others in, since the first may have been removed.
+/// Forms a cluster from running members as an administrator would: bootstraps the first, then joins
+/// each other one with its own token. Existing cluster members are skipped; any of them may issue
+/// the tokens, since the first may have been removed.
 final class SandboxFormation {
     private static final Duration READY = Duration.ofSeconds(60);
     private static final Duration JOINED = Duration.ofSeconds(90);
@@ -43,7 +43,7 @@ final class SandboxFormation {
         this.progress = progress;
     }
 
-    /// @param prepare is given a new cluster while it has one member, when writes are cheapest
+    /// @param prepare called on a new cluster while it has one member, when writes are cheapest
     void form(Consumer<ServerClient> prepare) {
         members.forEach(SandboxFormation::awaitReady);
         try {
@@ -75,8 +75,8 @@ final class SandboxFormation {
         return first;
     }
 
-    /// Spreads new members over three failure domains and two groups, so that the map has something
-    /// to show.
+    /// Spreads new members over three failure domains and two groups, so that the console's cluster
+    /// map has something to show.
     private void describe(List<SandboxMember> newcomers, SandboxMember host) {
         if (newcomers.isEmpty()) {
             return;
@@ -103,7 +103,8 @@ final class SandboxFormation {
         }
     }
 
-    /// One that knows a leader: one that was removed by force takes itself for a member, too.
+    /// Waits for a member that knows a leader, since a force-removed one also reports itself as
+    /// clustered.
     private static SandboxMember awaitHost(List<SandboxMember> clustered) {
         var deadline = System.nanoTime() + READY.toNanos();
         while (System.nanoTime() < deadline) {
@@ -118,14 +119,15 @@ final class SandboxFormation {
         throw new CommandException("the members of the sandbox find no leader");
     }
 
-    /// Waits for the leader to give out the database's roles: whoever stops a member before may
-    /// stop the only one that has it. Settings may ask for fewer; it is not waited for long.
+    /// Waits for the leader to assign the database roles; until then, stopping a member may stop
+    /// the only replica. Gives up silently after 30 s, since the configuration may ask for fewer
+    /// replicas.
     void awaitRoles(ServerClient client) {
         var deadline = System.nanoTime() + SETTLED.toNanos();
         while (holders(client) < Math.min(members.size(), HOLDERS)
                 && System.nanoTime() < deadline
                 && Pause.of(POLL_INTERVAL)) {
-            // not yet
+            // the loop condition polls and pauses
         }
     }
 

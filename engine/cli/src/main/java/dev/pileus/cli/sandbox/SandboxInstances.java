@@ -28,7 +28,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/// Instances to look at, so that the first map is alive. What is there already stays.
+/// Creates demo instances, so that the console's cluster map is not empty. Keeps existing ones.
 final class SandboxInstances {
     private static final String PROJECT = "default";
     private static final String POOL = "default";
@@ -64,9 +64,9 @@ final class SandboxInstances {
         return "root".equals(System.getProperty("user.name"));
     }
 
-    /// Makes what is missing of so many, and starts what does not run.
+    /// Creates the missing demo instances and starts the stopped ones.
     ///
-    /// @throws CommandException if containers cannot run here, saying what they lack
+    /// @throws CommandException if containers cannot run on this host, with the reason
     void ensure(int count) {
         if (count == 0) {
             return;
@@ -93,7 +93,7 @@ final class SandboxInstances {
                                     name,
                                     find(there, name).isPresent(),
                                     members.get(names(count).indexOf(name) % members.size()));
-            // the first one alone: what keeps it from running keeps all of them
+            // start one first: if it cannot run, none of them can
             start.accept(stopped.getFirst());
             inParallel(stopped.subList(1, stopped.size()), start);
         } catch (ClientException e) {
@@ -101,8 +101,8 @@ final class SandboxInstances {
         }
     }
 
-    /// The instances, once their members have started again what ran before a stop: they do so by
-    /// themselves.
+    /// Returns the instances once the members have restarted those that were running at the last
+    /// shutdown, or after the timeout.
     private List<Instance> settled() {
         var deadline = System.nanoTime() + TIMEOUT.toNanos();
         var there = cluster.instances().list();
@@ -118,7 +118,7 @@ final class SandboxInstances {
         return !instance.isRunning() && instance.volatileKey(Instance.LAST_POWER).equals("RUNNING");
     }
 
-    /// @param member where a new one goes
+    /// @param member the target member if the instance has to be created
     private void ensure(String name, boolean exists, String member) {
         if (!exists) {
             finish(cluster.instances().create(PROJECT, wanted(name), member), name);
@@ -133,7 +133,8 @@ final class SandboxInstances {
         }
     }
 
-    /// The others go on when one fails, and then it fails as well.
+    /// Runs the work for all elements in parallel, waits for all of them, and rethrows the failure
+    /// of the first that failed.
     static <T> void inParallel(List<T> things, Consumer<T> work) {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var begun =
@@ -155,7 +156,7 @@ final class SandboxInstances {
         return there.stream().filter(one -> one.name().equals(name)).findFirst();
     }
 
-    /// A cluster that its owner has furnished stays as it is.
+    /// Creates the default pool and root disk, unless the cluster already has a storage pool.
     private void demandPool() {
         if (!cluster.storagePools().list().isEmpty()) {
             return;

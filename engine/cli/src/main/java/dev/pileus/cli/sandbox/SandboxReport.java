@@ -11,15 +11,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// What a person wants to know of a sandbox: members and what runs on them, and what to type next.
+/// Formats a sandbox's status: its members, their instances, and the commands to run next.
 final class SandboxReport {
-    /// How a person starts Pileus here; installed packages have a command.
+    /// The command that starts Pileus, as shown in hints; installed packages override it.
     static final String COMMAND = System.getProperty("pileus.command", "./pileus");
 
     private static final List<String> TITLES =
             List.of("MEMBER", "ADDRESS", "STATE", "DOMAIN", "INSTANCES");
 
-    /// What a member tells of the whole cluster.
+    /// The cluster's members and instances, as reported by one member.
     private record Cluster(List<ClusterMember> members, List<Instance> instances) {
         static final Cluster SILENT = new Cluster(List.of(), List.of());
 
@@ -42,7 +42,7 @@ final class SandboxReport {
 
     private SandboxReport() {}
 
-    /// @param options which sandbox, as the command takes them; with a space before
+    /// @param options the command-line options that select the sandbox, with a leading space
     static String of(String options, List<SandboxMember> members) {
         var running = members.stream().filter(m -> new MemberProcess(m).isRunning()).toList();
         var cluster = running.isEmpty() ? Cluster.SILENT : ask(running.getFirst());
@@ -72,7 +72,7 @@ final class SandboxReport {
         try (var client = ServerClient.open(ClientSettings.unix(member.socket()))) {
             return new Cluster(client.members().list(), client.instances().list());
         } catch (ClientException noCluster) {
-            // not formed yet, or without a quorum: then only the processes can be told
+            // not formed yet, or without a quorum: only the process states can be reported
             return Cluster.SILENT;
         }
     }

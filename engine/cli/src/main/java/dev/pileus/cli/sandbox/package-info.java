@@ -1,4 +1,5 @@
-/// A cluster of our engine on this computer: started, formed with real tokens, looked at, stopped.
+/// `sandbox`: starts a Pileus cluster on the local host, forms it with real join tokens, reports
+/// its status, and stops it.
 @NullMarked
 package dev.pileus.cli.sandbox;
 

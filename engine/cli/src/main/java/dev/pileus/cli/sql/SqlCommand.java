@@ -12,7 +12,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `sql`: looks into a member's databases, and changes them by hand (contract 19.5).
+/// `sql`: runs SQL queries and updates on a member's databases (contract 19.5).
 @Command(
         name = "sql",
         description = {

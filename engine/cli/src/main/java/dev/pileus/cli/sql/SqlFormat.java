@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// How rows are written.
+/// The output formats for query results.
 enum SqlFormat {
     table {
         @Override
@@ -63,7 +63,7 @@ enum SqlFormat {
                 .toList();
     }
 
-    /// A table has one line for each row.
+    /// Formats a value; SQL NULL becomes `<nil>`.
     private static String cell(@Nullable Object value) {
         return value == null ? "<nil>" : value.toString();
     }
@@ -85,7 +85,7 @@ enum SqlFormat {
         return object;
     }
 
-    /// What the daemon answers.
+    /// The response of `POST /internal/sql`.
     ///
     /// @param results one for each statement
     public record SqlAnswer(@JsonProperty("Results") List<Result> results) {
@@ -93,7 +93,7 @@ enum SqlFormat {
             results = List.copyOf(results);
         }
 
-        /// What one statement gave.
+        /// The result of one statement.
         ///
         /// @param type `select` or `exec`
         public record Result(
@@ -116,7 +116,7 @@ enum SqlFormat {
             }
         }
 
-        /// What it is asked.
+        /// The request body of `POST /internal/sql`.
         ///
         /// @param database `global` or `local`
         public record Question(String database, String query) {}

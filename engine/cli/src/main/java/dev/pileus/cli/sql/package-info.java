@@ -1,4 +1,4 @@
-/// `sql`: questions and changes in SQL, on the databases of a running member.
+/// `sql`: runs queries and updates on the databases of a running member.
 @NullMarked
 package dev.pileus.cli.sql;
 
