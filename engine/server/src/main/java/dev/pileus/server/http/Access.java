@@ -2,20 +2,20 @@ package dev.pileus.server.http;
 
 import dev.pileus.domain.caller.Caller;
 
-/// Whom a route serves.
+/// The authorization that a route requires.
 public enum Access {
-    /// Everybody, strangers too.
+    /// Any caller, including untrusted ones.
     PUBLIC,
-    /// Everybody who is trusted; clients that are limited to projects only in these.
+    /// Any trusted caller; a restricted client only for its own projects.
     PROJECT,
-    /// Everybody who is trusted; the route leaves out what a limited client may not see.
+    /// Any trusted caller; the route itself filters out what a restricted client may not see.
     CLIENT,
-    /// Who is trusted without limits.
+    /// Unrestricted callers only.
     TRUSTED,
-    /// Other members of the cluster, and nobody else.
+    /// Requests from other cluster members only, including those that they forward.
     MEMBER;
 
-    /// @param project what the request is about
+    /// @param project the project that the request addresses
     boolean admits(Caller caller, String project) {
         return switch (this) {
             case PUBLIC -> true;

@@ -10,36 +10,36 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// What a route answers (contract 1). Documents are written as JSON; lists are never null.
+/// The response of a route (contract 1). Documents are written as JSON; lists are never null.
 public sealed interface ApiResponse {
-    /// 200, with what was asked for.
+    /// 200 with a document.
     ///
-    /// @param etag of the writable part, empty where there is none
+    /// @param etag the ETag of the document's writable part, or empty if there is none
     record Sync(@Nullable Object metadata, String etag) implements ApiResponse {}
 
-    /// 200 with a list that is written one element after the other: for lists of any length.
+    /// 200 with a list that is streamed element by element, so it can have any length.
     record Elements(Iterator<?> elements) implements ApiResponse {}
 
-    /// 200, with headers that say more about it.
+    /// 200 with a document and additional headers.
     record Described(Object metadata, Map<String, String> headers) implements ApiResponse {
         public Described {
             headers = Map.copyOf(headers);
         }
     }
 
-    /// An answer that has to be told of once it is sent, or cannot be.
+    /// Wraps a response with a callback that runs once it has been sent, or sending has failed.
     record Limited(ApiResponse answer, Runnable sent) implements ApiResponse {}
 
-    /// 201: it exists now, at that path.
+    /// 201 with the path of the created resource.
     record Created(String location) implements ApiResponse {}
 
-    /// 202: the work has begun.
+    /// 202 with the background operation that was started.
     record Accepted(Operation operation) implements ApiResponse {}
 
-    /// 200 at once, the document when it is ready: for waiting.
+    /// Sends the 200 header at once and the document when the supplier returns; for long polling.
     record Later(Supplier<?> metadata) implements ApiResponse {}
 
-    /// Something other than an envelope, such as a file.
+    /// A raw body without the JSON envelope, such as a file.
     record Stream(int status, Map<String, String> headers, Body body) implements ApiResponse {
         public Stream {
             headers = Map.copyOf(headers);
@@ -49,13 +49,13 @@ public sealed interface ApiResponse {
     /// The connection becomes a websocket.
     record Socket(SocketHandler handler) implements ApiResponse {}
 
-    /// The connection speaks another protocol from now on.
+    /// Upgrades the connection to another protocol (101).
     record Upgrade(String protocol, TunnelHandler handler) implements ApiResponse {}
 
-    /// A failure.
+    /// An error with its HTTP status and message.
     record Refused(int status, String text) implements ApiResponse {}
 
-    /// Writes what follows the header.
+    /// Writes the response body.
     @FunctionalInterface
     interface Body {
         void writeTo(OutputStream output) throws IOException;
@@ -66,14 +66,14 @@ public sealed interface ApiResponse {
         return new Sync(metadata, "");
     }
 
-    /// 200 with a document that can be edited.
+    /// 200 with a document and its ETag.
     ///
     /// @param writable the part of it that `PUT` replaces
     static ApiResponse editable(Object document, Object writable) {
         return new Sync(document, Etag.of(writable));
     }
 
-    /// 200: a change is made, there is nothing to tell.
+    /// 200 with empty metadata, for a completed change.
     static ApiResponse done() {
         return new Sync(Map.of(), "");
     }

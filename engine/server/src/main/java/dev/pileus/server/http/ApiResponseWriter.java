@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Puts answers on the wire.
+/// Writes an [ApiResponse] to Jetty's response.
 final class ApiResponseWriter {
     private static final int BUFFER = 1 << 15;
 
@@ -115,7 +115,7 @@ final class ApiResponseWriter {
             throws IOException {
         response.setStatus(stream.status());
         stream.headers().forEach(response.getHeaders()::put);
-        // closed only when all is written: what breaks off must not look complete
+        // closed only on success, so that a truncated body does not look complete
         var output = Content.Sink.asOutputStream(response);
         try {
             stream.body().writeTo(output);
@@ -133,7 +133,7 @@ final class ApiResponseWriter {
             if (response.isCommitted()) {
                 throw e;
             }
-            // it was still there when the answer began
+            // nothing has been sent yet, so an error response can replace the stream
             response.getHeaders().clear();
             var refused = ErrorResponses.of(e, "A stream");
             frame(
@@ -145,7 +145,7 @@ final class ApiResponseWriter {
         output.close();
     }
 
-    /// The frame round the list is written by hand, so that the list is never whole in memory.
+    /// Writes the envelope around the list by hand, so that the whole list is never in memory.
     private static void writeElements(Iterator<?> elements, Response response) throws IOException {
         json(200, response);
         var frame = JsonCodec.text(ResponseEnvelope.sync(List.of()));
@@ -190,18 +190,18 @@ final class ApiResponseWriter {
         }
     }
 
-    /// What a client sends although nobody has read it: the answer would get lost if the connection
-    /// ended while it still sends.
+    /// Drains a request body that the route has not read, since closing the connection while the
+    /// client is still sending could lose the response.
     private static final class UnreadBody {
-        /// Bytes; who sends more finds the connection closed.
+        /// The most bytes to drain; the connection is closed if the body is longer.
         private static final int LIMIT = 8 << 20;
 
         private static final int CHUNK = 1 << 14;
 
         private UnreadBody() {}
 
-        /// Reads what is left of the body, within reason; else the answer is the last one of its
-        /// connection.
+        /// Drains the body. Sets `Connection: close` if that fails or exceeds the limit, or if the
+        /// request has an `Expect` header.
         static void clear(Request request, Response response) {
             if (request.getHeaders().contains(HttpHeader.EXPECT) || !isRead(request)) {
                 response.getHeaders().put(HttpHeader.CONNECTION, "close");
@@ -226,7 +226,7 @@ final class ApiResponseWriter {
         }
     }
 
-    /// What went wrong, as an answer. Faults of ours are logged here, once, and nowhere else.
+    /// Maps exceptions to error responses. Internal errors are logged here, and only here.
     static final class ErrorResponses {
         private static final Logger LOG = LoggerFactory.getLogger(ErrorResponses.class);
 

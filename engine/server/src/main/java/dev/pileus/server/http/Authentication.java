@@ -2,7 +2,8 @@ package dev.pileus.server.http;
 
 import dev.pileus.domain.caller.Caller;
 
-/// Says who the other end of a connection is. Asked for each request, so that trust ends at once.
+/// Identifies the caller behind a connection. Called for every request, so that revoking a
+/// certificate takes effect at once.
 @FunctionalInterface
 public interface Authentication {
     Caller identify(ConnectionPeer peer);

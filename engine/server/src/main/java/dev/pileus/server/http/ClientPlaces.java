@@ -7,22 +7,22 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/// How much a client can have under way at once, whatever others do.
+/// Limits each client's concurrent requests with one semaphore per client.
 public final class ClientPlaces {
     private static final int TIMEOUT_SECONDS = 30;
 
     private final int each;
     private final Map<String, Semaphore> taken = new ConcurrentHashMap<>();
 
-    /// @param each places for every client
+    /// @param each the number of permits per client
     public ClientPlaces(int each) {
         this.each = each;
     }
 
-    /// Takes a place, as soon as the client has one left.
+    /// Acquires one of the caller's permits, waiting up to 30 seconds.
     ///
-    /// @return to be given to [#release]
-    /// @throws ApiException 429 if that takes long
+    /// @return the semaphore to pass to [#release]
+    /// @throws ApiException 429 on timeout
     Semaphore take(Caller caller) {
         var place = of(caller);
         try {
@@ -35,14 +35,15 @@ public final class ClientPlaces {
         throw new ApiException(429, "Too many requests of this client are under way: try again");
     }
 
-    /// Those of one client. One that may do everything always finds a place.
+    /// Returns the caller's semaphore. An unrestricted caller gets a new one each time, and so is
+    /// never limited.
     public Semaphore of(Caller caller) {
         return caller.isUnrestricted()
                 ? new Semaphore(each)
                 : taken.computeIfAbsent(name(caller), _ -> new Semaphore(each));
     }
 
-    /// Gives a place back, and forgets clients that have nothing under way.
+    /// Releases a permit, and discards the caller's semaphore once all its permits are free.
     void release(Caller caller, Semaphore place) {
         place.release();
         if (place.availablePermits() == each) {
@@ -50,8 +51,8 @@ public final class ClientPlaces {
         }
     }
 
-    /// Strangers are known by their address only. What other members pass on has places of its own:
-    /// requests that wait for another member would else wait for each other.
+    /// Returns the caller's key; untrusted callers are keyed by network. Forwarded requests have
+    /// separate permits, or members that forward to each other could deadlock.
     private static String name(Caller caller) {
         var name = caller.isTrusted() ? caller.username() : Caller.network(caller.address());
         return caller.forwarded() ? "forwarded " + name : name;

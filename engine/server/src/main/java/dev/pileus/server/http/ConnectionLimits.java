@@ -16,20 +16,20 @@ import org.eclipse.jetty.io.ssl.SslConnection;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.ServerConnector;
 
-/// Keeps strangers and limited clients from taking all memory, or all room, by connections alone:
-/// each needs some 30 KB before its first request is complete. Members and those who may do
-/// everything are not limited. Whoever comes gets in: it is an older connection that ends for it.
-/// Thread-safe.
+/// Limits the connections of untrusted and restricted clients, so that they cannot exhaust memory
+/// or crowd out others: each takes about 30 KB before its first request is complete. Members and
+/// unrestricted clients are exempt. A new connection is always accepted, and an older one is closed
+/// to make room. Thread-safe.
 final class ConnectionLimits implements Connection.Listener {
-    /// How long the connection of a stranger may be idle.
+    /// The idle timeout of a connection until it carries a request from a trusted caller.
     private static final Duration STRANGERS = Duration.ofSeconds(30);
 
     private static final int TOO_MANY = 429;
 
-    /// Begins the names of limited clients; strangers are called by their network.
+    /// The key prefix of restricted clients; untrusted ones are keyed by network.
     private static final String CLIENT = "client ";
 
-    /// Connections that count, and whose they are, the oldest first.
+    /// The counted connections with their owners' keys, oldest first.
     private final Map<Connection, String> open = new LinkedHashMap<>();
 
     private final Numbers most;
@@ -38,11 +38,11 @@ final class ConnectionLimits implements Connection.Listener {
         this.most = most;
     }
 
-    /// How many connections there may be.
+    /// The maximum numbers of connections.
     ///
-    /// @param all of strangers and limited clients together
-    /// @param ofOneNetwork of strangers
-    /// @param ofOneClient that is limited
+    /// @param all for untrusted and restricted clients together
+    /// @param ofOneNetwork for the untrusted clients of one network
+    /// @param ofOneClient for one restricted client
     record Numbers(int all, int ofOneNetwork, int ofOneClient) {
         static final Numbers USUAL = new Numbers(3000, 1000, 250);
     }
@@ -54,10 +54,10 @@ final class ConnectionLimits implements Connection.Listener {
         connector.addBean(limits);
     }
 
-    /// Takes note of whose connection a request has come over.
+    /// Attributes the request's connection to its caller, and extends its idle timeout.
     ///
-    /// @param caller is trusted
-    /// @throws ApiException 429 if that client has too many
+    /// @param caller a trusted caller
+    /// @throws ApiException 429 if that client has too many connections
     static void identify(Request request, Caller caller) {
         var connection = request.getConnectionMetaData();
         var inner = connection.getConnection().getEndPoint();
@@ -90,7 +90,7 @@ final class ConnectionLimits implements Connection.Listener {
 
     @Override
     public void onOpened(Connection connection) {
-        // the connection inside of it is opened by the same client
+        // count only the TLS connection, not the HTTP connection inside it
         if (connection instanceof SslConnection
                 && connection.getEndPoint().getRemoteSocketAddress()
                         instanceof InetSocketAddress client) {
@@ -98,13 +98,14 @@ final class ConnectionLimits implements Connection.Listener {
         }
     }
 
-    /// One host has many addresses of IPv6.
+    /// Returns the IPv4 address or the IPv6 /64 prefix, since one host can have many IPv6
+    /// addresses.
     private static String network(InetSocketAddress client) {
         var bytes = client.getAddress().getAddress();
         return HexFormat.of().formatHex(bytes, 0, Math.min(bytes.length, 8));
     }
 
-    /// @return the one to be closed for it
+    /// @return the connection to close to make room, if a limit is exceeded
     private synchronized Optional<Connection> add(Connection connection, String network) {
         open.put(connection, network);
         var crowd =
@@ -117,12 +118,13 @@ final class ConnectionLimits implements Connection.Listener {
                                 .filter(entry -> entry.getValue().equals(owner))
                                 .map(Map.Entry::getKey)
                                 .findFirst());
-        // it takes a moment to close: the next one must not choose it again
+        // closing is not immediate, and the next call must not choose it again
         oldest.ifPresent(open::remove);
         return oldest;
     }
 
-    /// The network of strangers that has most; where there are none, the client.
+    /// Returns the untrusted network with the most connections or, if there is none, the restricted
+    /// client with the most.
     private Optional<String> greatest() {
         return open.values().stream()
                 .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()))

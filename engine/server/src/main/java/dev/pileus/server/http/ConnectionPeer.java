@@ -5,10 +5,10 @@ import java.util.Optional;
 
 /// The other end of a connection.
 public sealed interface ConnectionPeer {
-    /// The certificate shown in the handshake; the handshake proved that its key is there.
+    /// Returns the client certificate, if any; the TLS handshake proved possession of its key.
     Optional<X509Certificate> certificate();
 
-    /// Somebody on this host.
+    /// A local process, connected through the Unix socket.
     record Local(String username) implements ConnectionPeer {
         @Override
         public Optional<X509Certificate> certificate() {
@@ -16,7 +16,7 @@ public sealed interface ConnectionPeer {
         }
     }
 
-    /// Somebody on the network.
+    /// A client connected over TLS.
     ///
     /// @param address `host:port`
     record Remote(String address, Optional<X509Certificate> certificate)

@@ -28,17 +28,17 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.unixdomain.server.UnixDomainServerConnector;
 import org.eclipse.jetty.util.Callback;
 
-/// Finds the route of a request and lets it answer, if the caller may ask.
+/// Authenticates a request, finds its route, checks access and runs the handler.
 ///
-/// Clients are answered with the cluster's newest state, whichever member they ask. Members talk
-/// with each other without it, since that is how there is a newest state at all; only somebody
-/// unknown may have become a member a moment ago.
+/// Before serving a client, the member catches up with the cluster's latest state. Internal
+/// requests from known members skip this, since catching up depends on them. Those from unknown
+/// peers do not, since the peer may have just joined.
 final class Dispatcher {
     private static final String INTERNAL = "/internal/";
     private static final Set<String> WITHOUT_DATABASE =
             Set.of("/internal/ready", "/internal/shutdown");
 
-    /// As RFC 7234 says it; left out since RFC 9111, but nothing has taken its place.
+    /// The RFC 7234 warning for stale responses; obsoleted by RFC 9111 without a replacement.
     private static final String STALE = "110 - \"Response is Stale\"";
 
     /// How long an answer that is marked as stale still waits for this member's own writes.
@@ -55,7 +55,7 @@ final class Dispatcher {
         this.freshness = freshness;
     }
 
-    /// @param headers of the answer
+    /// @param headers the response headers
     ApiResponse answer(org.eclipse.jetty.server.Request exchange, HttpFields.Mutable headers) {
         var uri = exchange.getHttpURI();
         try {
@@ -88,8 +88,8 @@ final class Dispatcher {
         }
     }
 
-    /// Not what members ask each other, which may be what brings the newest state; nor whether this
-    /// one is there.
+    /// Returns whether to catch up first: not for members' internal requests, which catching up may
+    /// depend on, nor for a trusted caller's readiness check or shutdown.
     private boolean needsNewest(String path, ConnectionPeer peer) {
         return !path.startsWith(INTERNAL)
                 || !(WITHOUT_DATABASE.contains(path)
@@ -118,7 +118,7 @@ final class Dispatcher {
         return new ApiResponse.Refused(403, "not authorized");
     }
 
-    /// Decoded after they are split: an encoded slash is part of a name.
+    /// Splits the path before decoding it, so that an encoded slash stays part of a name.
     private static List<String> segments(String path) {
         return PathTemplate.segments(path).stream().map(Dispatcher::decode).toList();
     }
@@ -131,18 +131,17 @@ final class Dispatcher {
         }
     }
 
-    /// Keeps answers that nobody reads from filling the memory: an answer is there as a whole until
-    /// it has been sent. Clients that may do everything are not limited, and neither are answers
-    /// that are sent as they are made.
+    /// Limits the unsent responses per client, since each stays in memory until the client has read
+    /// it. Unrestricted clients and raw streams are exempt.
     static final class AnswerLimit {
-        /// Answers of one client.
+        /// The maximum number of unsent responses per client.
         private static final int AT_ONCE = 2;
 
         private final ClientPlaces places = new ClientPlaces(AT_ONCE);
 
-        /// Answers once the client has read most of what it was answered before.
+        /// Runs the handler once the client is below its limit of unsent responses.
         ///
-        /// @throws ApiException 429 if that takes long
+        /// @throws ApiException 429 if the wait times out
         ApiResponse answer(Caller caller, Supplier<ApiResponse> handler) {
             if (caller.isUnrestricted()) {
                 return handler.get();
@@ -166,7 +165,7 @@ final class Dispatcher {
         }
     }
 
-    /// Finds out what the operating system and the handshake know of the other end.
+    /// Reads the peer's identity from the Unix socket's credentials or the TLS session.
     private static final class PeerCredentials {
         private PeerCredentials() {}
 
@@ -189,8 +188,8 @@ final class Dispatcher {
                     return channel.getOption(ExtendedSocketOptions.SO_PEERCRED).user().getName();
                 }
             } catch (IOException | UnsupportedOperationException unknown) {
-                // a name for the protocol of what happened; the socket's mode has decided who may
-                // speak
+                // the name is only for auditing;
+                // the socket's file mode has already granted access
             }
             return "";
         }
@@ -202,7 +201,7 @@ final class Dispatcher {
         }
     }
 
-    /// Jetty's side of the REST API: a virtual thread for each request.
+    /// The Jetty handler of the REST API; runs each request on its own virtual thread.
     static final class Api extends Handler.Abstract.NonBlocking {
         private final Dispatcher dispatcher;
         private final ApiResponseWriter writer;

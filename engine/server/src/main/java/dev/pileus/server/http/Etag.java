@@ -18,7 +18,9 @@ final class Etag {
         }
     }
 
-    /// @param sent the header `If-Match`, with or without quotes; empty: no matter which version
+    /// Throws a 412 error unless the ETag matches.
+    ///
+    /// @param sent the `If-Match` header, with or without quotes; empty matches any version
     static void require(String sent, Object writable) {
         var wanted = sent.strip().replace("\"", "");
         if (wanted.isEmpty()) {

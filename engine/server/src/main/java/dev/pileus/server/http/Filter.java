@@ -11,21 +11,23 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 
-/// The little language of `?filter=` (contract 2): `status eq Running and not (location eq m1)`.
+/// A parsed `?filter=` expression (contract 2), such as `status eq Running and not (location eq
+/// m1)`.
 @FunctionalInterface
 interface Filter {
-    /// Each clause has three of them, and may have a pattern that is looked for in every object.
+    /// The maximum number of tokens. A clause has three, and may match a regular expression against
+    /// every object.
     int MOST_WORDS = 60;
 
-    /// Deeper nesting is nobody's honest question.
+    /// The maximum nesting depth, far more than a legitimate filter needs.
     int DEEPEST = 50;
 
     boolean chooses(JsonNode object);
 
-    /// Reads a filter.
+    /// Parses a filter.
     ///
-    /// @param text empty: chooses everything
-    /// @throws ApiException 400
+    /// @param text the expression; a blank one matches everything
+    /// @throws ApiException 400 if the expression is invalid or too large
     static Filter parse(String text) {
         if (text.isBlank()) {
             return object -> true;
@@ -106,11 +108,12 @@ interface Filter {
         return new ApiException(400, "Invalid filter: " + text);
     }
 
-    /// Takes a text apart.
+    /// Splits a filter expression into tokens.
     final class FilterWords {
         private FilterWords() {}
 
-        /// Quoted words keep their quotes, so that they are no keywords.
+        /// Returns the tokens. Quoted ones keep their quotes, so that they are not taken for
+        /// keywords.
         static Deque<String> split(String text) {
             var words = new ArrayDeque<String>();
             var i = 0;
@@ -160,10 +163,12 @@ interface Filter {
         LT,
         LE;
 
-        /// Characters; longer ones are compared as texts only.
+        /// The maximum length of a pattern, in characters; longer values are only compared
+        /// literally.
         private static final int LONGEST_PATTERN = 200;
 
-        /// Characters that a pattern is looked for in: its time grows with them.
+        /// The maximum length of a field that patterns are matched against, in characters, to bound
+        /// the matching time.
         private static final int LONGEST_TEXT = 1_000;
 
         static FilterComparison of(String word) {
@@ -178,7 +183,7 @@ interface Filter {
             };
         }
 
-        /// A field by its path, such as `config.user.a`: keys may hold dots themselves.
+        /// Looks up a field by its dotted path, such as `config.user.a`; keys may contain dots too.
         static Optional<JsonNode> field(JsonNode object, String path) {
             var whole = object.get(path);
             if (whole != null) {
@@ -196,7 +201,8 @@ interface Filter {
             return Optional.empty();
         }
 
-        /// A test for fields. What is not there equals nothing.
+        /// Returns a predicate that compares a field with the value. A missing field satisfies only
+        /// "not equal".
         Predicate<Optional<JsonNode>> against(String wanted) {
             var number = number(wanted);
             var pattern = pattern(wanted);
@@ -223,7 +229,7 @@ interface Filter {
             };
         }
 
-        /// @param order as comparators tell it
+        /// @param order the result of a comparison: negative, zero or positive
         private boolean accepts(int order) {
             return switch (this) {
                 case EQ -> order == 0;
@@ -235,8 +241,8 @@ interface Filter {
             };
         }
 
-        /// By an engine whose time grows with the text only: patterns come from strangers. Counted
-        /// repetitions would make large programs of short patterns.
+        /// Compiles the value with a linear-time regex engine, since patterns are untrusted input.
+        /// Returns empty for counted repetitions, which expand short patterns into large programs.
         private static Optional<Pattern> pattern(String wanted) {
             if (wanted.length() > LONGEST_PATTERN || wanted.contains("{")) {
                 return Optional.empty();

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.jetty.http.HttpFields;
 
-/// Who stands behind a request that another member passes on. It is decided again what he may do,
-/// and events name him, not the member.
+/// Carries the original caller of a forwarded request in HTTP headers. The receiving member
+/// authorizes that caller again, and events name the caller instead of the forwarding member.
 public final class ForwardedCaller {
     private static final String PREFIX = "X-Pileus-Forwarded-";
     private static final String USERNAME = PREFIX + "Username";
@@ -27,7 +27,7 @@ public final class ForwardedCaller {
 
     private ForwardedCaller() {}
 
-    /// What a member sends along.
+    /// Returns the headers that identify the caller in a forwarded request.
     public static Map<String, String> headers(Caller caller) {
         return Map.of(
                 USERNAME, caller.username(),
@@ -36,12 +36,13 @@ public final class ForwardedCaller {
                 TRUST, text(caller.trust()));
     }
 
-    /// Whether a header is one of these. Those of clients are not passed on.
+    /// Returns whether a header is one of these, which must not be copied from a client's request.
     public static boolean isHeader(String name) {
         return name.toLowerCase(Locale.ROOT).startsWith(PREFIX.toLowerCase(Locale.ROOT));
     }
 
-    /// Only members are believed.
+    /// Returns the original caller if a cluster member sent the headers, otherwise the direct
+    /// caller.
     static Caller of(Caller caller, HttpFields headers) {
         var username = headers.get(USERNAME);
         var protocol = headers.get(PROTOCOL);
@@ -68,7 +69,7 @@ public final class ForwardedCaller {
         };
     }
 
-    /// What makes no sense is trusted with nothing.
+    /// Parses the trust header; an unrecognized value means untrusted.
     private static Trust trust(String text) {
         if (text.equals(FULL)) {
             return new Trust.Full();

@@ -1,14 +1,15 @@
 package dev.pileus.server.http;
 
-/// Takes requests to other members, and their answers back.
+/// Forwards requests to other members and relays their responses.
 public interface Forwarder {
-    /// Lets another member answer.
+    /// Forwards the request to another member and returns its response.
     ///
-    /// @param member name, as in `?target=`
-    /// @throws dev.pileus.api.ApiException 404 where there is no such member
+    /// @param member the member's name, as in `?target=`
+    /// @throws dev.pileus.api.ApiException 404 if there is no such member
     ApiResponse forward(Request request, String member);
 
-    /// Has another member do something of our own in the name of who asks us, and lets it answer.
+    /// Sends a new `POST` to another member on behalf of the request's caller, and returns its
+    /// response.
     ///
     /// @param path with its query, such as `/internal/instances/c1`
     /// @param document body of a `POST`

@@ -7,10 +7,9 @@ import ch.qos.logback.core.spi.FilterReply;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Marker;
 
-/// Keeps a fault of Jetty 12.1.12 out of the log. When a client hangs up while its request is being
-/// answered, Jetty may end the request twice, and the second time finds that everything that
-/// belongs to it has been cleared away. Nothing is lost by that, but the log shows a
-/// NullPointerException.
+/// Suppresses the log entry caused by a bug in Jetty 12.1.12. When a client disconnects during a
+/// response, Jetty may complete the request twice, and the second time throws a harmless
+/// NullPointerException because the request's state is already cleared.
 public final class HangUpFilter extends TurboFilter {
     private static final String JETTY = "org.eclipse.jetty.";
     private static final String ENDS_REQUESTS = "completeStream";

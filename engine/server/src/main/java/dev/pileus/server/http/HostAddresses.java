@@ -12,7 +12,8 @@ import java.util.List;
 public final class HostAddresses {
     private HostAddresses() {}
 
-    /// Under which addresses others reach a listener.
+    /// Returns the addresses at which a listener is reachable; a wildcard expands to all
+    /// non-loopback addresses.
     static List<String> reachable(String address, int port) {
         var wanted = ListenAddress.parse(address);
         if (wanted.isPresent() && !wanted.get().isWildcard()) {
@@ -24,7 +25,8 @@ public final class HostAddresses {
                 .toList();
     }
 
-    /// Of all interfaces that are up; without link-local ones, which mean nothing elsewhere.
+    /// Returns the addresses of all interfaces that are up, except link-local ones, which other
+    /// networks cannot use.
     public static List<InetAddress> addresses() {
         try {
             return NetworkInterface.networkInterfaces()

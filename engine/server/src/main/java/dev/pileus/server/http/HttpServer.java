@@ -26,7 +26,7 @@ import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One Jetty with listeners that come and go.
+/// A Jetty server whose listeners can be added and removed while it runs.
 public final class HttpServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HttpServer.class);
 
@@ -35,8 +35,8 @@ public final class HttpServer implements AutoCloseable {
 
     private static final Duration IDLE = Duration.ofMinutes(5);
 
-    /// Names in paths may hold what has a meaning elsewhere: they are split first and decoded then,
-    /// and never become paths of files unchecked.
+    /// Allows encoded slashes and other ambiguous characters in resource names. This is safe
+    /// because paths are split before decoding, and names never become file paths unchecked.
     private static final UriCompliance NAMES =
             UriCompliance.RFC3986.with(
                     "names",
@@ -44,11 +44,11 @@ public final class HttpServer implements AutoCloseable {
                     UriCompliance.Violation.AMBIGUOUS_PATH_ENCODING,
                     UriCompliance.Violation.SUSPICIOUS_PATH_CHARACTERS);
 
-    /// For requests that name no host, as HTTP/1.0 on a socket may.
+    /// The authority for requests without a `Host` header, as HTTP/1.0 allows.
     private static final HostPort NOBODY = new HostPort("localhost");
 
-    /// Clients and members know a server by its certificate's fingerprint. The certificate of a
-    /// cluster names the hosts of its first member only, and a given one perhaps none.
+    /// Disables Jetty's SNI host check. Clients and members identify a server by fingerprint, and a
+    /// cluster certificate names only the first member's hosts, or possibly none if user-supplied.
     private static final boolean ANY_HOST = false;
 
     private final Server server;
@@ -67,7 +67,7 @@ public final class HttpServer implements AutoCloseable {
         tunnels = new Tunnels(threads);
     }
 
-    /// Starts it; nobody can reach it before the first listener is added.
+    /// Starts the server, which is unreachable until a listener is added.
     public void serve(RouteTable table, Authentication authentication, Freshness freshness) {
         var sockets = Sockets.of(server, threads);
         server.setHandler(
@@ -139,7 +139,8 @@ public final class HttpServer implements AutoCloseable {
         }
     }
 
-    /// Answers in the envelope what never reaches a route, such as malformed HTTP.
+    /// Writes the JSON error envelope for requests that never reach a route, such as malformed
+    /// HTTP.
     private static final class PlainErrors implements Request.Handler {
         @Override
         public boolean handle(Request request, Response response, Callback callback) {
@@ -163,9 +164,10 @@ public final class HttpServer implements AutoCloseable {
     /// Brings this member up to date with the cluster before it answers.
     @FunctionalInterface
     public interface Freshness {
-        /// Waits until this member knows of everything that any member has acknowledged before.
+        /// Waits until this member has applied every write that any member acknowledged before the
+        /// call.
         ///
-        /// @return false if no majority says what that is: this member shows what it has
+        /// @return false if there is no quorum to confirm that; responses may then be stale
         boolean await();
     }
 }

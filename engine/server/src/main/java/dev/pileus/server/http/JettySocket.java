@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A websocket of Jetty's, made blocking: one message is asked for only when the last one has been
-/// taken, so a slow reader slows the sender down. Public, because Jetty finds its methods by
-/// reflection.
+/// Adapts a Jetty websocket to the blocking [Socket] interface. Demands the next message only after
+/// the last one has been received, so a slow reader slows the sender down. Public because Jetty
+/// finds its methods by reflection.
 public final class JettySocket implements Session.Listener, Socket {
     private static final Logger LOG = LoggerFactory.getLogger(JettySocket.class);
 
@@ -73,7 +73,7 @@ public final class JettySocket implements Session.Listener, Socket {
 
     @Override
     public void onWebSocketPing(ByteBuffer payload) {
-        // who does not read the answers gets to send no more
+        // demand more only after the pong is sent, so that unread pongs cannot pile up
         session().sendPong(payload, Callback.from(session()::demand, broken -> ending.come()));
     }
 
@@ -151,7 +151,7 @@ public final class JettySocket implements Session.Listener, Socket {
         return session;
     }
 
-    /// Happens once, and tells whoever wants to know, also those who ask later. Thread-safe.
+    /// A one-time event; an action registered after it has occurred runs at once. Thread-safe.
     private static final class Completion {
         private final List<Runnable> actions = new ArrayList<>();
         private boolean come;

@@ -23,7 +23,7 @@ import org.eclipse.jetty.util.BufferUtil;
 import org.eclipse.jetty.util.Callback;
 import org.jspecify.annotations.Nullable;
 
-/// A connection of Jetty's after its upgrade, made blocking.
+/// Adapts an upgraded Jetty connection to the blocking [Tunnel] interface.
 final class JettyTunnel extends AbstractConnection implements Connection.UpgradeTo, Tunnel {
     private static final Duration IDLE = Duration.ofMinutes(2);
     private static final int BUFFER = 1 << 14;
@@ -44,7 +44,7 @@ final class JettyTunnel extends AbstractConnection implements Connection.Upgrade
         this.ended = ended;
     }
 
-    /// Bytes that came with the request.
+    /// Keeps the bytes that Jetty has already read past the upgrade request.
     @Override
     public void onUpgradeTo(ByteBuffer early) {
         BufferUtil.append(received, early);
@@ -130,7 +130,8 @@ final class JettyTunnel extends AbstractConnection implements Connection.Upgrade
         }
     }
 
-    /// Turns connections into tunnels, and ends them with the server: Jetty would wait for them.
+    /// Upgrades connections to tunnels, and closes them at shutdown, since Jetty would wait for
+    /// them.
     static final class Tunnels implements AutoCloseable {
         private final Executor threads;
         private final Set<JettyTunnel> open = ConcurrentHashMap.newKeySet();

@@ -25,10 +25,10 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.type.LogicalType;
 
-/// JSON of requests and answers. Requests are read strictly: a number is no text, and every text
-/// can be stored.
+/// Reads and writes the JSON of requests and responses. Parsing is strict: scalars are not coerced,
+/// and strings must be valid Unicode so that they can be stored.
 public final class JsonCodec {
-    /// What is made of names and values takes much more memory than they do.
+    /// Limits the number of tokens, since parsed objects take far more memory than their JSON.
     private static final JsonFactory LIMITED =
             JsonFactory.builder()
                     .streamReadConstraints(
@@ -45,7 +45,7 @@ public final class JsonCodec {
                     .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                     .disable(DeserializationFeature.ACCEPT_EMPTY_STRING_AS_NULL_OBJECT)
                     .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
-                    // ETags of all members must be alike
+                    // all members must compute the same ETags
                     .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
                     .withCoercionConfig(
                             LogicalType.Textual,
@@ -61,7 +61,7 @@ public final class JsonCodec {
 
     private JsonCodec() {}
 
-    /// Halves of characters cannot be written to a file system, nor to the database.
+    /// Rejects unpaired surrogates, which neither a file system nor the database can store.
     private static final class Texts extends StringDeserializer {
         @Override
         public String deserialize(JsonParser parser, DeserializationContext context) {
@@ -96,14 +96,14 @@ public final class JsonCodec {
         return MAPPER.valueToTree(document);
     }
 
-    /// Reads a document that was sent.
+    /// Parses a request body.
     ///
-    /// @throws ApiException 400 if it is no JSON, or not of this shape
+    /// @throws ApiException 400 if it is not valid JSON of the given type
     public static <T> T read(byte[] body, Class<T> shape) {
         return read(MAPPER.createParser(body), shape);
     }
 
-    /// The same for whoever may not do everything: what has very many parts is refused, too.
+    /// Parses the body of a restricted or untrusted caller, rejecting more than 20,000 tokens.
     static <T> T readOfGuest(byte[] body, Class<T> shape) {
         return read(LIMITED.createParser(ObjectReadContext.empty(), body), shape);
     }
@@ -120,12 +120,14 @@ public final class JsonCodec {
         }
     }
 
-    /// The same for a part of a document.
+    /// Converts a JSON tree to the given type, as strictly as a request body.
+    ///
+    /// @throws ApiException 400 if it does not fit the type
     public static <T> T read(JsonNode part, Class<T> shape) {
         return read(bytes(part), shape);
     }
 
-    /// Never repeats what was sent: it may be a secret.
+    /// Returns an error message that quotes no input values, since they may be secrets.
     private static String complaint(JacksonException problem) {
         return switch (problem) {
             case StreamConstraintsException large ->

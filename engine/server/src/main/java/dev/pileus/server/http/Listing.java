@@ -7,17 +7,19 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Lists, as clients want them: URLs or objects, all or those that a filter chooses (contract 2).
+/// Builds list responses: URLs or objects depending on `?recursion=`, narrowed by `?filter=`
+/// (contract 2).
 public final class Listing {
-    /// For all objects together.
+    /// The time limit for filtering one list.
     private static final Duration LONGEST = Duration.ofSeconds(20);
 
     private Listing() {}
 
-    /// Answers with a list.
+    /// Returns the response for a list that is held in memory.
     ///
-    /// @param url of one of the objects
-    /// @throws dev.pileus.api.ApiException 400 on a filter that makes no sense
+    /// @param url returns the URL of an object
+    /// @throws dev.pileus.api.ApiException 400 if the filter is invalid or takes more than 20
+    ///   seconds
     public static <T> ApiResponse of(Request request, List<T> objects, Function<T, String> url) {
         var chosen = objects.stream().filter(filter(request)).toList();
         return request.wantsObjects()
@@ -25,7 +27,8 @@ public final class Listing {
                 : ApiResponse.of(chosen.stream().map(url).toList());
     }
 
-    /// The same for a list that may be long: it is read while it is written.
+    /// Returns the response for a possibly long list; the stream is consumed as the response is
+    /// written.
     public static <T> ApiResponse flowing(
             Request request, Stream<T> objects, Function<T, String> url) {
         var chosen = objects.filter(filter(request));
@@ -49,7 +52,7 @@ public final class Listing {
             if (System.nanoTime() > end) {
                 throw new ApiException(400, "The filter takes too long: use a simpler one");
             }
-            // a slow one must not keep the processors from other requests
+            // a slow filter must not starve other requests of carrier threads
             Thread.yield();
             return filter.chooses(JsonCodec.tree(object));
         };

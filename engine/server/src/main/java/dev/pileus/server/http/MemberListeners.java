@@ -3,8 +3,8 @@ package dev.pileus.server.http;
 import dev.pileus.domain.config.ListenAddress;
 import dev.pileus.domain.config.Listener;
 
-/// Where this server listens: for clients, and for other members where those are told another
-/// address (`cluster.https_address`). Both serve everything. Thread-safe.
+/// Manages this server's TLS listeners: one for clients, and a second for other members if the
+/// first does not cover `cluster.https_address`. Both serve all routes. Thread-safe.
 public final class MemberListeners implements Listener {
     private final TlsListener clients;
     private final TlsListener members;
@@ -16,11 +16,11 @@ public final class MemberListeners implements Listener {
         this.members = members;
     }
 
-    /// The address for clients.
+    /// Sets the listen address for clients.
     @Override
     public synchronized void moveTo(String address) {
         if (covers(address, memberAddress)) {
-            members.moveTo(""); // first out of the way: it may be the same port
+            members.moveTo(""); // close it first: it may use the same port
         }
         try {
             clients.moveTo(address);
@@ -30,13 +30,13 @@ public final class MemberListeners implements Listener {
         }
     }
 
-    /// The address for members; empty: the same as for clients.
+    /// Sets the listen address for members; if empty, they use the clients' listener.
     public synchronized void moveMembersTo(String address) {
         members.moveTo(needed(clientAddress, address));
         memberAddress = address;
     }
 
-    /// Empty where the clients' listener hears the members as well.
+    /// Returns the address for the members' listener, or empty if the clients' listener covers it.
     private static String needed(String clients, String members) {
         return covers(clients, members) ? "" : members;
     }

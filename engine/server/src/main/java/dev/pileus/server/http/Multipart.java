@@ -13,16 +13,16 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.util.Blocker;
 import org.jspecify.annotations.Nullable;
 
-/// Takes forms apart whose parts are large files: nothing of them stays in memory.
+/// Parses `multipart/form-data` bodies into files, without holding the parts in memory.
 final class Multipart {
     private static final int MOST_PARTS = 8;
     private static final String PART = "part-";
 
     private Multipart() {}
 
-    /// @param type the header `Content-Type`
-    /// @param folder to take the files
-    /// @throws ApiException 400 if it is no such form
+    /// @param type the `Content-Type` header
+    /// @param folder the directory to write the parts to
+    /// @throws ApiException 400 if the body is not a valid form
     static List<UploadedFile> read(Request exchange, @Nullable String type, Path folder) {
         var boundary = type == null ? null : MultiPart.extractBoundary(type);
         if (boundary == null) {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A path whose segments in braces stand for anything.
+/// A URL path whose segments in braces are variables, each matching any non-empty segment.
 public final class PathTemplate {
     private final String text;
     private final List<String> segments;
@@ -23,7 +23,7 @@ public final class PathTemplate {
         return List.of(path.substring(1).split("/", -1));
     }
 
-    /// The values of the segments in braces, when the decoded segments fit.
+    /// Returns the variables' values by name, or empty if the decoded segments do not match.
     Optional<Map<String, String>> match(List<String> path) {
         if (path.size() != segments.size()) {
             return Optional.empty();
@@ -40,7 +40,7 @@ public final class PathTemplate {
         return values.containsValue("") ? Optional.empty() : Optional.of(values);
     }
 
-    /// How many segments stand for anything: the template with fewer is the better match.
+    /// Returns the number of variables; of two matching templates, the one with fewer wins.
     int variables() {
         return Math.toIntExact(segments.stream().filter(PathTemplate::isVariable).count());
     }

@@ -25,27 +25,28 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/// What somebody asks for. Belongs to one thread.
+/// An HTTP request with its authenticated caller. Not thread-safe.
 public final class Request {
-    /// Bytes; more is refused where a document is expected.
+    /// The maximum size of an unrestricted caller's JSON body, in bytes.
     private static final int DOCUMENT_LIMIT = 1 << 20;
 
     private static final int GUESTS_LIMIT = 1 << 19;
 
     private static final int STRANGERS_LIMIT = 1 << 16;
 
-    /// Documents that are still coming in take memory. So many are read at once from strangers, and
-    /// from clients limited to projects.
+    /// Limits the JSON bodies being received at once from untrusted callers, since each takes
+    /// memory. Restricted clients have a separate limit below.
     private static final Semaphore STRANGERS = new Semaphore(256);
 
-    /// Who takes longer to send one loses the connection, and its place.
+    /// Closes an untrusted caller's connection, freeing its permit, if the body takes longer than
+    /// this.
     private static final Executor STRANGERS_TIME =
             CompletableFuture.delayedExecutor(10, TimeUnit.SECONDS);
 
     private static final Semaphore GUESTS = new Semaphore(32);
 
-    /// And so many of one client are in work, since what is made of a document can be many times as
-    /// large. Nobody keeps other strangers from becoming clients.
+    /// Limits the JSON bodies being processed per client, since a parsed body can be many times
+    /// larger. Also keeps one untrusted caller from blocking others that want to become trusted.
     private static final ClientPlaces DOCUMENTS = new ClientPlaces(4);
 
     private final org.eclipse.jetty.server.Request exchange;
@@ -87,7 +88,9 @@ public final class Request {
         return peer.certificate();
     }
 
-    /// What stands in the place of a segment in braces.
+    /// Returns the decoded value of a path variable.
+    ///
+    /// @throws IllegalArgumentException if the route's template has no such variable
     public String parameter(String name) {
         var value = parameters.get(name);
         if (value == null) {
@@ -115,7 +118,7 @@ public final class Request {
         };
     }
 
-    /// The project it is about.
+    /// Returns the `?project=` parameter, or the default project if it is missing.
     public String project() {
         return project(query);
     }
@@ -130,7 +133,7 @@ public final class Request {
         return value.equals("true") || value.equals("1");
     }
 
-    /// The member it is meant for, empty: whoever was asked.
+    /// Returns the member named by `?target=`, or an empty string if there is none.
     public String target() {
         return query("target");
     }
@@ -141,7 +144,7 @@ public final class Request {
         return value == null ? "" : value;
     }
 
-    /// What a header holds that is written like a query, such as `os=debian&release=12`.
+    /// Parses a header whose value has query syntax, such as `os=debian&release=12`.
     public Map<String, List<String>> parameters(String header) {
         return QueryParameters.parse(header(header)).all();
     }
@@ -156,25 +159,26 @@ public final class Request {
         return headers;
     }
 
-    /// The document that was sent.
+    /// Parses the JSON body. May be called repeatedly.
     ///
-    /// @throws ApiException 400 if it is no JSON of this shape, 413 if it is too large
+    /// @throws ApiException 400 if it is not valid JSON of the given type, 413 if it is too large,
+    ///   429 or 503 if too many bodies are in progress
     public <T> T document(Class<T> shape) {
         return caller.isUnrestricted()
                 ? JsonCodec.read(bytes(), shape)
                 : JsonCodec.readOfGuest(bytes(), shape);
     }
 
-    /// Makes of a document what the sender wants it to be. `PUT` replaces it. `PATCH` changes what
-    /// it names, also single entries of maps; what is missing or null stays.
+    /// Returns a function that applies this request to the current document. `PUT` replaces it.
+    /// `PATCH` changes the given fields and map entries, and keeps those that are missing or null.
     ///
     /// @param shape the part of the document that [ApiResponse#editable] was given
-    /// @return refuses with 412 if the sender has seen another version
+    /// @return a function that throws a 412 error if `If-Match` does not match the current ETag
     /// @throws ApiException as [#document]
     public <T> UnaryOperator<T> edit(Class<T> shape) {
         var wanted = document(shape);
         var partial = method().equals("PATCH");
-        // the change may be made when this has been answered
+        // read here, since the function may run after the response has been sent
         var version = header("If-Match");
         return current -> {
             Etag.require(version, current);
@@ -199,7 +203,7 @@ public final class Request {
         return whole;
     }
 
-    /// Read once: a decision that is made again asks for it again.
+    /// Returns the body, cached because a retried change parses it again.
     private byte[] bytes() {
         if (bytes == null) {
             bytes = read();
@@ -224,7 +228,7 @@ public final class Request {
         }
     }
 
-    /// The route has done its work.
+    /// Releases the caller's permit for a JSON body, once the route has returned.
     void end() {
         if (place != null) {
             DOCUMENTS.release(caller, place);
@@ -259,27 +263,27 @@ public final class Request {
         }
     }
 
-    /// The body as it comes, without limit.
+    /// Returns the raw body, without a size limit.
     public InputStream body() {
         return org.eclipse.jetty.server.Request.asInputStream(exchange);
     }
 
-    /// The parts of a form, each in a file of its own.
+    /// Writes each part of a multipart form to its own file.
     ///
-    /// @param folder to take the files
-    /// @throws ApiException 400 if it is no `multipart/form-data`, or ends early
+    /// @param folder the directory for the files
+    /// @throws ApiException 400 if the body is not `multipart/form-data`, or is truncated
     public List<UploadedFile> files(Path folder) {
         return Multipart.read(exchange, header("Content-Type"), folder);
     }
 
-    /// Refuses with 412 if the sender has seen another version.
+    /// Throws a 412 error if the `If-Match` header is present and does not match the current ETag.
     ///
     /// @param writable the same part of the document that [ApiResponse#editable] was given
     public void requireVersion(Object writable) {
         Etag.require(header("If-Match"), writable);
     }
 
-    /// The parameters behind the question mark, decoded.
+    /// The decoded parameters of a query string.
     static final class QueryParameters {
         private final Map<String, List<String>> values = new LinkedHashMap<>();
 
@@ -322,9 +326,9 @@ public final class Request {
         }
     }
 
-    /// A part of a form that somebody has sent (`multipart/form-data`), as a file.
+    /// A part of a `multipart/form-data` request, stored in a file.
     ///
     /// @param part the part's name
-    /// @param filename as the sender calls it, empty when he does not say
+    /// @param filename the file name given by the client, or empty if none
     public record UploadedFile(String part, String filename, Path path) {}
 }

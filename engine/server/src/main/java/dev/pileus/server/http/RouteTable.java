@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Every path that is served. Immutable.
+/// Maps HTTP methods and path templates to routes. Immutable.
 public final class RouteTable {
     private record Path(PathTemplate template, Map<String, Route> methods) {}
 
@@ -16,7 +16,7 @@ public final class RouteTable {
         this.paths = List.copyOf(paths);
     }
 
-    /// What is known about a method and a path.
+    /// The result of looking up a method and a path.
     sealed interface Match {
         record Found(Route route, Map<String, String> parameters) implements Match {}
 
@@ -25,6 +25,9 @@ public final class RouteTable {
         record NoSuchPath() implements Match {}
     }
 
+    /// Builds the table from the routes of all features.
+    ///
+    /// @throws IllegalArgumentException if a method and path are registered twice
     public static RouteTable of(List<Routes> features) {
         var builder = new Builder();
         features.forEach(feature -> feature.addTo(builder));
@@ -114,7 +117,8 @@ public final class RouteTable {
     public interface RouteHandler {
         /// Answers one request.
         ///
-        /// @throws dev.pileus.api.ApiException to refuse, with status and text
+        /// @throws dev.pileus.api.ApiException to send an error response with its status and
+        ///   message
         ApiResponse handle(Request request);
     }
 }

@@ -1,6 +1,6 @@
 package dev.pileus.server.http;
 
-/// The paths of one feature.
+/// Registers the routes of one feature.
 @FunctionalInterface
 public interface Routes {
     void addTo(RouteTable.Builder table);

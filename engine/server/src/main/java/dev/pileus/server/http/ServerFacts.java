@@ -2,11 +2,11 @@ package dev.pileus.server.http;
 
 import java.util.List;
 
-/// What does not change while the daemon runs.
+/// The facts about this server and its host that do not change while the daemon runs.
 ///
-/// @param version of this program
-/// @param hostName what a standalone server is called
-/// @param architectures the kernel's own first
+/// @param version the engine's version
+/// @param hostName also the name of a standalone server
+/// @param architectures the supported architectures, the kernel's native one first
 public record ServerFacts(
         String version,
         String hostName,

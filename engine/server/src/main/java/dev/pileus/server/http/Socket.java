@@ -16,7 +16,7 @@ public interface Socket {
     /// @throws InterruptedException when the other side is gone
     void sendBinary(ByteBuffer bytes) throws InterruptedException;
 
-    /// Asks the other side whether it is still there; its answer is nobody's business.
+    /// Sends a keepalive ping, without waiting for the pong.
     void ping() throws InterruptedException;
 
     /// The next message, absent when none came in time or the other side has closed.
@@ -24,23 +24,24 @@ public interface Socket {
 
     boolean isOpen();
 
-    /// Calls once, at once if it has happened already.
+    /// Registers an action that runs once when the socket closes, or at once if it is already
+    /// closed.
     void onClose(Runnable action);
 
-    /// Talks over a websocket, on a virtual thread of its own; when it returns the socket is
-    /// closed.
+    /// Handles a websocket on its own virtual thread; the socket is closed when the handler
+    /// returns.
     @FunctionalInterface
     interface SocketHandler {
-        /// Has the whole conversation.
+        /// Exchanges messages for the lifetime of the socket.
         ///
         /// @throws InterruptedException when the other side is gone, or the server stops
         void talk(Socket socket) throws InterruptedException;
 
-        /// There will be no conversation: the client did not ask for a websocket as it has to.
+        /// Called instead if the upgrade fails, as when the client's handshake is invalid.
         default void cancel() {}
     }
 
-    /// What came through a websocket.
+    /// A message received through a websocket.
     sealed interface SocketMessage {
         record Text(String text) implements SocketMessage {}
 

@@ -6,7 +6,8 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
 
-/// A websocket as operations talk by it: bytes in binary frames, the end as an empty text.
+/// Adapts a websocket to an [OperationChannel]: data is sent in binary frames, and end of stream as
+/// an empty text frame.
 public record SocketLine(Socket socket) implements OperationChannel {
     @Override
     public void send(ByteBuffer bytes) throws InterruptedException {

@@ -25,7 +25,7 @@ final class Sockets {
 
     static Sockets of(Server server, Executor threads) {
         var container = ServerWebSocketContainer.ensure(server);
-        // our own pings notice who is gone
+        // no idle timeout: our own pings detect dead peers
         container.setIdleTimeout(Duration.ZERO);
         container.setMaxBinaryMessageSize(LARGEST_MESSAGE);
         container.setMaxTextMessageSize(LARGEST_MESSAGE);

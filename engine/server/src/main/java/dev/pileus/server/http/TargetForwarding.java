@@ -13,7 +13,7 @@ public final class TargetForwarding {
         this.forwarder = forwarder;
     }
 
-    /// Serves what is meant for this member itself, forwards the rest.
+    /// Wraps a handler so that requests whose `?target=` names another member are forwarded to it.
     public RouteHandler byTarget(RouteHandler local) {
         return request ->
                 isMeantForUs(request.target())
@@ -21,7 +21,8 @@ public final class TargetForwarding {
                         : forwarder.forward(request, request.target());
     }
 
-    /// The same where the path names the member, as `{name}`.
+    /// Wraps a handler so that requests whose `{name}` segment names another member are forwarded
+    /// to it.
     public RouteHandler byName(RouteHandler local) {
         return request -> {
             var member = request.parameter("name");
@@ -32,7 +33,7 @@ public final class TargetForwarding {
     }
 
     private boolean isMeantForUs(String target) {
-        // a server on its own is called `none`, also by clients that repeat what it has told
+        // a standalone server is named `none`, which clients may send back as the target
         return target.isEmpty() || target.equals(here.name());
     }
 }

@@ -8,8 +8,9 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 
-/// The server's side of TLS: version 1.3 only, clients may show a certificate, any certificate. The
-/// certificate that it shows itself can be exchanged while connections are open.
+/// The server's TLS configuration: TLS 1.3 only, with an optional client certificate that the
+/// handshake accepts from any issuer. The server certificate can be replaced while connections are
+/// open.
 public final class TlsContext {
     private final SslContextFactory.Server factory = new SslContextFactory.Server();
     private volatile ClientIdentity identity;
@@ -23,19 +24,19 @@ public final class TlsContext {
         factory.setSslContext(context);
         factory.setIncludeCipherSuites(serverCipherSuites(context));
         try {
-            // a running one belongs to no listener: it does not end with the first that stops
+            // once started, it is not managed by a listener and so does not stop with one
             factory.start();
         } catch (Exception e) {
             throw new IllegalStateException("Jetty does not take the certificate", e);
         }
     }
 
-    /// What is shown to clients.
+    /// Returns the key and certificate that the server presents.
     public ClientIdentity identity() {
         return identity;
     }
 
-    /// Shows another certificate to whoever connects from now on.
+    /// Replaces the server certificate for new connections.
     public void show(ClientIdentity next) {
         identity = next;
         try {

@@ -14,7 +14,7 @@ import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.server.SslConnectionFactory;
 import org.jspecify.annotations.Nullable;
 
-/// Listens on the network, where the configuration says, and moves when it says so. Thread-safe.
+/// A TLS listener that rebinds when its configured address changes. Thread-safe.
 public final class TlsListener implements Listener {
     private static final int HIGHEST_PORT = 65_535;
 
@@ -28,7 +28,7 @@ public final class TlsListener implements Listener {
         this(server, tls, ConnectionLimits.Numbers.USUAL);
     }
 
-    /// @param most connections
+    /// @param most the connection limits
     TlsListener(HttpServer server, TlsContext tls, ConnectionLimits.Numbers most) {
         this.server = server;
         this.tls = tls;
@@ -48,22 +48,22 @@ public final class TlsListener implements Listener {
         try {
             replace(place);
         } catch (IOException e) {
-            // Jetty's own words only name the address again
+            // Jetty's own message only repeats the address
             var cause = e.getCause() instanceof BindException bind ? bind : e;
             throw refusal(next, String.valueOf(cause.getMessage()));
         }
         address = next;
     }
 
-    /// Where it listens, `host:port`; several for a wildcard, none while it does not listen.
+    /// Returns the `host:port` addresses listened on: several for a wildcard, none while stopped.
     public synchronized List<String> addresses() {
         return connector == null
                 ? List.of()
                 : HostAddresses.reachable(address, connector.getLocalPort());
     }
 
-    /// The new one first; where both cannot be at once, the old one comes back if the new one
-    /// fails.
+    /// Binds the new address before closing the old one. If they conflict on the same port, closes
+    /// the old one first and restores it if binding fails.
     private void replace(InetSocketAddress place) throws IOException {
         var old = connector;
         try {
@@ -112,9 +112,9 @@ public final class TlsListener implements Listener {
         address = "";
     }
 
-    /// Afterwards its port is free for others.
+    /// Stops a connector and waits for its port to be released.
     ///
-    /// @return where it was
+    /// @return the address that it was bound to
     private InetSocketAddress end(ServerConnector old) {
         var place = new InetSocketAddress(old.getHost(), old.getLocalPort());
         server.remove(old);
@@ -150,15 +150,16 @@ public final class TlsListener implements Listener {
                         .formatted(address, why));
     }
 
-    /// The system frees a port not with its listener's end, but when the thread that waited there
-    /// for connections has noticed it.
+    /// Waits for a closed listener's port, which the kernel releases only when the thread blocked
+    /// in accept has woken up.
     private static final class FreedPort {
         private static final Duration LONGEST = Duration.ofSeconds(2);
         private static final Duration RETRY_DELAY = Duration.ofMillis(2);
 
         private FreedPort() {}
 
-        /// Waits until somebody can listen there; in vain where somebody else does already.
+        /// Waits until the address can be bound; gives up after 2 seconds, as another process may
+        /// hold it.
         static void await(InetSocketAddress place) {
             var deadline = System.nanoTime() + LONGEST.toNanos();
             while (!isFree(place) && System.nanoTime() < deadline) {
@@ -171,7 +172,7 @@ public final class TlsListener implements Listener {
         private static boolean isFree(InetSocketAddress place) {
             try (var probe = new ServerSocket()) {
                 probe.setReuseAddress(
-                        true); // as the listener: ended connections are in nobody's way
+                        true); // like the listener, ignore connections in TIME_WAIT
                 probe.bind(place);
                 return true;
             } catch (IOException taken) {

@@ -5,20 +5,20 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
 
-/// A connection that speaks another protocol than HTTP from now on. Reads and writes block, and end
-/// when either side closes.
+/// A connection upgraded from HTTP to another protocol. Reads and writes block, and end when either
+/// side closes.
 public interface Tunnel extends Closeable {
     InputStream in();
 
     OutputStream out();
 
-    /// Lets it be silent for so long before it is closed.
+    /// Sets the idle timeout, after which the tunnel is closed.
     void allowSilence(Duration timeout);
 
     @Override
     void close();
 
-    /// Takes a connection over, on a virtual thread of its own; it is closed by whoever took it.
+    /// Handles a tunnel on its own virtual thread, and is responsible for closing it.
     @FunctionalInterface
     interface TunnelHandler {
         void take(Tunnel tunnel);

@@ -11,14 +11,16 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
 import org.eclipse.jetty.unixdomain.server.UnixDomainServerConnector;
 
-/// The socket that gives full trust: whoever may open the file may do everything.
+/// Listens on the Unix socket. Any process with permission to open it has unrestricted access.
 public final class UnixListener {
     private UnixListener() {}
 
-    /// Replaces the socket that an earlier daemon left.
+    /// Starts listening, replacing the socket file of an earlier daemon.
     ///
-    /// @param group who may use it beside the owner; empty: the owner's group
-    /// @throws IOException if the path is too long, or the directory not ours, or the group unknown
+    /// @param group the group that may use the socket besides the owner; empty for the owner's
+    ///   group
+    /// @throws IOException if the path is too long, the directory not writable, or the group
+    ///   unknown
     public static void open(HttpServer server, Path socket, String group) throws IOException {
         Files.deleteIfExists(socket);
         var connector = new UnixDomainServerConnector(server.jetty(), HttpServer.http());

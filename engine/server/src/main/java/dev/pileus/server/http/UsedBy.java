@@ -4,13 +4,13 @@ import java.net.URI;
 import java.util.Arrays;
 import java.util.List;
 
-/// What somebody is told of who uses a thing that several projects share: only what he may see.
+/// Filters the `used_by` list of a resource that several projects share to what the caller may see.
 public final class UsedBy {
     private static final String PROJECT = "project=";
 
     private UsedBy() {}
 
-    /// Those of the URLs that belong to projects of the caller.
+    /// Returns the URLs that belong to projects that the caller may access.
     public static List<String> shown(Request request, List<String> urls) {
         return request.caller().isUnrestricted()
                 ? urls

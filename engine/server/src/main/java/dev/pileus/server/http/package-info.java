@@ -1,5 +1,5 @@
-/// HTTP: listeners, routes, who asks, the envelope, and how refusals are answered. Routes see
-/// neither Jetty nor sockets.
+/// The HTTP layer: listeners, routing, authentication, the response envelope and error responses.
+/// Routes see neither Jetty nor sockets.
 @NullMarked
 package dev.pileus.server.http;
 

@@ -5,7 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/// What clients may rely on: the names in `api-extensions.txt`, each of which works.
+/// The API extensions that this server implements and advertises, listed in `api-extensions.txt`.
 public final class ApiExtensions {
     private ApiExtensions() {}
 

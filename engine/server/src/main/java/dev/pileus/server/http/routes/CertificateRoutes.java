@@ -13,7 +13,8 @@ import dev.pileus.server.http.Request;
 import dev.pileus.server.http.RouteTable;
 import dev.pileus.server.http.Routes;
 
-/// `/1.0/certificates`: the trust store, and the way into it for strangers.
+/// `/1.0/certificates`: the trust store, including the `POST` by which untrusted clients add
+/// themselves.
 public final class CertificateRoutes implements Routes {
     private static final String CERTIFICATES = "/1.0/certificates";
     private static final String CERTIFICATE = CERTIFICATES + "/{fingerprint}";

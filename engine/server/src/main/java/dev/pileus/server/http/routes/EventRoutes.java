@@ -29,17 +29,17 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/// `/1.0/events`: a stream of what happens, in this whole cluster.
+/// `/1.0/events`: streams the events of the whole cluster over a websocket.
 public final class EventRoutes implements Routes {
-    /// How often a client that is limited to projects can listen at a time. Each event is looked at
-    /// for everybody who listens.
+    /// The maximum number of event listeners per restricted client, since every event is tested
+    /// against every listener.
     static final int MOST = 64;
 
     private final EventHub events;
     private final Predicate<Caller> trusted;
     private final ClientPlaces places = new ClientPlaces(MOST);
 
-    /// @param trusted whether somebody may still do what he might when he was let in
+    /// @param trusted tests whether a caller still has the trust that it had when it connected
     public EventRoutes(EventHub events, Predicate<Caller> trusted) {
         this.events = events;
         this.trusted = trusted;
@@ -69,8 +69,8 @@ public final class EventRoutes implements Routes {
                         place));
     }
 
-    /// Members tell each other only of what happened where they are; a hub tells also what others
-    /// have told it, but nobody what he has told himself.
+    /// Returns the filter by origin. Clients get all events. A member gets only this member's
+    /// events or, if this is its event hub, all except its own.
     private static BiPredicate<Event, Boolean> audience(Request request, Trust trust) {
         if (!(trust instanceof Trust.Member(var name))) {
             return (event, local) -> true;
@@ -87,12 +87,12 @@ public final class EventRoutes implements Routes {
         return Set.of(request.project());
     }
 
-    /// Sends events through a websocket until the other side closes it. Whoever reads too slowly is
-    /// cut off rather than served with gaps: clients connect again and look at everything anew.
+    /// Sends events through a websocket until the client closes it. A client that reads too slowly
+    /// is disconnected rather than served with gaps; it then reconnects and reloads its state.
     static final class EventSocket implements SocketHandler {
         private static final int BACKLOG = 4096;
 
-        /// Characters.
+        /// The maximum total length of the strings in queued events, in characters.
         private static final long LARGEST_BACKLOG = 4L << 20;
 
         private static final int SECONDS_BETWEEN_PINGS = 10;
@@ -104,15 +104,16 @@ public final class EventRoutes implements Routes {
         private final BooleanSupplier trusted;
         private final Semaphore places;
 
-        /// Listens from now on, before the client knows that it is heard: what it does next is not
-        /// missed. Whoever never comes to read is forgotten when the backlog is full.
+        /// Subscribes before the handshake completes, so that the client misses no event caused by
+        /// its next request. If the socket never opens, the subscription ends when the backlog is
+        /// full.
         ///
-        /// @param trusted is asked before each event is sent: certificates are revoked while
-        ///   clients listen. Never while it happens: this may ask the database, which tells events
-        ///   itself.
-        /// @param wanted is asked for each event, and whether it happened on this member
-        /// @param places of the client; one is taken during the conversation, which ends at once
-        ///   where none is left
+        /// @param trusted checked before each send, since certificates can be revoked meanwhile;
+        ///   not checked during publishing, as it may query the database, which publishes events
+        ///   itself
+        /// @param wanted tests each event, given whether it originated on this member
+        /// @param places the client's permits; one is held while the socket is open, and the socket
+        ///   closes at once if none is free
         EventSocket(
                 EventHub events,
                 BooleanSupplier trusted,

@@ -14,8 +14,8 @@ import dev.pileus.server.http.Routes;
 import java.nio.file.Files;
 import java.util.Map;
 
-/// `/1.0/instances/NAME/exec` and `/console`: clients talk to them by the websockets of the
-/// operations that are begun here.
+/// `/1.0/instances/NAME/exec` and `/console`: start operations whose websockets carry the input and
+/// output.
 public final class ExecRoutes implements Routes {
     private static final String INSTANCE = "/1.0/instances/{name}";
     private static final String CONSOLE = INSTANCE + "/console";

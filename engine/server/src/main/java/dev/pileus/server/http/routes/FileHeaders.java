@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
-/// What headers say of files, in both families' names.
+/// Reads and writes file metadata headers, with both the `X-Incus-` and the `X-LXD-` prefix.
 final class FileHeaders {
     private static final List<String> FAMILIES = List.of("X-Incus-", "X-LXD-");
 
@@ -28,9 +28,9 @@ final class FileHeaders {
 
     private FileHeaders() {}
 
-    /// What a client wants to be there.
+    /// The file type, write mode and attributes of a push request.
     ///
-    /// @param append whether the content goes to the end of what is there
+    /// @param append whether to append to an existing file
     record Wanted(FileKind kind, boolean append, FileChange change) {}
 
     static Map<String, String> of(FileEntry entry) {
@@ -45,9 +45,9 @@ final class FileHeaders {
         return headers;
     }
 
-    /// Reads what is wanted.
+    /// Parses the headers of a push request.
     ///
-    /// @throws ApiException 400
+    /// @throws ApiException 400 if a header has an invalid value
     static Wanted read(Request request) {
         var change =
                 new FileChange(
@@ -95,7 +95,7 @@ final class FileHeaders {
                 return OptionalLong.of(id);
             }
         } catch (NumberFormatException e) {
-            // said below
+            // reported below
         }
         throw new ApiException(400, "Bad file %s: %s".formatted(name, text));
     }
@@ -110,7 +110,7 @@ final class FileHeaders {
                 return OptionalInt.of(mode);
             }
         } catch (NumberFormatException e) {
-            // said below
+            // reported below
         }
         throw new ApiException(400, "Bad file mode: " + text);
     }

@@ -35,7 +35,8 @@ public final class FileRoutes implements Routes {
     private static final int PIECE = 1 << 18;
     private static final int USUAL_DIRECTORY = 0755;
 
-    /// Somebody may keep files mounted, or an editor open, without a word.
+    /// The idle timeout of SFTP sessions; long, since a mount or an open editor may cause no
+    /// traffic.
     private static final Duration IDLE_TIMEOUT = Duration.ofHours(8);
 
     private final ClientPlaces sessions = new ClientPlaces(64);
@@ -78,7 +79,8 @@ public final class FileRoutes implements Routes {
                 200, headers(path, entry, bytes.length), output -> output.write(bytes));
     }
 
-    /// Files of the kernel's own have no length before they are read.
+    /// Streams a file. Omits the length for size 0, which kernel files such as those in `/proc`
+    /// report despite having content.
     private static ApiResponse content(String path, FileTree tree) {
         try (var file = tree.open(path, FileOpenMode.READ)) {
             var entry = file.entry();
@@ -155,7 +157,7 @@ public final class FileRoutes implements Routes {
         }
     }
 
-    /// One that is there stays as it is.
+    /// Creates a directory; an existing one is left unchanged.
     private static void makeDirectory(FileTree tree, String path, FileChange change) {
         try {
             tree.makeDirectory(path, USUAL_DIRECTORY);
@@ -196,7 +198,7 @@ public final class FileRoutes implements Routes {
         if (!request.header("Upgrade").equalsIgnoreCase(SFTP)) {
             throw new ApiException(400, "Missing or invalid upgrade header");
         }
-        // what is wrong is said before the connection changes hands
+        // fail before the upgrade, while an HTTP error can still be sent
         files.open(guest).close();
         var place = sessions.of(request.caller());
         return new ApiResponse.Upgrade(
@@ -225,7 +227,7 @@ public final class FileRoutes implements Routes {
         return path;
     }
 
-    /// Problems as refusals.
+    /// Wraps a handler to map each [FileProblem] to an HTTP error.
     private static BiFunction<Request, HostedInstance, ApiResponse> told(
             BiFunction<Request, HostedInstance, ApiResponse> work) {
         return (request, guest) -> {

@@ -9,7 +9,7 @@ import dev.pileus.server.http.RouteTable.RouteHandler;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/// Serves requests that reach into an instance where it lives.
+/// Routes exec, console, file and log requests to the member that hosts the instance.
 public final class GuestForwarding {
     private final InstanceForwarding homes;
     private final Function<StoredInstance, HostedInstance> guests;
@@ -20,10 +20,10 @@ public final class GuestForwarding {
         this.guests = guests;
     }
 
-    /// For paths with `{name}` in a project; 404 where there is no such instance, 400 for one that
-    /// is still being made.
+    /// Wraps a handler for paths with the instance's `{name}`. Responds with 404 if there is no
+    /// such instance, and 400 if it is still being created.
     ///
-    /// @param local what to do where it lives
+    /// @param local the handler to run on the hosting member
     RouteHandler atHome(BiFunction<Request, HostedInstance, ApiResponse> local) {
         return homes.atHome((request, instance) -> {
             if (!instance.whole()) {

@@ -12,11 +12,11 @@ import java.time.format.DateTimeFormatter;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// Files as answers.
+/// Builds responses that download a file.
 final class HostFile {
     private HostFile() {}
 
-    /// A file of this host, as long as it is now: logs go on growing.
+    /// Streams a host file up to its current length, since logs keep growing.
     static ApiResponse answer(Path file) {
         try {
             var length = Files.size(file);
@@ -38,7 +38,7 @@ final class HostFile {
         }
     }
 
-    /// What says what is sent.
+    /// Returns the content headers of a download.
     static Map<String, String> headers(String name, long length, java.time.Instant modified) {
         var headers = new LinkedHashMap<String, String>();
         headers.put("Content-Type", "application/octet-stream");
@@ -50,7 +50,7 @@ final class HostFile {
         return headers;
     }
 
-    /// A name that cannot be mistaken for anything else in a header.
+    /// Makes a file name safe for a header: quotes it if needed and replaces unsafe characters.
     private static String quoted(String name) {
         return name.matches("[A-Za-z0-9._-]+")
                 ? name

@@ -14,7 +14,7 @@ import dev.pileus.server.http.RouteTable;
 import dev.pileus.server.http.Routes;
 import java.util.List;
 
-/// `/1.0/images/aliases`. Strangers see the names of public images.
+/// `/1.0/images/aliases`. Untrusted clients see the aliases of public images.
 public final class ImageAliasRoutes implements Routes {
     private static final String ALIASES = ImageRoutes.IMAGES + "/aliases";
     private static final String ALIAS = ALIASES + "/{name}";
@@ -44,7 +44,7 @@ public final class ImageAliasRoutes implements Routes {
         return Listing.of(request, seen, alias -> url(request, alias.name()));
     }
 
-    /// Strangers are not told which projects there are.
+    /// Treats an unknown project as empty for untrusted clients, so as not to reveal which exist.
     private boolean isHidden(Request request) {
         return !request.caller().isTrusted() && !images.isProject(request.project());
     }
@@ -96,7 +96,8 @@ public final class ImageAliasRoutes implements Routes {
                 || images.get(request.project(), alias.target()).isPublic();
     }
 
-    /// A project without images of its own shows the default project's, and cannot change them.
+    /// Requires access to the project that owns the images: a project without its own shows the
+    /// default project's, which its restricted clients must not change.
     private void demandOwn(Request request) {
         if (!request.caller().mayUse(images.owner(request.project()))) {
             throw new ApiException(403, "not authorized");

@@ -24,7 +24,7 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 
-/// `/1.0/images`. Strangers see public images, and those whose secret they know.
+/// `/1.0/images`. Untrusted clients see public images, and those whose secret they present.
 public final class ImageRoutes implements Routes {
     static final String IMAGES = "/1.0/images";
     private static final String IMAGE = IMAGES + "/{fingerprint}";
@@ -66,7 +66,7 @@ public final class ImageRoutes implements Routes {
         return Listing.of(request, seen, ImageRoutes::url);
     }
 
-    /// Strangers are not told which projects there are.
+    /// Treats an unknown project as empty for untrusted clients, so as not to reveal which exist.
     private List<Image> in(Request request) {
         return request.caller().isTrusted() || images.isProject(request.project())
                 ? images.list(request.project())
@@ -120,7 +120,7 @@ public final class ImageRoutes implements Routes {
         return ApiResponse.accepted(updates.refresh(image.project(), image.fingerprint()));
     }
 
-    /// What the caller may not see looks as if it were not there.
+    /// Returns the requested image; 404 both if it is missing and if the caller may not see it.
     private Image visible(Request request) {
         if (!request.caller().isTrusted() && !images.isProject(request.project())) {
             throw unknown(request);
@@ -141,7 +141,8 @@ public final class ImageRoutes implements Routes {
                 404, "Image \"%s\" not found".formatted(request.parameter("fingerprint")));
     }
 
-    /// A project without images of its own shows the default project's, and cannot change them.
+    /// Requires access to the project that owns the images: a project without its own shows the
+    /// default project's, which its restricted clients must not change.
     private void demandOwn(Request request) {
         if (!request.caller().mayUse(images.owner(request.project()))) {
             throw new ApiException(403, "not authorized");
@@ -152,7 +153,8 @@ public final class ImageRoutes implements Routes {
         return Urls.in(image.project(), "images", image.fingerprint());
     }
 
-    /// The files of an image on their way to a client: one as it is, two as a form.
+    /// Builds the export response: a unified image as a plain file, a split image as a multipart
+    /// form.
     private static final class ImageDownload {
         private static final String FILE = "application/octet-stream";
 
@@ -176,7 +178,7 @@ public final class ImageRoutes implements Routes {
         }
 
         private static ApiResponse split(List<ImageFile> files) {
-            // a fingerprint is in no other file of the same image
+            // a safe boundary: an image's files cannot contain the image's own fingerprint
             var boundary = "image-" + files.getFirst().path().getFileName();
             return new ApiResponse.Stream(
                     200,
@@ -204,7 +206,7 @@ public final class ImageRoutes implements Routes {
         }
     }
 
-    /// `POST /1.0/images` of an instance: done where the instance lives.
+    /// Handles `POST /1.0/images` with an instance as the source, on the member that hosts it.
     public static final class PublishedInstances {
         private final ImagePublishing publishing;
         private final Forwarder forwarder;
@@ -214,7 +216,8 @@ public final class ImageRoutes implements Routes {
             this.forwarder = forwarder;
         }
 
-        /// Publishes it here, or has its member do it.
+        /// Starts publishing the instance locally, or sends the request to the member that hosts
+        /// it.
         public ApiResponse publish(Request request, NewImage wanted) {
             var instance = publishing.source(request.project(), wanted);
             if (publishing.isHere(instance)) {

@@ -18,8 +18,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.BiFunction;
 
-/// `POST /1.0/images`: a file, two files in a form, or a document that names a source. What headers
-/// say of a file is written as `X-Incus-…` or `X-LXD-…`.
+/// `POST /1.0/images`: accepts a unified image file, a split image as a multipart form, or a JSON
+/// document that names a source. An upload's metadata comes in `X-Incus-…` or `X-LXD-…` headers.
 public final class ImageUploads {
     private static final String FORM = "multipart/form-data";
     private static final String FILE = "application/octet-stream";
@@ -27,9 +27,9 @@ public final class ImageUploads {
     private final ImageImportService intake;
     private final Map<String, BiFunction<Request, NewImage, ApiResponse>> sources;
 
-    /// Takes files, and what the sources know how to fetch.
+    /// Creates the handler.
     ///
-    /// @param sources by the type of a source, such as `instance`
+    /// @param sources the handlers of JSON requests by source type, such as `instance`
     public ImageUploads(
             ImageImportService intake,
             Map<String, BiFunction<Request, NewImage, ApiResponse>> sources) {
@@ -75,7 +75,8 @@ public final class ImageUploads {
         }
     }
 
-    /// The parts stand in this order: the fingerprint is made of them.
+    /// Stores the parts of a split image. Metadata must come first, since the fingerprint hashes
+    /// them in that order.
     private static ImageUpload split(ImageUpload upload, List<UploadedFile> files)
             throws IOException {
         if (files.size() != 2 || !files.getFirst().part().equals("metadata")) {
@@ -108,7 +109,7 @@ public final class ImageUploads {
                 profiles(request));
     }
 
-    /// `alias=NAME`, or a name alone.
+    /// Parses the aliases header, whose entries are `alias=NAME` or bare names.
     private static List<Image.Alias> aliases(Request request) {
         var parameters = parameters(request, "aliases");
         var names =

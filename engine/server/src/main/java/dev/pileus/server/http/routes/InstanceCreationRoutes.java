@@ -15,7 +15,8 @@ import dev.pileus.server.http.Routes;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
-/// `POST /1.0/instances`: any member decides where a new instance lives, that one makes it.
+/// `POST /1.0/instances`: the member that receives the request places the instance, and the chosen
+/// member creates it.
 public final class InstanceCreationRoutes implements Routes {
     private static final String BUILD = "/internal/instances/{name}/build";
 
@@ -62,7 +63,8 @@ public final class InstanceCreationRoutes implements Routes {
         return commission(request, placed, wanted);
     }
 
-    /// What its member will not make is given up.
+    /// Asks the chosen member to create the instance, and deletes the database record if that
+    /// fails.
     private ApiResponse commission(Request request, PlacedInstance placed, NewInstance wanted) {
         var instance = placed.instance();
         try {

@@ -8,7 +8,7 @@ import dev.pileus.server.http.Request;
 import dev.pileus.server.http.RouteTable.RouteHandler;
 import java.util.function.BiFunction;
 
-/// Serves requests about an instance where it lives: here, or by asking that member.
+/// Routes requests about an instance to the member that hosts it.
 public final class InstanceForwarding {
     private final InstancesService instances;
     private final Forwarder forwarder;
@@ -18,9 +18,10 @@ public final class InstanceForwarding {
         this.forwarder = forwarder;
     }
 
-    /// For paths with `{name}` in a project; 404 where there is no such instance.
+    /// Wraps a handler for paths with the instance's `{name}`. Responds with 404 if the request's
+    /// project has no such instance.
     ///
-    /// @param local what to do where it lives
+    /// @param local the handler to run on the hosting member
     public RouteHandler atHome(BiFunction<Request, StoredInstance, ApiResponse> local) {
         return request -> {
             var instance = instances.find(request.project(), request.parameter("name"));

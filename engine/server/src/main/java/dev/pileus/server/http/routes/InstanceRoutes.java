@@ -19,7 +19,7 @@ import dev.pileus.server.http.Request;
 import dev.pileus.server.http.RouteTable;
 import dev.pileus.server.http.Routes;
 
-/// `/1.0/instances`: what there is, and what happens to it where it lives.
+/// `/1.0/instances`: lists instances, and reads or changes one on the member that hosts it.
 public final class InstanceRoutes implements Routes {
     static final String INSTANCES = "/1.0/instances";
     static final String INSTANCE = INSTANCES + "/{name}";
@@ -85,7 +85,7 @@ public final class InstanceRoutes implements Routes {
     private ApiResponse replace(Request request, StoredInstance instance) {
         var restore = request.document(InstanceUpdate.class).restore();
         if (!restore.isEmpty()) {
-            // stock clients name the instance, too
+            // stock clients send INSTANCE/SNAPSHOT
             var snapshot = restore.substring(restore.indexOf('/') + 1);
             return ApiResponse.accepted(snapshots.restoring(instance, snapshot));
         }

@@ -5,7 +5,8 @@ import dev.pileus.server.http.ApiResponse;
 import dev.pileus.server.http.RouteTable;
 import dev.pileus.server.http.Routes;
 
-/// What the admin tools of this host ask for, the stock ones too: `waitready` and `shutdown`.
+/// `/internal/ready` and `/internal/shutdown`, used by the `waitready` and `shutdown` commands of
+/// our admin tool and the stock ones.
 public final class InternalRoutes implements Routes {
     private final Runnable shutdown;
 
@@ -18,7 +19,7 @@ public final class InternalRoutes implements Routes {
 
     @Override
     public void addTo(RouteTable.Builder table) {
-        // whoever gets an answer at all gets it from a daemon that has started
+        // no check needed: a daemon that responds at all has started
         table.get("/internal/ready", Access.TRUSTED, request -> ApiResponse.done())
                 .put(
                         "/internal/shutdown",

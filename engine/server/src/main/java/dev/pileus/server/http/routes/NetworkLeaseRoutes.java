@@ -11,8 +11,8 @@ import dev.pileus.server.http.Routes;
 import java.util.ArrayList;
 import java.util.Comparator;
 
-/// `/1.0/networks/NAME/leases`: the addresses that all members have given out; clients that are
-/// limited to projects see those of the project's instances.
+/// `/1.0/networks/NAME/leases`: the DHCP leases of all members. Restricted clients see only those
+/// of the project's instances.
 public final class NetworkLeaseRoutes implements Routes {
     private final NetworkHost networks;
     private final InstancesService instances;

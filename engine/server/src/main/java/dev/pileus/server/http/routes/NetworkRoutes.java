@@ -15,8 +15,8 @@ import dev.pileus.server.http.Routes;
 import dev.pileus.server.http.TargetForwarding;
 import dev.pileus.server.http.UsedBy;
 
-/// `/1.0/networks`. What a target has is in the database: only what its interface does must be
-/// asked there.
+/// `/1.0/networks`. Member-specific configuration is in the database, so only requests for the
+/// interface's state are forwarded to the `?target=` member.
 public final class NetworkRoutes implements Routes {
     private static final String NETWORKS = "/1.0/networks";
     private static final String NETWORK = NETWORKS + "/{name}";
@@ -97,7 +97,7 @@ public final class NetworkRoutes implements Routes {
         return ApiResponse.done();
     }
 
-    /// Interfaces of the host itself are not for those who are limited to projects.
+    /// Returns the network's state; unmanaged host interfaces are hidden from restricted clients.
     private ApiResponse state(Request request) {
         var name = request.parameter("name");
         if (!request.caller().isUnrestricted()
@@ -107,7 +107,6 @@ public final class NetworkRoutes implements Routes {
         return ApiResponse.of(networks.state(name));
     }
 
-    /// Networks serve no addresses to anybody yet.
     private static String url(Request request, String name) {
         return Urls.in(request.project(), "networks", name);
     }

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
 
-/// `/1.0/operations`: work in the background, wherever in the cluster it runs.
+/// `/1.0/operations`: the background operations of all members.
 public final class OperationRoutes implements Routes {
     private static final String OPERATIONS = "/1.0/operations";
     private static final String OPERATION = OPERATIONS + "/{id}";
@@ -47,7 +47,7 @@ public final class OperationRoutes implements Routes {
     }
 
     private ApiResponse list(Request request) {
-        // of all projects that the caller may use
+        // an empty name selects all projects that the caller may use
         var project = request.allProjects() ? "" : request.project();
         var all = new ArrayList<>(operations.list(project));
         all.addAll(elsewhere(project));
@@ -60,7 +60,7 @@ public final class OperationRoutes implements Routes {
         return ApiResponse.of(byStatus);
     }
 
-    /// What other members work on, as far as they can be reached.
+    /// Returns the operations of the other members that can be reached, except tokens.
     private List<Operation> elsewhere(String project) {
         var busy = operations.busyMembers();
         var others =
@@ -71,14 +71,14 @@ public final class OperationRoutes implements Routes {
                 .toList();
     }
 
-    /// Answers other members.
+    /// Registers the handler that lists this member's operations for other members.
     public void answer(MessageHandlers handlers) {
         handlers.on(
                 AskOperations.class,
                 (ask, stream) -> new ToldOperations(operations.list(ask.project())));
     }
 
-    /// Asks a member what it works on.
+    /// Requests the list of a member's operations.
     ///
     /// @param project empty: all that the caller may use
     record AskOperations(String project) implements Message<ToldOperations> {
@@ -109,7 +109,8 @@ public final class OperationRoutes implements Routes {
         return new ApiResponse.Later(() -> operations.await(id, timeout));
     }
 
-    /// The secret is what admits: whoever has it was given it by somebody who may.
+    /// Connects a websocket to an operation. The secret grants access, since it is only issued to
+    /// authorized callers.
     private ApiResponse connect(Request request) {
         var secret = request.query("secret");
         if (secret.isEmpty()) {
@@ -127,7 +128,8 @@ public final class OperationRoutes implements Routes {
         return ApiResponse.done();
     }
 
-    /// Serves what this member knows; asks the member concerned for the rest.
+    /// Wraps a handler so that requests for another member's operation are forwarded to that
+    /// member.
     private RouteHandler whereItRuns(RouteHandler local) {
         return request -> {
             var id = request.parameter("id");

@@ -83,7 +83,8 @@ public final class ProfileRoutes implements Routes {
         return ApiResponse.done();
     }
 
-    /// A project without profiles of its own shows the default project's, and cannot change them.
+    /// Requires access to the project that owns the profiles: a project without its own shows the
+    /// default project's, which its restricted clients must not change.
     private void demandOwn(Request request) {
         if (!request.caller().mayUse(profiles.owner(request.project()))) {
             throw new ApiException(403, "not authorized");

@@ -63,7 +63,7 @@ public final class ProjectRoutes implements Routes {
         return ApiResponse.done();
     }
 
-    /// In the background, as clients expect it.
+    /// Renames in a background operation, as clients expect.
     private ApiResponse rename(Request request) {
         var name = request.parameter("name");
         var newName = request.document(NewName.class).text();
@@ -83,7 +83,7 @@ public final class ProjectRoutes implements Routes {
         return ApiResponse.of(projects.state(visible(request)));
     }
 
-    /// Somebody who is limited to other projects learns nothing, not even that it exists.
+    /// Returns the requested project; to a client restricted to others, it appears not to exist.
     private Project visible(Request request) {
         var project = projects.get(request.parameter("name"));
         if (!request.caller().mayUse(project.name())) {

@@ -23,7 +23,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/// `/1.0`, and what its host has: what this server is, can do, and is set to.
+/// `/1.0` and `/1.0/resources`: the server's environment, API extensions, configuration and host
+/// resources.
 public final class ServerRoutes implements Routes {
     private static final List<ServerDocument.StorageDriver> DRIVERS =
             List.of(new ServerDocument.StorageDriver("dir", "1", false));
@@ -68,7 +69,7 @@ public final class ServerRoutes implements Routes {
                 .patch("/1.0", Access.TRUSTED, forwarding.byTarget(this::patch));
     }
 
-    /// A stranger's `?target=` is not looked at.
+    /// Returns the server document; `?target=` is ignored for untrusted clients.
     private ApiResponse showOrForward(Request request) {
         return request.caller().isTrusted()
                 ? forwarding.byTarget(this::show).handle(request)
@@ -168,8 +169,8 @@ public final class ServerRoutes implements Routes {
         }
     }
 
-    /// As which product this server shows itself: each client is spoken to in the dialect that it
-    /// understands. What the server can do is the same for all.
+    /// The product that this server reports itself as, chosen so that each client gets the dialect
+    /// it understands. The features are the same for all.
     private enum ProductIdentity {
         INCUS("incus"),
         LXD("lxd"),
@@ -195,15 +196,17 @@ public final class ServerRoutes implements Routes {
             return server;
         }
 
-        /// LXD writes secrets as a yes, Incus' client reads texts only.
+        /// Returns the placeholder for a secret: a boolean as in LXD, or a string, since the Incus
+        /// client reads only strings.
         Object secret() {
             return this == LXD ? (Object) true : "true";
         }
     }
 
-    /// `GET /1.0` (contract 4). Strangers get it without configuration and environment.
+    /// The response of `GET /1.0` (contract 4). Untrusted clients get it without configuration and
+    /// environment.
     ///
-    /// @param config texts; a secret may be a yes
+    /// @param config string values, except that a secret may be shown as boolean true
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record ServerDocument(
             Map<String, Object> config,
@@ -216,7 +219,7 @@ public final class ServerRoutes implements Routes {
             @Nullable String authUserName,
             @Nullable String authUserMethod,
             @Nullable Environment environment) {
-        /// What the server tells of itself and its host.
+        /// Describes the server and its host.
         record Environment(
                 List<String> addresses,
                 List<String> architectures,

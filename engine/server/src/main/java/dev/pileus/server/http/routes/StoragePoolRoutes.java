@@ -15,8 +15,8 @@ import dev.pileus.server.http.Routes;
 import dev.pileus.server.http.TargetForwarding;
 import dev.pileus.server.http.UsedBy;
 
-/// `/1.0/storage-pools`. What a target has is in the database: only how full it is must be asked
-/// there.
+/// `/1.0/storage-pools`. Member-specific configuration is in the database, so only requests for
+/// disk usage are forwarded to the `?target=` member.
 public final class StoragePoolRoutes implements Routes {
     private static final String POOLS = "/1.0/storage-pools";
     private static final String POOL = POOLS + "/{name}";
@@ -50,7 +50,7 @@ public final class StoragePoolRoutes implements Routes {
                 pool -> url(pool.name()));
     }
 
-    /// Clients that are limited to a project see the pools only that it may use.
+    /// Restricted clients see only the pools that the request's project may use.
     private boolean isVisible(Request request, String pool) {
         return request.caller().isUnrestricted() || pools.isAllowed(request.project(), pool);
     }
@@ -82,7 +82,7 @@ public final class StoragePoolRoutes implements Routes {
 
     private static StoragePool shown(Request request, StoragePool pool) {
         var shown = pool.usedBy(UsedBy.shown(request, pool.usedBy()));
-        // it tells where the pool is on the host
+        // the configuration reveals the pool's path on the host
         return request.caller().isUnrestricted() ? shown : shown.withoutConfig();
     }
 

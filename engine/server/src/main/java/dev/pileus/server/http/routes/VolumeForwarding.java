@@ -8,7 +8,7 @@ import dev.pileus.server.http.Request;
 import dev.pileus.server.http.RouteTable.RouteHandler;
 import java.util.function.BiFunction;
 
-/// Serves requests about a custom volume where its files are: here, or by asking that member.
+/// Routes requests about a custom volume to the member that stores it.
 public final class VolumeForwarding {
     private final VolumesService volumes;
     private final Forwarder forwarder;
@@ -18,9 +18,9 @@ public final class VolumeForwarding {
         this.forwarder = forwarder;
     }
 
-    /// For paths with `{pool}` and `{name}`; 404 where there is no such volume.
+    /// Wraps a handler for paths with `{pool}` and `{name}`; 404 if there is no such volume.
     ///
-    /// @param local what to do where it is
+    /// @param local the handler to run on the member that stores the volume
     RouteHandler atHome(BiFunction<Request, StoredVolume, ApiResponse> local) {
         return request -> {
             var volume = find(request);
@@ -30,7 +30,7 @@ public final class VolumeForwarding {
         };
     }
 
-    /// For what the database knows: any member can tell.
+    /// Wraps a handler that needs only the database, and so runs on any member without forwarding.
     RouteHandler anywhere(BiFunction<Request, StoredVolume, ApiResponse> local) {
         return request -> local.apply(request, find(request));
     }

@@ -20,8 +20,8 @@ import dev.pileus.server.http.Routes;
 import dev.pileus.server.http.TargetForwarding;
 import java.util.List;
 
-/// `/1.0/storage-pools/POOL/volumes`. What is in the database any member tells; what touches files
-/// is done where they are.
+/// `/1.0/storage-pools/POOL/volumes`. Any member serves requests that need only the database; those
+/// that touch files are forwarded to the member that stores the volume.
 public final class VolumeRoutes implements Routes {
     static final String VOLUMES = "/1.0/storage-pools/{pool}/volumes";
     static final String CUSTOM = VOLUMES + "/custom/{name}";
@@ -149,12 +149,13 @@ public final class VolumeRoutes implements Routes {
         return ApiResponse.done();
     }
 
-    /// Folders have no limit of their own, and counting them would take as long as reading them.
+    /// Reports no usage: directories have no quota, and measuring one would mean traversing it.
     private ApiResponse state(Request request, StoredVolume volume) {
         return ApiResponse.of(new VolumeState(null));
     }
 
-    /// A project without volumes of its own shows the default project's, and cannot change them.
+    /// Requires access to the project that owns the volumes: a project without its own shows the
+    /// default project's, which its restricted clients must not change.
     private void demandOwn(Request request) {
         VolumeSnapshotRoutes.demandOwn(request, volumes);
     }

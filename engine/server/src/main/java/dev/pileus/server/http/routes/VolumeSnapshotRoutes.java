@@ -62,7 +62,7 @@ public final class VolumeSnapshotRoutes implements Routes {
     private ApiResponse update(Request request, StoredVolume volume) {
         demandOwn(request, volumes);
         var edit = request.edit(VolumeSnapshotUpdate.class);
-        // here null is a value: it does not expire
+        // an explicit null removes the expiry, although PATCH otherwise ignores nulls
         var forever = request.document(JsonNode.class).path("expires_at").isNull();
         snapshots.update(
                 volume,
@@ -88,7 +88,8 @@ public final class VolumeSnapshotRoutes implements Routes {
         return ApiResponse.accepted(snapshots.delete(volume, request.parameter("snapshot")));
     }
 
-    /// A project without volumes of its own shows the default project's, and cannot change them.
+    /// Requires access to the project that owns the volumes: a project without its own shows the
+    /// default project's, which its restricted clients must not change.
     static void demandOwn(Request request, VolumesService volumes) {
         if (!request.caller().mayUse(volumes.owner(request.project()))) {
             throw new ApiException(403, "not authorized");

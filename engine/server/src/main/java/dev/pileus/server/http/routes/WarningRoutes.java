@@ -48,7 +48,7 @@ public final class WarningRoutes implements Routes {
         return ApiResponse.done();
     }
 
-    /// What an admin says of a warning.
+    /// The body of a request that changes a warning's status.
     record NewStatus(@Nullable String status) {
         String text() {
             return status == null ? "" : status;

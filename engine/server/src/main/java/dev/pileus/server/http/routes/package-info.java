@@ -1,4 +1,4 @@
-/// The paths of the REST API: each takes a request apart, calls one service and answers.
+/// The routes of the REST API: each parses a request, calls one service and builds the response.
 @NullMarked
 package dev.pileus.server.http.routes;
 
