@@ -13,16 +13,16 @@ import dev.pileus.domain.operations.Progress;
 import java.io.IOException;
 import java.util.function.LongConsumer;
 
-/// Asks other servers over HTTPS, through the proxy that `core.proxy_https` names. Only who may do
-/// everything can have it ask this host itself.
+/// Looks up and downloads images from remote servers over HTTPS, through the proxy in
+/// `core.proxy_https`. Only unrestricted callers may make it connect to this host itself.
 public final class ImageClient implements RemoteImages.Servers {
     private static final long STEP = 4_000_000;
 
     private final ConfigValues settings;
     private final Architecture architecture;
 
-    /// @param settings the cluster's
-    /// @param architecture of this host
+    /// @param settings the cluster-wide configuration
+    /// @param architecture this host's architecture, used if a request names none
     public ImageClient(ConfigValues settings, Architecture architecture) {
         this.settings = settings;
         this.architecture = architecture;
