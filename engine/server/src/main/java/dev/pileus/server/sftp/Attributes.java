@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
-/// What messages say of files.
+/// Encodes and decodes SFTP file attributes (the ATTRS structure).
 final class Attributes {
     private static final int SIZE = 1;
     private static final int OWNERS = 2;
@@ -62,7 +62,7 @@ final class Attributes {
         return OptionalLong.of(Integer.toUnsignedLong(message.number()));
     }
 
-    /// As `ls -l` writes it, more or less: for clients that show it to people.
+    /// Formats a directory entry's long name, roughly as `ls -l` does, for display by clients.
     static String line(String name, FileEntry entry) {
         var letter =
                 switch (entry.kind()) {

@@ -7,12 +7,12 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 
-/// What a client has open, by the names that it was given.
+/// The open files and directories of a session, by SFTP handle.
 final class Handles implements AutoCloseable {
     private static final int MOST = 256;
 
-    /// The names in a directory stay in memory until it is closed: so many letters of all, with
-    /// what each name takes besides.
+    /// The limit on the names of all open directories, which stay in memory until closed; in
+    /// characters, including an overhead per name.
     private static final long MOST_LETTERS = 16L << 20;
 
     private static final int NAME_OVERHEAD = 48;
@@ -23,7 +23,7 @@ final class Handles implements AutoCloseable {
 
     /// A directory that is being read.
     ///
-    /// @param size of its names in memory
+    /// @param size the estimated memory size of its names, in characters
     record Listing(String path, Iterator<String> names, long size) {
         static Listing of(String path, List<String> names) {
             var size = names.stream().mapToLong(name -> name.length() + NAME_OVERHEAD).sum();
@@ -49,7 +49,7 @@ final class Handles implements AutoCloseable {
         return handle;
     }
 
-    /// Whether there is room for one more.
+    /// Returns whether the maximum number of handles is reached.
     boolean isFull() {
         return files.size() + listings.size() >= MOST;
     }

@@ -7,8 +7,7 @@ import dev.pileus.domain.instances.files.FileTree;
 import dev.pileus.domain.instances.files.FileTree.OpenFile;
 import java.nio.channels.FileChannel;
 
-/// A directory that a client has opened as if it were a file: `incus file pull -r` asks afterwards
-/// what it has got.
+/// A directory opened as if it were a file, as `incus file pull -r` does before it checks the type.
 record OpenDirectory(FileTree tree, String path) implements OpenFile {
     @Override
     public FileChannel content() {

@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/// A message from a client, read from front to back.
+/// An SFTP request packet, whose fields are read in order.
 final class SftpMessage {
     /// Bytes; a little more than the largest block of data that clients send.
     private static final int LARGEST = (1 << 18) + (1 << 14);
@@ -20,7 +20,7 @@ final class SftpMessage {
         this.rest = rest;
     }
 
-    /// The next one; absent at the end.
+    /// Reads the next packet, or returns empty at the end of the stream.
     static Optional<SftpMessage> read(DataInputStream in) throws IOException {
         var first = in.read();
         if (first < 0) {
@@ -35,7 +35,7 @@ final class SftpMessage {
             throw new IOException("a message of " + length + " bytes");
         }
         var type = in.readUnsignedByte();
-        // takes memory for what comes, not for what is announced
+        // allocates as bytes arrive, rather than trusting the declared length
         var content = in.readNBytes(length - 1);
         if (content.length < length - 1) {
             throw new IOException("a message ends early");
@@ -79,7 +79,7 @@ final class SftpMessage {
         }
     }
 
-    /// Numbers of messages, and of outcomes.
+    /// The SFTP packet types and status codes.
     static final class PacketType {
         static final int INIT = 1;
         static final int VERSION = 2;

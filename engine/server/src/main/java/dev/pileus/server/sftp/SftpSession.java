@@ -22,7 +22,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One client that works on the files of one instance. Belongs to one thread.
+/// Serves one client's SFTP requests on the files of one instance. Not thread-safe.
 public final class SftpSession {
     private static final Logger LOG = LoggerFactory.getLogger(SftpSession.class);
 
@@ -30,13 +30,13 @@ public final class SftpSession {
     private static final List<String> EXTENSIONS =
             List.of(Extensions.POSIX_RENAME, Extensions.HARDLINK, Extensions.FSYNC);
 
-    /// Bytes that are read at once at most.
+    /// The maximum number of bytes returned by one READ.
     private static final int LARGEST_READ = 1 << 18;
 
-    /// Names that are told at once at most.
+    /// The maximum number of entries returned by one READDIR.
     private static final int NAMES = 100;
 
-    /// What changes no file.
+    /// The packet types that never modify a file.
     private static final Set<Integer> READING =
             Set.of(
                     PacketType.CLOSE,
@@ -57,7 +57,8 @@ public final class SftpSession {
     private final FileTree tree;
     private final Runnable changed;
 
-    /// @param changed is called after each change, and refuses one that may be lost
+    /// @param changed called after each request that may modify a file; throws if the change may be
+    ///   lost, which fails the request
     public SftpSession(InputStream in, OutputStream out, FileTree tree, Runnable changed) {
         this.in = new DataInputStream(new BufferedInputStream(in));
         this.out = out;
@@ -65,7 +66,7 @@ public final class SftpSession {
         this.changed = changed;
     }
 
-    /// Serves until the client has gone.
+    /// Serves requests until the client disconnects or sends a malformed packet.
     public void serve() {
         try (var handles = new Handles()) {
             for (var next = SftpMessage.read(in); next.isPresent(); next = SftpMessage.read(in)) {
@@ -199,7 +200,7 @@ public final class SftpSession {
         return Reply.ok(id);
     }
 
-    /// A full disk, or a file that is open for something else.
+    /// Returns the reply for an I/O error, such as a full disk or a file opened in another mode.
     private static Reply failed(int id, Exception problem) throws IOException {
         return Reply.status(id, PacketType.FAILURE, String.valueOf(problem.getMessage()));
     }
@@ -229,7 +230,7 @@ public final class SftpSession {
             try {
                 told.add(new Named(name, tree.entry(listing.path() + "/" + name, false)));
             } catch (FileProblem gone) {
-                // since the directory was read
+                // skip entries deleted since the directory was opened
             }
         }
         var reply = new Reply(PacketType.NAME).number(id).number(told.size());
@@ -262,7 +263,7 @@ public final class SftpSession {
             case PacketType.RMDIR -> tree.removeDirectory(path);
             case PacketType.MKDIR -> makeDirectory(path, Attributes.read(message).mode());
             case PacketType.RENAME -> tree.rename(path, message.text(), false);
-            // every implementation has the two the wrong way round
+            // implementations send the target before the link path, contrary to the draft
             case PacketType.SYMLINK -> makeLink(path, message);
             default -> {
                 return Reply.status(id, PacketType.UNSUPPORTED, "not supported");
@@ -287,7 +288,7 @@ public final class SftpSession {
         return new Reply(PacketType.NAME).number(id).number(1).text(name).text(name).number(0);
     }
 
-    /// What OpenSSH has added to the protocol.
+    /// Handles the OpenSSH protocol extensions.
     private static final class Extensions {
         static final String POSIX_RENAME = "posix-rename@openssh.com";
         static final String HARDLINK = "hardlink@openssh.com";
@@ -312,11 +313,11 @@ public final class SftpSession {
         }
     }
 
-    /// Paths as texts.
+    /// Manipulates paths as strings, without accessing the file system.
     private static final class Paths {
         private Paths() {}
 
-        /// From `/`, without detours; links are left alone.
+        /// Returns the normalized absolute path, without resolving symbolic links.
         static String absolute(String path) {
             var parts = new ArrayDeque<String>();
             for (var part : path.split("/", -1)) {
