@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// `/internal/sql`, as `incus admin sql` and ours ask it (contract 19.5).
+/// `/internal/sql`, used by `incus admin sql` and our `sql` command (contract 19.5).
 public final class SqlRoutes implements Routes {
     private static final Logger LOG = LoggerFactory.getLogger(SqlRoutes.class);
     private static final String SQL = "/internal/sql";
@@ -58,7 +58,7 @@ public final class SqlRoutes implements Routes {
         };
     }
 
-    /// What a document leaves out is empty, and refused as that.
+    /// The request body. Missing fields become empty strings, which are rejected later.
     record Script(String database, String query) {
         Script {
             database = database == null ? "" : database;
@@ -68,7 +68,7 @@ public final class SqlRoutes implements Routes {
 
     private record Dump(String text) {}
 
-    /// A database as the SQL that makes it.
+    /// Dumps a database as an SQL script that recreates it.
     private static final class SqlDump {
         private static final String DEFINITIONS =
                 """
@@ -79,7 +79,7 @@ public final class SqlRoutes implements Routes {
 
         private SqlDump() {}
 
-        /// @param rows whether what is in the tables comes along
+        /// @param rows whether to include the tables' rows, or only the schema
         static String of(Reader reader, boolean rows) {
             var dump = new StringBuilder("PRAGMA foreign_keys=OFF;\nBEGIN TRANSACTION;\n");
             for (var part : reader.select(DEFINITIONS)) {

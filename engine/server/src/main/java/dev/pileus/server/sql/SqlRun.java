@@ -14,8 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Runs a script on one database. Changes that follow each other are applied together or not at
-/// all.
+/// Runs an SQL script on one database. Consecutive write statements are applied atomically.
 final class SqlRun {
     private final Database database;
     private final List<Result> results = new ArrayList<>();
@@ -25,14 +24,14 @@ final class SqlRun {
         this.database = database;
     }
 
-    /// @throws ApiException 400 if a statement cannot run; the changes beside it are not made
+    /// @throws ApiException 400 if a statement fails; the writes in the same batch are not applied
     static List<Result> of(Database database, String script) {
         var statements = SqlTokens.statements(script);
         if (statements.isEmpty()) {
             throw new ApiException(400, "No query provided");
         }
         var run = new SqlRun(database);
-        // all are looked at before the first one runs
+        // validates all statements before the first one runs
         var changing = statements.stream().map(SqlStatement::changes).toList();
         for (var i = 0; i < statements.size(); i++) {
             if (changing.get(i)) {
@@ -85,7 +84,7 @@ final class SqlRun {
         return new ApiException(400, "Failed to execute query: " + why);
     }
 
-    /// As the stock clients read it.
+    /// The result of one statement, in the format that the stock clients read.
     record Result(
             String type,
             List<String> columns,

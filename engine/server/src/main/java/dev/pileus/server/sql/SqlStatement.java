@@ -10,13 +10,13 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// One statement of an admin. What changes the database must mean the same on every replica and
-/// stay within the tables: everything else is refused before it gets near the log.
+/// An SQL statement entered by an administrator. A write must be deterministic on every replica and
+/// change only table rows; any other is rejected before it reaches the Raft log.
 record SqlStatement(String text, List<Token> tokens) {
     private static final Set<String> READS = Set.of("SELECT", "VALUES", "EXPLAIN", "PRAGMA");
     private static final Set<String> WRITES = Set.of("INSERT", "UPDATE", "DELETE", "REPLACE");
 
-    /// Their value depends on where and when they are asked.
+    /// The non-deterministic functions, whose values can differ between replicas.
     private static final Set<String> VARYING =
             Set.of(
                     "RANDOM",
@@ -41,9 +41,9 @@ record SqlStatement(String text, List<Token> tokens) {
         tokens = List.copyOf(tokens);
     }
 
-    /// Whether it changes something.
+    /// Validates the statement and returns whether it is a write.
     ///
-    /// @throws ApiException 400 if it may not run at all
+    /// @throws ApiException 400 if the statement is not allowed
     boolean changes() {
         var verb = verb();
         if (verb.equals("PRAGMA") && tokens.stream().anyMatch(token -> token.text().equals("="))) {
@@ -64,7 +64,7 @@ record SqlStatement(String text, List<Token> tokens) {
         return true;
     }
 
-    /// The first word; behind WITH, the one that all the tables are for.
+    /// Returns the first keyword or, after a WITH clause, the keyword of the main statement.
     private String verb() {
         var depth = 0;
         for (var token : tokens) {
@@ -122,8 +122,8 @@ record SqlStatement(String text, List<Token> tokens) {
         return new ApiException(400, "Failed to execute query: " + why);
     }
 
-    /// SQL cut into its parts, just far enough to see where statements end and which words are
-    /// words and not texts.
+    /// A minimal SQL tokenizer, sufficient to split statements and to distinguish keywords from
+    /// quoted text.
     static final class SqlTokens {
         private static final Pattern TOKEN =
                 Pattern.compile(
@@ -140,7 +140,7 @@ record SqlStatement(String text, List<Token> tokens) {
 
         /// The statements of a script, without their semicolons and without empty ones.
         ///
-        /// @throws ApiException 400 if a text in it does not end
+        /// @throws ApiException 400 if a quote is not closed
         static List<SqlStatement> statements(String script) {
             var statements = new ArrayList<SqlStatement>();
             var tokens = new ArrayList<Token>();
@@ -184,7 +184,7 @@ record SqlStatement(String text, List<Token> tokens) {
         enum Kind {
             /// A keyword or a plain name.
             WORD,
-            /// Something in quotes, with them: a string or a name.
+            /// A string literal or quoted identifier, including its quotes.
             TEXT,
             SIGN
         }

@@ -1,4 +1,4 @@
-/// SQL as an admin writes it, on the databases of a running member.
+/// Runs an administrator's SQL on the databases of a running member.
 @NullMarked
 package dev.pileus.server.sql;
 
