@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Supplier;
 
-/// What every feature stands on, put together once.
+/// Creates the services that all features depend on: HTTP, events, operations and configuration.
 final class BaseWiring {
     final Database global;
     final Database local;
@@ -92,16 +92,16 @@ final class BaseWiring {
                         sources.random());
     }
 
-    /// Where time and chance come from; tests bring their own.
+    /// The sources of time, randomness and IDs, which tests replace.
     ///
-    /// @param ids of operations and warnings
+    /// @param ids generates the IDs of operations and warnings
     record Sources(InstantSource time, SecureRandom random, Supplier<UUID> ids) {
         static Sources ofThisHost() {
             return new Sources(InstantSource.system(), new SecureRandom(), UUID::randomUUID);
         }
     }
 
-    /// How this server looks from the network, as its listener knows it.
+    /// Reports the addresses and certificate of the clients' TLS listener.
     record TlsNetwork(TlsListener listener, TlsContext tls) implements AdvertisedAddresses {
         @Override
         public List<String> addresses() {

@@ -59,7 +59,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// What makes several servers a cluster, put together once.
+/// Creates the clustering services: membership, joins, roles, removal and request forwarding.
 final class ClusterWiring {
     private final BaseWiring base;
     private final ClusterPeers peers;
@@ -80,9 +80,9 @@ final class ClusterWiring {
 
     /// Puts the services together.
     ///
-    /// @param client asks the other members
-    /// @param definitions what members have their parts of
-    /// @param storage what else they have
+    /// @param client sends messages to the other members
+    /// @param definitions provides the member hooks for pools, networks and instances
+    /// @param storage provides the member hooks for images and volumes
     ClusterWiring(
             BaseWiring base,
             ClusterPeers peers,
@@ -146,7 +146,7 @@ final class ClusterWiring {
         return EventMesh.start(peers, members, base.events, eventSources);
     }
 
-    /// Begins to tell the end of what members that are gone have worked on.
+    /// Starts the watcher that reports the end of operations whose member is gone.
     LostOperationWatch watchOperations() {
         return LostOperationWatch.start(
                 base.global,
@@ -158,8 +158,8 @@ final class ClusterWiring {
                         base.sources.time()));
     }
 
-    /// @param handlers of messages: some are added
-    /// @param trusted whether somebody may still do what he might when he was let in
+    /// @param handlers receives the handlers of cluster and operation messages
+    /// @param trusted tests whether a caller still has the trust that it had when it connected
     List<Routes> routes(
             EvacuationService evacuations,
             ResourcesService resources,
@@ -196,9 +196,9 @@ final class ClusterWiring {
                 new TunnelRoutes(peers.database()::current, base.global, trusted));
     }
 
-    /// Begins what runs in the background.
+    /// Starts the heartbeats and the other background tasks.
     ///
-    /// @param chores what else the leader looks after
+    /// @param chores additional periodic tasks for the leader
     MemberTasks start(List<Runnable> chores) {
         var heartbeats =
                 new Heartbeats(

@@ -42,7 +42,8 @@ import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One member: everything that runs, put together here. Closing it is the orderly stop.
+/// A running member; creates and starts all its components. Closing it stops them in reverse order,
+/// and leaves the instances running.
 public final class Daemon implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Daemon.class);
 
@@ -73,18 +74,18 @@ public final class Daemon implements AutoCloseable {
         }
     }
 
-    /// Waits until somebody asks for the end.
+    /// Blocks until a shutdown is requested.
     public void awaitShutdown() throws InterruptedException {
         shutdownAsked.await();
     }
 
-    /// Asks for the end.
+    /// Requests a shutdown, which releases [#awaitShutdown].
     void shutDown() {
         shutdownAsked.countDown();
     }
 
-    /// Ends the instances of this member, which otherwise go on without the daemon; they start
-    /// again with it.
+    /// Stops this member's instances, which otherwise outlive the daemon. They are restarted when
+    /// the daemon next starts.
     void endInstances() {
         endInstances.run();
     }
@@ -93,7 +94,7 @@ public final class Daemon implements AutoCloseable {
         return directory.socket();
     }
 
-    /// Everything that it serves.
+    /// Returns all routes that the daemon serves.
     List<Route> routes() {
         return table.routes();
     }
@@ -216,8 +217,8 @@ public final class Daemon implements AutoCloseable {
         return routes;
     }
 
-    /// Before instances come up, which may need the new tables. Where other members have to come
-    /// first, the leader does it later.
+    /// Migrates the schema before instances start, since they may need the new tables. If that has
+    /// to wait for other members, the leader does it later.
     private static void migrate(ClusterPeers peers) {
         try {
             peers.migrate();
@@ -263,7 +264,7 @@ public final class Daemon implements AutoCloseable {
         }
     }
 
-    /// Trusts this host's socket, and certificates as far as the trust store does.
+    /// Trusts every Unix socket peer fully, and TLS peers according to the trust store.
     record Authenticator(TrustStore trust) implements Authentication {
         @Override
         public Caller identify(ConnectionPeer peer) {

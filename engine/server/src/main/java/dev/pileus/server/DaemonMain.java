@@ -8,15 +8,16 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.slf4j.LoggerFactory;
 
-/// Runs a daemon until the process is told to end (SIGTERM), which its instances do not notice; or
-/// until a client, or the host that goes down (SIGPWR), asks for the end of both.
+/// Entry point of the daemon. SIGTERM stops only the daemon and leaves its instances running; a
+/// client's shutdown request or SIGPWR (host shutdown) stops the instances too.
 public final class DaemonMain {
     private static final int FAILED = 1;
     private static final int WRONG_USAGE = 2;
 
     private DaemonMain() {}
 
-    /// A daemon that cannot start says why in one line.
+    /// Runs the daemon. If it cannot start, prints the reason in one line and exits with code 1, or
+    /// 2 for a usage error.
     public static void main(String[] arguments) throws InterruptedException {
         switch (arguments.length == 1 ? arguments[0] : "") {
             case "-h", "--help" -> System.out.print(DaemonOptions.HELP);

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/// How a daemon is started.
+/// The daemon's command-line options.
 ///
-/// @param stateDir everything it keeps; `INCUS_DIR` of the stock client
-/// @param group who may use the socket beside the owner; empty: nobody
+/// @param stateDir the directory for all its state; `INCUS_DIR` for the stock client
+/// @param group the group that may use the socket besides the owner; empty for the owner's group
 public record DaemonOptions(Path stateDir, String group, Level logLevel) {
     static final String HELP =
             """
@@ -26,6 +26,7 @@ public record DaemonOptions(Path stateDir, String group, Level logLevel) {
     private static final List<String> NAMES = List.of("--state-dir", "--group", "--log-level");
     private static final List<String> LEVELS = List.of("error", "warn", "info", "debug");
 
+    /// Returns the default options for a state directory.
     public static DaemonOptions in(Path stateDir) {
         return new DaemonOptions(stateDir, "", Level.INFO);
     }
@@ -34,10 +35,10 @@ public record DaemonOptions(Path stateDir, String group, Level logLevel) {
         stateDir = stateDir.toAbsolutePath();
     }
 
-    /// Reads `--name VALUE` and `--name=VALUE`. Not by picocli: its classes are too old for the
-    /// JVM's caches, and cost each start of a member a tenth of a second.
+    /// Parses `--name VALUE` and `--name=VALUE`. Avoids picocli, whose class file version is too
+    /// old for the JVM's class caches, which adds 0.1 s to every start.
     ///
-    /// @throws IllegalArgumentException saying what is wrong
+    /// @throws IllegalArgumentException with a message for the user if an option is invalid
     static DaemonOptions parse(String[] arguments, Map<String, String> environment) {
         var values = new HashMap<String, String>();
         for (var i = 0; i < arguments.length; i++) {
@@ -53,7 +54,7 @@ public record DaemonOptions(Path stateDir, String group, Level logLevel) {
         var stateDir =
                 values.getOrDefault("--state-dir", environment.getOrDefault("PILEUS_DIR", ""));
         if (stateDir.isEmpty()) {
-            // an unset variable must not make a member of the current directory
+            // an unset variable must not turn the current directory into a state directory
             throw new IllegalArgumentException("say where: --state-dir DIR, or PILEUS_DIR=DIR");
         }
         var level = values.getOrDefault("--log-level", "info").toLowerCase(Locale.ROOT);

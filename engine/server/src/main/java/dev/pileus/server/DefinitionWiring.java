@@ -39,8 +39,8 @@ import dev.pileus.server.http.routes.WarningRoutes;
 import java.nio.file.Path;
 import java.util.List;
 
-/// What instances are made of and what watches over them, put together once: projects, profiles,
-/// pools, networks, warnings, the host's resources.
+/// Creates the services for projects, profiles, storage pools, networks, warnings and host
+/// resources.
 final class DefinitionWiring {
     private final BaseWiring base;
     private final Peers peers;
@@ -97,7 +97,7 @@ final class DefinitionWiring {
                         new LinuxHost(files, base.facts.architectures().getFirst()), pools);
     }
 
-    /// What joins and removals have to know of it.
+    /// Returns the hooks that run when a member joins or is removed.
     List<MemberHooks> memberHooks() {
         return List.of(
                 new PoolMemberHooks(pools),
@@ -105,12 +105,12 @@ final class DefinitionWiring {
                 new InstanceMemberHooks());
     }
 
-    /// What devices can name.
+    /// Returns the validator of device configurations.
     Devices devices() {
         return new Devices(networks::canBeUsed, LxcSyntax::complaint);
     }
 
-    /// Where a pool is on this member.
+    /// Returns a pool's directory on this member; 400 if the pool is not created here.
     Path poolPlace(String pool) {
         var found = pools.here(pool);
         var source = found.config().getOrDefault("source", "");
@@ -121,12 +121,12 @@ final class DefinitionWiring {
         return Path.of(source);
     }
 
-    /// Networks on this member's host.
+    /// Creates the service that manages the bridges on this member's host.
     NetworkHost networkHost(Path stateDir) {
         return new NetworkHost(networks, new LinuxBridges(HostFiles.ofThisHost(), stateDir), peers);
     }
 
-    /// Bytes.
+    /// Returns the host's total memory in bytes.
     long hostMemory() {
         return resources.resources().memory().total();
     }
@@ -135,7 +135,7 @@ final class DefinitionWiring {
         return warnings;
     }
 
-    /// Answers other members.
+    /// Registers the handlers of messages from other members.
     void answer(MessageHandlers handlers) {
         handlers.on(
                 HostTask.class,

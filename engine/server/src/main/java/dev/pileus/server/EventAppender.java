@@ -9,7 +9,7 @@ import dev.pileus.domain.events.EventHub.LogLine;
 import java.util.Map;
 import org.slf4j.LoggerFactory;
 
-/// Passes the log on as events of type `logging`.
+/// Publishes log entries as events of type `logging`.
 final class EventAppender extends AppenderBase<ILoggingEvent> implements AutoCloseable {
     private final EventHub events;
     private final Logger root;

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
 
-/// Asks the host what it is.
+/// Reads the host's name, kernel, architectures and OS release.
 final class HostFacts {
     private static final Path OS_RELEASE = Path.of("/etc/os-release");
     private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");

@@ -43,8 +43,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/// What instances come from and what they keep apart from themselves, put together once: images and
-/// custom volumes.
+/// Creates the services for images and custom volumes.
 final class ImageAndVolumeWiring {
     private final BaseWiring base;
     private final ImageFiles files;
@@ -63,7 +62,7 @@ final class ImageAndVolumeWiring {
 
     /// Puts the services together.
     ///
-    /// @param pools where pools are on this member
+    /// @param pools resolves a pool's directory on this member
     ImageAndVolumeWiring(BaseWiring base, Path stateDir, PoolFolders pools, Peers peers) {
         var time = base.sources.time();
         this.base = base;
@@ -123,33 +122,33 @@ final class ImageAndVolumeWiring {
                 new VolumeRecovery(base.global, base.here, places, folders, work, snapshots, time);
     }
 
-    /// Answers other members.
+    /// Registers the handlers of messages from other members.
     void answer(MessageHandlers handlers) {
         copies.answer(handlers);
         sender.answer(handlers);
     }
 
-    /// What instances are made from.
+    /// Returns the source of local and remote images for creating instances.
     ImageSource supply() {
         return new ImageProvider(images, remoteImages);
     }
 
-    /// What joins and removals have to know of it.
+    /// Returns the hooks that run when a member joins or is removed.
     List<MemberHooks> memberHooks() {
         return List.of(new ImageMemberHooks(copies), new VolumeMemberHooks());
     }
 
-    /// What is done once at the start.
+    /// Returns the tasks to run once at startup.
     List<Runnable> startupTasks() {
         return List.of(copies::tidy);
     }
 
-    /// What the leader looks after.
+    /// Returns the periodic tasks of the leader.
     List<Runnable> chores() {
         return List.of(copies::repair, remoteImages::deleteUnused, imageUpdates::updateAll);
     }
 
-    /// @param instances whose instances can be published
+    /// @param instances provides the service that publishes instances as images
     List<Routes> routes(
             TargetForwarding forwarding, Forwarder forwarder, InstanceWiring instances) {
         var homes = new VolumeForwarding(volumes, forwarder);

@@ -24,7 +24,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// What reaches into instances, put together once: commands, consoles, files, logs.
+/// Creates the services for exec, console, file and log access to instances.
 final class InstanceAccessWiring {
     private static final int SECRET_BYTES = 32;
 

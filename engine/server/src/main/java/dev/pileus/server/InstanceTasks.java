@@ -19,19 +19,21 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Looks after the instances of this member, and what connects them, as long as the daemon runs.
+/// Runs the background tasks for this member's instances and networks: startup recovery,
+/// reconciliation and cleanup.
 final class InstanceTasks implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(InstanceTasks.class);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final Duration TIDY = Duration.ofMinutes(1);
 
-    /// Somebody may be waiting for an instance that a broken-off move or evacuation has left.
+    /// The cleanup interval for interrupted moves and evacuations; short, since a user may be
+    /// waiting for the instance.
     private static final Duration CLEAR_UP = Duration.ofSeconds(10);
 
-    /// Looks at the instances that may still be under way when the next one begins.
+    /// The maximum number of concurrent reconciliation passes.
     private static final int LOOKS = 8;
 
-    /// Until the database can be read.
+    /// The retry delay of startup steps while the database is unavailable.
     private static final Duration AGAIN = Duration.ofSeconds(1);
 
     private final InstanceSupervisor keeper;
@@ -39,10 +41,10 @@ final class InstanceTasks implements AutoCloseable {
     private final List<ChangeSubscription> changes;
     private final ScheduledExecutorService clock = clock("instances-");
 
-    /// Deleting files may take hours.
+    /// Runs cleanup on separate threads, since deleting files may take hours.
     private final ScheduledExecutorService tidying = clock("tidying-");
 
-    /// May wait for days: others go on meanwhile.
+    /// Gives each start task its own thread, since one may wait for days and must not block others.
     private final ExecutorService starts = Executors.newVirtualThreadPerTaskExecutor();
 
     private final Semaphore looks = new Semaphore(LOOKS);
@@ -78,8 +80,8 @@ final class InstanceTasks implements AutoCloseable {
         begin(clock, steps);
     }
 
-    /// Takes steps in their order. Without a database all wait; one that fails for another reason
-    /// is repeated by itself, and the others go on.
+    /// Runs the steps in order. On a database error, retries the failed and the remaining steps
+    /// later; on any other error, retries only the failed step and continues with the rest.
     static void begin(ScheduledExecutorService clock, List<Work> steps) {
         clock.execute(() -> {
             for (var i = 0; i < steps.size(); i++) {
@@ -134,7 +136,8 @@ final class InstanceTasks implements AutoCloseable {
                         () -> attempt(work), millis, millis, TimeUnit.MILLISECONDS);
     }
 
-    /// One that starts slowly keeps its own look; the next ones see to the others.
+    /// Starts a reconciliation pass on its own thread, so that later passes handle the other
+    /// instances while one is slow to start.
     private void look() {
         if (looks.tryAcquire()) {
             starts.execute(() -> {
@@ -157,7 +160,8 @@ final class InstanceTasks implements AutoCloseable {
         }
     }
 
-    /// Ends the instances, because the host goes down.
+    /// Stops the background tasks and the instances, and releases the networks, for a host
+    /// shutdown.
     void end() {
         close();
         attempt(keeper::end);

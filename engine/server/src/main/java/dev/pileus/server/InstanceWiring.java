@@ -46,7 +46,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What runs on members, put together once: instances and their containers.
+/// Creates the services for instances and their containers.
 final class InstanceWiring implements AutoCloseable {
     private final BaseWiring base;
     final LxcContainers containers;
@@ -68,7 +68,7 @@ final class InstanceWiring implements AutoCloseable {
 
     /// Puts the services together.
     ///
-    /// @param images what instances can be made from
+    /// @param images the source of images for new instances
     InstanceWiring(
             BaseWiring base,
             Path stateDir,
@@ -178,7 +178,7 @@ final class InstanceWiring implements AutoCloseable {
                 sources.time());
     }
 
-    /// @param moves what carries instances to other members
+    /// @param moves migrates instances to other members
     List<Routes> routes(Forwarder forwarder, MoveService moves) {
         var homes = homes(forwarder);
         var routes = new ArrayList<>(access.routes(homes));
@@ -189,7 +189,7 @@ final class InstanceWiring implements AutoCloseable {
         return routes;
     }
 
-    /// Makes images of instances.
+    /// Creates the service that publishes instances as images.
     ImagePublishing publishing(ImageFiles files, ImageImportService intake, ConfigValues settings) {
         return new ImagePublishing(
                 instances,
@@ -203,33 +203,33 @@ final class InstanceWiring implements AutoCloseable {
                 base.sources.time());
     }
 
-    /// Has requests served where their instance lives.
+    /// Creates the forwarding of requests to the member that hosts their instance.
     InstanceForwarding homes(Forwarder forwarder) {
         return new InstanceForwarding(instances, forwarder);
     }
 
-    /// Answers other members.
+    /// Registers the handlers of messages from other members.
     void answer(MessageHandlers handlers, MoveService moves) {
         creation.answer(handlers, moves);
         lists.answer(handlers);
         networks.answer(handlers);
     }
 
-    /// Begins to look after the instances.
+    /// Starts the background tasks for instances.
     ///
-    /// @param moveWiring what was on the way has to be looked after, too
-    /// @param customVolumes what instances use has to be whole
+    /// @param moveWiring recovers interrupted moves and evacuations
+    /// @param customVolumes recovers custom volumes before the instances that use them start
     AutoCloseable start(MoveWiring moveWiring, VolumeRecovery customVolumes) {
         tasks.start(moveWiring, customVolumes);
         return tasks;
     }
 
-    /// Ends the instances, because the host goes down.
+    /// Stops the instances, for a host shutdown.
     void end() {
         tasks.end();
     }
 
-    /// Containers go on.
+    /// Removes this member's empty cgroups; the containers keep running.
     @Override
     public void close() {
         containers.close();

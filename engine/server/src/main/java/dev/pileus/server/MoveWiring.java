@@ -20,7 +20,7 @@ import dev.pileus.runtime.storage.TarStreams;
 import dev.pileus.server.InstanceTasks.Work;
 import java.util.List;
 
-/// What makes instances change their member, put together once: moves, evacuations, healing.
+/// Creates the services that move instances between members: migration, evacuation and healing.
 final class MoveWiring {
     private final BaseWiring base;
     private final MaintenanceService maintenance;
@@ -34,7 +34,7 @@ final class MoveWiring {
 
     /// Puts the services together.
     ///
-    /// @param instanceWiring what moves
+    /// @param instanceWiring provides the instance services
     MoveWiring(
             BaseWiring base,
             DefinitionWiring definitions,
@@ -146,7 +146,7 @@ final class MoveWiring {
         return evacuations;
     }
 
-    /// Answers other members.
+    /// Registers the handlers of messages from other members.
     void answer(MessageHandlers handlers) {
         handlers.on(
                         IncomingCopies.Receive.class,
@@ -178,18 +178,18 @@ final class MoveWiring {
                                 new ReceivingMember.Returned(receiver.sendHome(wanted.instance())));
     }
 
-    /// Steps that end what an earlier daemon was in the midst of.
+    /// Returns the startup steps that recover from moves and evacuations interrupted by a restart.
     List<Work> recovery() {
         return List.of(evacuations::recover, staleCopies::begin, staleCopies::deleteStale);
     }
 
-    /// Clears up what could not be cleared up before.
+    /// Retries deleting stale instance copies and finishing interrupted evacuations.
     void clearUp() throws InterruptedException {
         staleCopies.deleteStale();
         evacuations.goOn();
     }
 
-    /// What the leader looks after.
+    /// Returns the periodic tasks of the leader.
     List<Runnable> chores() {
         return List.of(healing::heal);
     }

@@ -4,14 +4,14 @@ import java.lang.reflect.Proxy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The signal by which a host says that it goes down. Java offers signals only in `sun.misc`, which
-/// the compiler does not let anybody use without a warning.
+/// Handles SIGPWR, which announces a host shutdown. Uses reflection, since Java offers signals only
+/// in `sun.misc` and any direct use of it causes a compiler warning.
 final class PowerFailure {
     private static final Logger LOG = LoggerFactory.getLogger(PowerFailure.class);
 
     private PowerFailure() {}
 
-    /// Does something when the signal comes.
+    /// Registers the action to run on SIGPWR; only logs if the signal cannot be handled.
     static void listen(Runnable reaction) {
         try {
             var type = Class.forName("sun.misc.Signal");

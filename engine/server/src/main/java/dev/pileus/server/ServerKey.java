@@ -29,7 +29,8 @@ final class ServerKey {
         return identity;
     }
 
-    /// Half of an identity is left of one that others know: a new one would be a stranger's.
+    /// Fails if only one of the two files exists: others may know the old certificate, and would
+    /// not trust a newly generated one.
     private static void demandNone(IdentityFiles files) throws IOException {
         for (var file : List.of(files.certificate(), files.key())) {
             if (Files.exists(file)) {

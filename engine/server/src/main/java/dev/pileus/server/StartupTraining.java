@@ -25,9 +25,9 @@ import java.util.Optional;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
-/// The workload from which the JVM learns what a member does in its first minutes: three members in
-/// one process form a cluster, run a container where they can, answer what clients ask first, and
-/// stop. The build runs it with `-XX:AOTCacheOutput`; members never do.
+/// The training run for the JVM's AOT cache, modelled on a member's first minutes: three members in
+/// one process form a cluster, run a container if possible, serve typical first requests, and stop.
+/// The build runs it with `-XX:AOTCacheOutput`; members never do.
 public final class StartupTraining {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int ROUNDS = 5;
@@ -84,7 +84,7 @@ public final class StartupTraining {
         }
     }
 
-    /// A container needs no more than an init.
+    /// Imports a minimal image with busybox as its init, and gives the default profile a root disk.
     private static void importImage(ServerClient cluster, Path tarball) throws IOException {
         var architecture = cluster.server().get().environment().architectures().getFirst();
         var metadata = "architecture: %s%ncreation_date: 1%n".formatted(architecture);
@@ -110,7 +110,8 @@ public final class StartupTraining {
         tar.closeArchiveEntry();
     }
 
-    /// Where containers cannot start, the cache knows how that is refused.
+    /// Creates, starts, stops and deletes an instance. If containers cannot start, this trains the
+    /// failure path instead.
     private static void runInstance(ServerClient cluster, String member) {
         var name = "on-" + member;
         var instance =
@@ -138,7 +139,7 @@ public final class StartupTraining {
         finish(cluster, cluster.instances().delete(PROJECT, name));
     }
 
-    /// What a console asks when it opens.
+    /// Sends the requests that the console makes when it opens.
     private static void read(ServerClient client) {
         var members = client.members().list();
         members.forEach(member -> client.members().state(member.serverName()));

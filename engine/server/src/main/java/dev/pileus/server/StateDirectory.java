@@ -10,14 +10,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/// Where a member keeps everything. One daemon at a time.
+/// The directory with all of a member's state, locked so that only one daemon uses it at a time.
 final class StateDirectory implements AutoCloseable {
-    /// Others may go through to the socket, and see nothing on the way.
+    /// Lets other users traverse the directory to reach the socket, but not list it.
     private static final String MODE = "rwx--x--x";
 
     private static final String SOCKET = "unix.socket";
 
-    /// Bytes that Java leaves of the 108 in `struct sockaddr_un`.
+    /// The longest socket path that Java accepts, in bytes; `struct sockaddr_un` has room for 108.
     private static final int LONGEST_SOCKET = 106;
 
     private final Path path;
@@ -28,7 +28,7 @@ final class StateDirectory implements AutoCloseable {
         this.lock = lock;
     }
 
-    /// Creates it where it is missing.
+    /// Creates the directory if it is missing, and locks it.
     ///
     /// @throws IOException if it cannot be used, or another daemon uses it
     static StateDirectory open(Path path) throws IOException {
@@ -47,7 +47,7 @@ final class StateDirectory implements AutoCloseable {
                 return new StateDirectory(path, lock);
             }
         } catch (OverlappingFileLockException sameProcess) {
-            // said below
+            // reported below
         }
         lock.close();
         throw new IOException("another daemon runs in " + path);
@@ -66,7 +66,7 @@ final class StateDirectory implements AutoCloseable {
         return path.resolve(SOCKET);
     }
 
-    /// Created, and nobody else may look inside.
+    /// Returns the database directory, creating it with mode 0700 if it is missing.
     Path databases() throws IOException {
         var databases = path.resolve("database");
         Files.createDirectories(
@@ -75,7 +75,7 @@ final class StateDirectory implements AutoCloseable {
         return databases;
     }
 
-    /// Empty: what an earlier daemon has left there is of no use to anybody.
+    /// Returns the scratch directory, after deleting the files that an earlier daemon left in it.
     Path scratch() throws IOException {
         var scratch = Files.createDirectories(path.resolve("scratch"));
         try (var staleCopies = Files.newDirectoryStream(scratch)) {

@@ -1,4 +1,4 @@
-/// The daemon: the only place that sees every room, wired by hand.
+/// The daemon and its hand-written dependency wiring; the only package that sees every feature.
 @NullMarked
 package dev.pileus.server;
 
