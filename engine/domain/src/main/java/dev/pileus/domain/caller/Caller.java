@@ -7,42 +7,44 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Set;
 
-/// Who asks. Bound to the thread while a request, or the work that it started, runs; events tell of
-/// it as the requestor.
+/// The identity and trust level of a request's sender. Bound to the thread while the request, or
+/// work that it started, runs; events report it as the requestor.
 ///
 /// @param username name of the local user, or fingerprint of the client's certificate
 /// @param protocol `unix`, `tls` or `cluster`
 /// @param address where the request came from; `@` for a unix socket
-/// @param forwarded whether another member passes the request on
+/// @param forwarded whether another member forwarded the request
 public record Caller(
         String username, String protocol, String address, Trust trust, boolean forwarded) {
     private static final ScopedValue<Caller> CURRENT = ScopedValue.newInstance();
 
-    /// Somebody who asks this member himself.
+    /// Creates a caller whose request was not forwarded.
     public Caller(String username, String protocol, String address, Trust trust) {
         this(username, protocol, address, trust, false);
     }
 
-    /// Somebody on this host, through the unix socket.
+    /// Returns a fully trusted caller on the local unix socket.
     public static Caller local(String username) {
         return new Caller(username, "unix", "@", new Trust.Full());
     }
 
+    /// Returns an untrusted TLS caller.
     public static Caller stranger(String address) {
         return new Caller("", "tls", address, new Trust.None());
     }
 
-    /// Absent where the server acts by itself.
+    /// Returns the caller bound to this thread; empty if the server acts on its own.
     public static Optional<Caller> current() {
         return CURRENT.isBound() ? Optional.of(CURRENT.get()) : Optional.empty();
     }
 
-    /// Does something in the name of this caller.
+    /// Runs the work with this caller bound as the current one.
     public <R, X extends Throwable> R call(ScopedValue.CallableOp<? extends R, X> work) throws X {
         return ScopedValue.where(CURRENT, this).call(work);
     }
 
-    /// What tells strangers apart: one host has many addresses of IPv6.
+    /// Returns a key that groups untrusted callers by origin: the IPv4 address, or the /64 prefix
+    /// of an IPv6 address, since one host has many of those.
     ///
     /// @param address with or without a port
     public static String network(String address) {
@@ -66,19 +68,20 @@ public record Caller(
         return !(trust instanceof Trust.None);
     }
 
-    /// Whether another member asks, for itself or for somebody else.
+    /// Returns whether the request comes from another member, on its own behalf or forwarded.
     public boolean isMember() {
         return forwarded || trust instanceof Trust.Member;
     }
 
-    /// Whether it is the same person or program, by whatever member.
+    /// Returns whether both have the same username and protocol, whichever member they connected
+    /// to.
     public boolean isSameAs(Caller other) {
         return username.equals(other.username) && protocol.equals(other.protocol);
     }
 
-    /// Whether what belongs to a project may be seen and changed.
+    /// Returns whether this caller may read and change the objects of a project.
     ///
-    /// @param project empty for what belongs to none: it is for those who may do everything
+    /// @param project empty for objects outside any project, which require unrestricted access
     public boolean mayUse(String project) {
         return switch (trust) {
             case Trust.Full full -> true;
@@ -88,36 +91,37 @@ public record Caller(
         };
     }
 
-    /// Refuses a project that a document names and the current caller may not use. That of the
-    /// request itself is looked at before.
+    /// Checks that the current caller may use a project named in a request body. The project of the
+    /// request itself has been checked earlier.
     ///
-    /// @throws ApiException 403
+    /// @throws ApiException 403 if it may not
     public static void demandUse(String project) {
         if (!current().map(caller -> caller.mayUse(project)).orElse(true)) {
             throw new ApiException(403, "not authorized");
         }
     }
 
+    /// Returns whether this caller has access to all projects and to the server itself.
     public boolean isUnrestricted() {
         return trust instanceof Trust.Full || trust instanceof Trust.Member;
     }
 
-    /// How far somebody is trusted.
+    /// The access level of a caller.
     public sealed interface Trust {
-        /// A stranger.
+        /// Untrusted.
         record None() implements Trust {}
 
-        /// May do everything.
+        /// Unrestricted access.
         record Full() implements Trust {}
 
-        /// May do what concerns these projects only.
+        /// Access to these projects only.
         record Restricted(Set<String> projects) implements Trust {
             public Restricted {
                 projects = Set.copyOf(projects);
             }
         }
 
-        /// Another member of the cluster: may do everything, also what members do among themselves.
+        /// Another cluster member: unrestricted access, including cluster-internal requests.
         record Member(String name) implements Trust {}
     }
 }

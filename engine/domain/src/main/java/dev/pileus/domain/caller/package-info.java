@@ -1,4 +1,4 @@
-/// Who asks for something, and what he may ask for.
+/// The identity and access level of a request's sender.
 @NullMarked
 package dev.pileus.domain.caller;
 
