@@ -23,9 +23,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/// Lets strangers in who show a token or know the password (contract 7.2, 7.3). They are trusted by
-/// the certificate that they send along, or else by that of their handshake. Safe for use by many
-/// threads.
+/// Adds untrusted clients and joining members to the trust store if they present a token or the
+/// trust password (contract 7.2, 7.3). The certificate is taken from the request body, or else from
+/// the TLS handshake. Safe for use by many threads.
 public final class Admission {
     private static final String TRUST_PASSWORD = "core.trust_password";
 
@@ -35,9 +35,9 @@ public final class Admission {
     private final ConfigValues settings;
     private final PasswordAttempts attempts;
 
-    /// Puts the service together.
+    /// Creates the service.
     ///
-    /// @param settings of the cluster
+    /// @param settings the cluster-wide server configuration
     public Admission(
             CertificatesService certificates,
             MemberTokens memberTokens,
@@ -50,11 +50,13 @@ public final class Admission {
         this.attempts = new PasswordAttempts(time);
     }
 
-    /// Trusts the stranger.
+    /// Verifies the token or password and adds the certificate to the trust store.
     ///
-    /// @param shown the certificate of the handshake
-    /// @param address of the stranger: its name when it gives none
-    /// @return the URL of the entry
+    /// @param shown the client certificate of the TLS handshake
+    /// @param address the caller's address; also the name of a client that gives none
+    /// @return the URL of the new entry
+    /// @throws ApiException 400 if the certificate is malformed, 403 without a certificate or a
+    ///   valid token or password, 409 if already trusted, 429 after too many password attempts
     public String admit(
             CertificateRequest request, Optional<X509Certificate> shown, String address) {
         var certificate = certificate(request, shown);
@@ -72,7 +74,8 @@ public final class Admission {
                 reader -> Batch.empty());
     }
 
-    /// `incus admin init` shows none in its handshake and sends the server's.
+    /// Prefers the certificate in the body: `incus admin init` presents none in its handshake and
+    /// sends the server's there.
     private static X509Certificate certificate(
             CertificateRequest request, Optional<X509Certificate> shown) {
         return request.certificate().isEmpty()
@@ -153,18 +156,19 @@ public final class Admission {
         return new ApiException(403, "not authorized");
     }
 
-    /// Join tokens, by which the certificates of newcomers come to be trusted.
+    /// Redeems join tokens, which authorize the certificates of joining members.
     @FunctionalInterface
     public interface MemberTokens {
-        /// Binds a token to the newcomer: as long as that one is trusted, nobody else can use it.
+        /// Returns a batch that binds a token to the joining member's certificate. While that
+        /// certificate is trusted, no other can use the token.
         ///
-        /// @throws dev.pileus.api.ApiException 403 if it does not fit, 409 if such a member is
-        ///   there: the token is not used then
+        /// @throws dev.pileus.api.ApiException 403 if no valid token matches, 409 if such a member
+        ///   exists; the token then stays unused
         Batch redeem(Reader reader, Newcomer newcomer, String secret);
     }
 
-    /// Compares passwords of strangers with the right one: one at a time, since each takes
-    /// processor time on purpose, and few from the same host, so that nobody guesses. Thread-safe.
+    /// Rate-limits trust password checks. They run one at a time, since hashing is deliberately
+    /// slow, and failures per host are limited to prevent guessing. Thread-safe.
     static final class PasswordAttempts {
         private static final int WRONG = 10;
         private static final Duration PAUSE = Duration.ofMinutes(1);
@@ -175,17 +179,17 @@ public final class Admission {
         private final InstantSource time;
         private final ReentrantLock comparing = new ReentrantLock(true);
 
-        /// By host, the oldest first.
+        /// Failed attempts by host, least recent first.
         private final Map<String, Failures> failures = new LinkedHashMap<>();
 
         PasswordAttempts(InstantSource time) {
             this.time = time;
         }
 
-        /// Whether it is the right one.
+        /// Returns whether the password is correct.
         ///
-        /// @param host that the stranger asks from
-        /// @param hash of the right one
+        /// @param host the caller's origin, by which failures are counted
+        /// @param hash the stored hash of the trust password
         /// @throws ApiException 429 if there have been too many attempts
         boolean attempt(String host, String password, String hash) {
             if (!enter()) {

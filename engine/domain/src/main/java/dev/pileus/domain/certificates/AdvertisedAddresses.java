@@ -3,14 +3,14 @@ package dev.pileus.domain.certificates;
 import dev.pileus.trust.Fingerprint;
 import java.util.List;
 
-/// How this server looks from the network: what tokens tell clients.
+/// The addresses and certificate of this server, as tokens advertise them to clients.
 public interface AdvertisedAddresses {
-    /// `host:port`, empty while it does not listen.
+    /// Returns the addresses as `host:port`; empty while the server is not listening.
     List<String> addresses();
 
-    /// Of the certificate that is presented.
+    /// Returns the fingerprint of the certificate that the server presents.
     Fingerprint fingerprint();
 
-    /// The same as PEM.
+    /// Returns that certificate as PEM.
     String certificate();
 }

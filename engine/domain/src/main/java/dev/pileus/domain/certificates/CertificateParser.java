@@ -9,7 +9,7 @@ import java.security.cert.X509Certificate;
 import java.util.Base64;
 import java.util.List;
 
-/// Certificates as clients send them.
+/// Parses certificates in the encodings that clients send.
 final class CertificateParser {
     private CertificateParser() {}
 
@@ -30,7 +30,7 @@ final class CertificateParser {
         return PemCertificates.text(List.of(certificate));
     }
 
-    /// The decoder itself skips what it does not know.
+    /// Rejects invalid base64, since the MIME decoder silently skips illegal characters.
     private static String strictly(String text) {
         var packed = text.replaceAll("[\\r\\n]", "");
         for (var i = 0; i < packed.length(); i++) {

@@ -4,14 +4,14 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// `POST /1.0/certificates`: a certificate to trust, or a wish for a token (contract 7.1). Tokens
-/// keep it as their `request`.
+/// The body of `POST /1.0/certificates`: a certificate to trust, or a request for a token (contract
+/// 7.1). Token operations store it in their metadata as `request`.
 ///
-/// @param certificate base64 of the DER form, or PEM; empty: the one shown in the handshake
-/// @param trustToken of Incus' clients
-/// @param password of LXD's clients: a token or the trust password; never shown
-/// @param token whether a token is wanted
-/// @param address where a member to be will live, as our own newcomers tell; never shown
+/// @param certificate base64 of the DER form, or PEM; empty to use that of the TLS handshake
+/// @param trustToken the token, as Incus clients send it
+/// @param password a token or the trust password, as LXD clients send it; never serialized
+/// @param token whether a token is requested
+/// @param address the future cluster address, sent by joining Pileus members; never serialized
 public record CertificateRequest(
         String name,
         String type,
@@ -38,12 +38,12 @@ public record CertificateRequest(
         return value == null ? "" : value;
     }
 
-    /// What a stranger shows to be trusted, empty when nothing.
+    /// Returns the token or password that an untrusted caller presents; empty if there is none.
     String proof() {
         return trustToken.isEmpty() ? password : trustToken;
     }
 
-    /// Never a secret.
+    /// Omits the token and the password.
     @Override
     public String toString() {
         return "CertificateRequest[" + name + ", " + type + "]";

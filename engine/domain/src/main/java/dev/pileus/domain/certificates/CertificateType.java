@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/// What a certificate is trusted as, with its number in the table.
+/// The type of a trust store entry, with its code in the database.
 public enum CertificateType {
     CLIENT(1),
     SERVER(2),
@@ -20,7 +20,7 @@ public enum CertificateType {
         return number;
     }
 
-    /// As the API writes it.
+    /// Returns the name used in the API, such as `client`.
     public String title() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -30,7 +30,7 @@ final class CertificatesRepository {
                 .map(row -> certificate(row, projects));
     }
 
-    /// The one whose fingerprint begins so; none when there are several.
+    /// Finds the entry with this fingerprint prefix; empty if none or several match.
     static Optional<Certificate> findByPrefix(Reader reader, String prefix) {
         var projects = projects(reader);
         var found =

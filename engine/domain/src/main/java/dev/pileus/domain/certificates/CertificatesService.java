@@ -22,15 +22,15 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The entries of the trust store (contract 7.1). Safe for use by many threads.
+/// Manages the entries of the trust store (contract 7.1). Safe for use by many threads.
 public final class CertificatesService {
     private final Database database;
     private final ClientTokens tokens;
     private final EventHub events;
 
-    /// Puts the service together.
+    /// Creates the service.
     ///
-    /// @param settings of the cluster
+    /// @param settings the cluster-wide server configuration
     public CertificatesService(
             Database database,
             TokenOperations tokens,
@@ -52,12 +52,17 @@ public final class CertificatesService {
         return database.read(CertificatesRepository::all);
     }
 
-    /// The entry whose fingerprint begins so.
+    /// Returns the entry with this fingerprint prefix.
+    ///
+    /// @throws ApiException 404 unless exactly one entry matches
     public Certificate get(String prefix) {
         return database.read(reader -> find(reader, prefix));
     }
 
-    /// A token by which a client can make itself trusted.
+    /// Issues a trust token with which a client can add its own certificate.
+    ///
+    /// @throws ApiException 400 if the request has a certificate or is not of type `client`, or the
+    ///   server is not listening on the network
     public Operation issueToken(CertificateRequest request) {
         if (!request.certificate().isEmpty()) {
             throw new ApiException(400, "Can't use certificate if token is requested");
@@ -68,9 +73,11 @@ public final class CertificatesService {
         return tokens.issue(request);
     }
 
-    /// Trusts the certificate in the request.
+    /// Adds the request's certificate to the trust store.
     ///
-    /// @return its URL
+    /// @return the URL of the new entry
+    /// @throws ApiException 400 if the certificate or type is missing or invalid, 404 for an
+    ///   unknown project, 409 if it is already trusted
     public String add(CertificateRequest request) {
         if (request.certificate().isEmpty()) {
             throw new ApiException(400, "Client is already trusted");
@@ -79,7 +86,7 @@ public final class CertificatesService {
         return add(request, CertificateParser.read(request.certificate()), reader -> Batch.empty());
     }
 
-    /// Trusts a certificate in the same write in which something is used up for it.
+    /// Adds a certificate atomically with the batch from `price`, which consumes the token, if any.
     String add(
             CertificateRequest request, X509Certificate material, Function<Reader, Batch> price) {
         var entry =
@@ -105,9 +112,11 @@ public final class CertificatesService {
         return url;
     }
 
-    /// Replaces what can be written.
+    /// Replaces the writable fields of the entry with this fingerprint prefix.
     ///
-    /// @param change may throw to refuse (ETag), and is repeated when somebody else was faster
+    /// @param change may throw to refuse (ETag); called again after a concurrent change
+    /// @throws ApiException 404 unless exactly one entry matches, 400 if the type changes, or the
+    ///   name or certificate of a cluster member's entry
     public void update(String prefix, Function<Certificate, CertificateUpdate> change) {
         var fingerprint =
                 database.decide(reader -> {
@@ -128,7 +137,8 @@ public final class CertificatesService {
                 LifecycleEvent.of("certificate-updated", Urls.of("certificates", fingerprint)));
     }
 
-    /// Without its certificate a member is a stranger to the others, and cannot come back.
+    /// Rejects the entry of a current member: without it the other members would not trust that
+    /// member, and it could not reconnect.
     private static void demandOther(Reader reader, Certificate entry) {
         if (type(entry.type()) == CertificateType.SERVER
                 && MembersReader.isMember(reader, entry.name())) {
@@ -155,6 +165,9 @@ public final class CertificatesService {
                 Fingerprint.of(material).hex());
     }
 
+    /// Deletes the entry with this fingerprint prefix.
+    ///
+    /// @throws ApiException 404 unless exactly one entry matches, 400 if a cluster member needs it
     public void delete(String prefix) {
         var fingerprint =
                 database.decide(reader -> {
@@ -180,8 +193,8 @@ public final class CertificatesService {
 
     /// The writable part of an entry.
     ///
-    /// @param type cannot be changed; empty: as it is
-    /// @param certificate PEM, or base64 of the DER form; empty: as it is
+    /// @param type cannot be changed; empty to keep it
+    /// @param certificate PEM, or base64 of the DER form; empty to keep the current one
     public record CertificateUpdate(
             String name,
             String type,

@@ -23,8 +23,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Tokens for clients (contract 7.2): one for each name, for one use, perhaps for a while. Safe for
-/// use by many threads.
+/// Issues and redeems client trust tokens (contract 7.2). A token is single-use and may expire;
+/// there is at most one per client name. Safe for use by many threads.
 final class ClientTokens {
     private static final int SECRET_BYTES = 32;
     private static final String REQUEST = "request";
@@ -53,7 +53,7 @@ final class ClientTokens {
         this.random = random;
     }
 
-    /// A new token; an open one for the same name ends.
+    /// Issues a token and revokes any pending token for the same name.
     Operation issue(CertificateRequest request) {
         var addresses = network.addresses();
         if (addresses.isEmpty()) {
@@ -115,7 +115,7 @@ final class ClientTokens {
         return token;
     }
 
-    /// Uses it up, unless somebody else was faster.
+    /// Returns a batch that consumes the token; 403 if a concurrent request has consumed it.
     Batch use(Reader reader, Token token) {
         if (open(reader).stream().noneMatch(open -> open.id().equals(token.id()))) {
             throw unknown();
@@ -131,7 +131,7 @@ final class ClientTokens {
         return new ApiException(403, "No matching certificate add operation found");
     }
 
-    /// What the token was issued for.
+    /// Returns the request for which the token was issued.
     CertificateRequest request(Token token) {
         return Json.mapper().treeToValue(token.metadata().get(REQUEST), CertificateRequest.class);
     }
@@ -142,7 +142,7 @@ final class ClientTokens {
         return open;
     }
 
-    /// In constant time: an answer's delay must not tell how much of a guess was right.
+    /// Compares in constant time, so that timing does not reveal how much of a guess was right.
     private static boolean same(String one, String other) {
         return MessageDigest.isEqual(
                 one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The entries of members, as joins and removals see them.
+/// Gives joins and removals access to the members' trust store entries.
 public final class MemberTrust implements NewcomerTrust {
     @Override
     public Optional<String> nameOf(Reader reader, String fingerprint) {
@@ -51,7 +51,7 @@ public final class MemberTrust implements NewcomerTrust {
         return CertificatesRepository.forgetMember(name);
     }
 
-    /// The trust entry of each member: it has the member's name, and goes with the member.
+    /// Renames and deletes a member's trust store entry together with the member.
     public static final class MemberCertificates implements MemberHooks {
         @Override
         public Batch depart(Reader reader, Member member) {

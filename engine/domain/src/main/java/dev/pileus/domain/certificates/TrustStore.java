@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// Says for each request how far a certificate is trusted. Kept in memory until it changes: clients
-/// stay trusted while the database has no leader. Thread-safe.
+/// Resolves the trust level of a certificate for each request. Entries are cached until they
+/// change, so clients stay trusted while the database has no leader. Thread-safe.
 public final class TrustStore {
     private static final Set<String> TABLES =
             Set.of("certificates", "certificates_projects", "projects");
@@ -30,7 +30,7 @@ public final class TrustStore {
         this.entries = new TableCache<>(database, TABLES, TrustStore::read);
     }
 
-    /// A certificate that is not valid now is trusted by nobody.
+    /// Returns the certificate's trust level: none if it is unknown or outside its validity period.
     public Trust trust(X509Certificate certificate) {
         try {
             certificate.checkValidity(Date.from(time.instant()));
@@ -42,8 +42,8 @@ public final class TrustStore {
         return entry == null ? new Trust.None() : trust(entry);
     }
 
-    /// Whether somebody is trusted as he was when he was let in. Whoever came without a
-    /// certificate, by this host's socket, always is.
+    /// Returns whether the caller still has the trust level with which it was authenticated. Always
+    /// true for the unix socket, which needs no certificate.
     public boolean isStill(Caller caller) {
         if (caller.protocol().equals("unix")) {
             return true;
@@ -51,7 +51,7 @@ public final class TrustStore {
         var entry = entries.get().get(caller.username());
         return entry != null
                 && (trust(entry).equals(caller.trust())
-                        // it may have another name now
+                        // the member may have been renamed
                         || (trust(entry) instanceof Trust.Member
                                 && caller.trust() instanceof Trust.Member));
     }

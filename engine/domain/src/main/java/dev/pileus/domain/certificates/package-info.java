@@ -1,5 +1,5 @@
-/// Who is trusted, and how somebody comes to be (contract 7): by certificate, by token, by
-/// password.
+/// The trust store, and how clients and members are added to it (contract 7): by certificate, token
+/// or password.
 @NullMarked
 package dev.pileus.domain.certificates;
 
