@@ -16,12 +16,11 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
-/// Shows and changes the configuration (contract 4.2, 12). Everything is checked before anything is
-/// written: first the values, then whether the new address can be listened on, then the cluster's
-/// table is written, which may fail without a leader, and the member's own last. Safe for use by
-/// many threads.
+/// Reads and changes the server configuration (contract 4.2, 12). A change first validates the
+/// values, then binds a new listen address, then writes the replicated table, which may fail
+/// without a leader, and last the member's local table. Safe for use by many threads.
 public final class ConfigService {
-    /// How secrets are shown, and sent back by clients that do not change them.
+    /// The placeholder shown for a secret. Clients send it back to leave the secret unchanged.
     public static final String SECRET = "true";
 
     private final ConfigValues cluster;
@@ -33,11 +32,11 @@ public final class ConfigService {
     private final EventHub events;
     private final ReentrantLock changing = new ReentrantLock();
 
-    /// Puts the service together.
+    /// Creates the service.
     ///
     /// @param cluster the replicated table
     /// @param member this member's own table
-    /// @param hash what is kept of a secret
+    /// @param hash turns a secret into the hash that is stored
     public ConfigService(
             ConfigValues cluster,
             ConfigValues member,
@@ -55,7 +54,7 @@ public final class ConfigService {
         this.events = events;
     }
 
-    /// What has been set, for the cluster and for this member; secrets only as being there.
+    /// Returns the cluster-wide and member-specific keys that are set, with secrets masked.
     public Map<String, String> shown() {
         return shown(stored());
     }
@@ -70,10 +69,11 @@ public final class ConfigService {
         return ServerConfigKeys.find(key).map(ConfigKey::secret).orElse(false);
     }
 
-    /// Sets what is named, unsets everything else.
+    /// Sets the given keys and unsets all others.
     ///
-    /// @param condition may throw to refuse; is shown what is set, and again when somebody else was
-    ///   faster
+    /// @param condition receives the current configuration and may throw to refuse; called again
+    ///   after a concurrent change
+    /// @throws ApiException 400 for an unknown key or an invalid value
     public void replace(Map<String, String> wanted, Consumer<Map<String, String>> condition) {
         change(
                 condition,
@@ -85,15 +85,16 @@ public final class ConfigService {
                 });
     }
 
-    /// Sets what is named; an empty value unsets.
+    /// Sets the given keys; an empty value unsets a key.
     public void patch(Map<String, String> changes) {
         patch(changes, shown -> {});
     }
 
-    /// Sets what is named; an empty value unsets.
+    /// Sets the given keys; an empty value unsets a key.
     ///
-    /// @param condition may throw to refuse; is shown what is set, and again when somebody else was
-    ///   faster
+    /// @param condition receives the current configuration and may throw to refuse; called again
+    ///   after a concurrent change
+    /// @throws ApiException 400 for an unknown key or an invalid value
     public void patch(Map<String, String> changes, Consumer<Map<String, String>> condition) {
         change(condition, stored -> new TreeMap<>(changes));
     }
@@ -163,7 +164,7 @@ public final class ConfigService {
             listener.moveTo(address);
         }
         try {
-            // nobody but this member writes its own table
+            // only this member writes its local table, so that write needs no second check
             write(
                     cluster,
                     Scope.CLUSTER,
@@ -213,10 +214,10 @@ public final class ConfigService {
         return all;
     }
 
-    /// A feature that keys of the configuration speak of.
+    /// Lets a feature validate changes to the configuration keys that it uses.
     @FunctionalInterface
     public interface ConfigCheck {
-        /// Refuses values that make no sense to the feature, before anything is written.
+        /// Rejects values that the feature cannot use, before anything is written.
         ///
         /// @param changed the new values; empty: the key is unset
         /// @throws dev.pileus.api.ApiException to refuse

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// The values of one table `config`, kept in memory until they change: asked for all the time, and
-/// also while the database has no leader. Thread-safe.
+/// Caches the values of one `config` table until they change, since they are read constantly, even
+/// while the database has no leader. Thread-safe.
 public final class ConfigValues {
     private final Database database;
     private final TableCache<Map<String, String>> values;
@@ -24,35 +24,36 @@ public final class ConfigValues {
                         reader -> Map.copyOf(ConfigRepository.all(reader)));
     }
 
-    /// What has been set, secrets as they are kept.
+    /// Returns the keys that are set, with secrets as hashes.
     Map<String, String> stored() {
         return values.get();
     }
 
-    /// They have been changed by this member, which may not wait to hear of it.
+    /// Invalidates the cache after this member's own write, without waiting for the notification.
     void changed() {
         values.refresh();
     }
 
-    /// What holds: the value that has been set, or what holds otherwise.
+    /// Returns the value of a key, or its default if it is not set.
     public String value(String key) {
         var initial = ServerConfigKeys.find(key).map(ConfigKey::initial).orElse("");
         return stored().getOrDefault(key, initial);
     }
 
-    /// What holds for a project.
+    /// Returns the effective value of a key for a project.
     ///
-    /// @param own its values, which come first
+    /// @param own the project's configuration, which takes precedence
     public String value(Map<String, String> own, String key) {
         return own.getOrDefault(key, value(key));
     }
 
-    /// The same as a whole number.
+    /// Returns the effective value for a project as an integer, clamped to the `int` range.
     public int number(Map<String, String> own, String key) {
         return number(Long.parseLong(value(own, key)));
     }
 
-    /// The same as a whole number. Stock servers take larger ones than anybody needs.
+    /// Returns the value as an integer, clamped to the `int` range: stock servers accept larger
+    /// ones.
     public int number(String key) {
         return number(Long.parseLong(value(key)));
     }
@@ -65,7 +66,7 @@ public final class ConfigValues {
         return database;
     }
 
-    /// The SQL of both tables `config`: they look alike.
+    /// The SQL of the replicated and the local `config` table, which have the same columns.
     static final class ConfigRepository {
         private ConfigRepository() {}
 
@@ -76,7 +77,7 @@ public final class ConfigValues {
             return values;
         }
 
-        /// What leads from one state to the other.
+        /// Returns the batch that turns the first set of values into the second.
         static Batch change(Map<String, String> from, Map<String, String> to) {
             var batch = Batch.builder();
             for (var key : from.keySet()) {

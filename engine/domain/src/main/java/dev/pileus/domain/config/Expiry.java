@@ -6,7 +6,8 @@ import java.time.ZonedDateTime;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// Terms such as `30M` or `1d 3H`: Seconds, Minutes, Hours, days, weeks, months, years.
+/// Parses expiry expressions such as `30M` or `1d 3H`. The units are `S` (seconds), `M` (minutes),
+/// `H` (hours), `d` (days), `w` (weeks), `m` (months) and `y` (years).
 public final class Expiry {
     private static final Pattern FORM = Pattern.compile("(\\d{1,6}[SMHdwmy])( \\d{1,6}[SMHdwmy])*");
 
@@ -15,15 +16,15 @@ public final class Expiry {
 
     private Expiry() {}
 
-    /// Whether it is one that ends within a thousand years.
+    /// Returns whether the text is a well-formed expression of less than 1,000 years.
     public static boolean isValid(String text) {
         return FORM.matcher(text).matches()
                 && end(Instant.EPOCH, text).getYear() < 1970 + LONGEST_YEARS;
     }
 
-    /// The end of a term that begins at a moment; absent: it never ends.
+    /// Returns the expiry time, counted from `begin`; empty if there is none.
     ///
-    /// @param text empty: no term
+    /// @param text the expression; an empty or invalid one never expires
     public static Optional<Instant> after(Instant begin, String text) {
         if (text.isEmpty() || !isValid(text)) {
             return Optional.empty();

@@ -6,8 +6,8 @@ import java.util.regex.Pattern;
 
 /// Where to listen: a host name or an IP address, and a port.
 ///
-/// @param host without brackets; empty: everywhere
-/// @param port as it was written: whether it is a port at all is found out by listening
+/// @param host without brackets; empty for all interfaces
+/// @param port as it was written; validated only when the address is bound
 public record ListenAddress(String host, String port) {
     static final String DEFAULT_PORT = "8443";
 
@@ -16,7 +16,7 @@ public record ListenAddress(String host, String port) {
     private static final Pattern IPV6 = Pattern.compile("[0-9a-fA-F:.]*(%[A-Za-z0-9._-]+)?");
     private static final Pattern PORT = Pattern.compile("[A-Za-z0-9-]+");
 
-    /// Empty when it is no address.
+    /// Parses a host with an optional port, 8443 by default; empty if the text is malformed.
     public static Optional<ListenAddress> parse(String text) {
         if (text.startsWith("[")) {
             var end = text.indexOf(']');
@@ -34,7 +34,7 @@ public record ListenAddress(String host, String port) {
                 : of(NAME_OR_IPV4, text.substring(0, colon), text.substring(colon));
     }
 
-    /// An IPv6 address without brackets has no port, and at most one gap.
+    /// Parses an IPv6 address without brackets, which has no port and at most one `::`.
     private static Optional<ListenAddress> bareIpv6(String text) {
         var oneGap = text.indexOf("::") == text.lastIndexOf("::") && !text.contains(":::");
         return oneGap ? of(IPV6, text, "") : Optional.empty();

@@ -1,10 +1,10 @@
 package dev.pileus.domain.config;
 
-/// Where this member listens for clients.
+/// Controls the address on which this member listens for clients.
 public interface Listener {
-    /// Listens there from now on; returns when it does.
+    /// Rebinds the listener, and returns once it listens on the new address.
     ///
-    /// @param address `host:port`; empty: nowhere
-    /// @throws dev.pileus.api.ApiException 500 if that cannot be; it listens where it did before
+    /// @param address `host:port`; empty to stop listening
+    /// @throws dev.pileus.api.ApiException 500 if binding fails; the previous address stays in use
     void moveTo(String address);
 }

@@ -92,7 +92,7 @@ final class ServerConfigKeys {
         return Optional.ofNullable(KEYS.get(name));
     }
 
-    /// As it is kept: an address always with its port.
+    /// Normalizes a value for storage: an address always includes its port.
     static String normal(String name, String value) {
         return name.endsWith("_address") && !value.isEmpty()
                 ? ListenAddress.parse(value).map(ListenAddress::text).orElse(value)
@@ -136,18 +136,18 @@ final class ServerConfigKeys {
 
     /// A key of the configuration.
     ///
-    /// @param initial what holds while it is not set
-    /// @param rule never asked about the empty value, which unsets
-    /// @param secret kept as a hash, and shown only as being there
+    /// @param initial the default value
+    /// @param rule not applied to the empty value, which unsets the key
+    /// @param secret whether the value is stored as a hash and masked in responses
     record ConfigKey(String name, Scope scope, String initial, ValueRule rule, boolean secret) {
-        /// Where a key holds.
+        /// Whether a key is cluster-wide or member-specific.
         enum Scope {
             CLUSTER,
             MEMBER
         }
     }
 
-    /// What values of the configuration must look like, in the stock servers' words.
+    /// Validation rules for configuration values, with the stock servers' error messages.
     private static final class Rules {
         private static final Set<String> WORDS =
                 Set.of("true", "1", "yes", "on", "false", "0", "no", "off");
@@ -175,7 +175,8 @@ final class ServerConfigKeys {
             return value -> unless(Expiry.isValid(value), "Invalid expiry expression");
         }
 
-        /// `host`, `host:port`, `[::]:port`, `:port`. The port's range is the listener's business.
+        /// Accepts `host`, `host:port`, `[::]:port` and `:port`. The listener checks the port's
+        /// range.
         static ValueRule address() {
             return value ->
                     unless(
@@ -183,7 +184,7 @@ final class ServerConfigKeys {
                             "Couldn't resolve \"" + value + "\"");
         }
 
-        /// The same, but others must be able to reach it.
+        /// Accepts an address that other members can connect to, which excludes wildcards.
         static ValueRule reachableAddress() {
             return value ->
                     address()
@@ -195,7 +196,7 @@ final class ServerConfigKeys {
                                                     "Cluster address cannot be a wildcard address"));
         }
 
-        /// Nobody can use it here.
+        /// Rejects every value, for a feature that this server does not implement.
         static ValueRule unsupported(String what) {
             return value -> Optional.of(what + " is not supported by this server");
         }

@@ -1,5 +1,5 @@
-/// The keys of the whole cluster and those of each member (contract 12): what they may hold, where
-/// they are kept, what follows from them.
+/// The cluster-wide and member-specific server configuration (contract 12): validation, storage and
+/// the effects of changes.
 @NullMarked
 package dev.pileus.domain.config;
 
