@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
-/// A pool or a network as it is written down.
+/// The database record of a storage pool or a network.
 ///
 /// @param type driver of a pool, type of a network
-/// @param config the keys that are the same everywhere
-/// @param parts one for each member where it is defined, in the order of their ids
+/// @param config the global keys, which are the same on all members
+/// @param parts one for each member on which it is defined, ordered by member id
 /// @param revision grows with every change
 public record Definition(
         long id,
@@ -32,10 +32,12 @@ public record Definition(
         parts = List.copyOf(parts);
     }
 
+    /// Returns the part on the member with this id; empty if it is not defined there.
     public Optional<DefinitionPart> on(long member) {
         return parts.stream().filter(part -> part.location().id() == member).findFirst();
     }
 
+    /// Returns the part on the member with this name; empty if it is not defined there.
     public Optional<DefinitionPart> on(String member) {
         return parts.stream().filter(part -> part.location().name().equals(member)).findFirst();
     }
@@ -44,17 +46,17 @@ public record Definition(
         return parts.stream().map(part -> part.location().name()).toList();
     }
 
-    /// All keys as one member sees them.
+    /// Returns the global keys merged with the member-specific keys of a part.
     public Map<String, String> config(DefinitionPart part) {
         var all = new TreeMap<>(config);
         all.putAll(part.config());
         return all;
     }
 
-    /// Where the name of a definition is unique.
+    /// The namespace in which the name of a definition is unique: a project, or the whole server.
     ///
-    /// @param project row of the project; empty for what belongs to no project
-    /// @param projectName the project's name, empty like the row
+    /// @param project the project's id; empty for server-wide definitions
+    /// @param projectName the project's name; empty for server-wide definitions
     public record Scope(OptionalLong project, String projectName) {
         public static final Scope SERVER = new Scope(OptionalLong.empty(), "");
 
@@ -63,9 +65,9 @@ public record Definition(
         }
     }
 
-    /// What a definition is on one member.
+    /// The state and configuration of a definition on one member.
     ///
-    /// @param config the keys that differ per member
+    /// @param config the member-specific keys
     public record DefinitionPart(
             Location location, DefinitionStage stage, Map<String, String> config) {
         public DefinitionPart {
@@ -73,9 +75,9 @@ public record Definition(
         }
     }
 
-    /// How far a definition, or its part on one member, has come.
+    /// The creation state of a definition, or of its part on one member.
     public enum DefinitionStage {
-        /// Only written down.
+        /// Recorded in the database, but not created on the host.
         PENDING(0, "Pending"),
         CREATED(1, "Created"),
         /// Its creation or deletion began and did not succeed everywhere; both can be repeated.
@@ -89,12 +91,12 @@ public record Definition(
             this.status = status;
         }
 
-        /// The word of the API.
+        /// Returns the value of `status` in the API.
         public String status() {
             return status;
         }
 
-        /// As it is in the database.
+        /// Returns the code stored in the database.
         int number() {
             return number;
         }
@@ -108,7 +110,7 @@ public record Definition(
         }
     }
 
-    /// What somebody wants to have defined or created.
+    /// A request to define or create a storage pool or a network.
     ///
     /// @param type driver of a pool, type of a network
     public record NewDefinition(
@@ -118,13 +120,13 @@ public record Definition(
         }
     }
 
-    /// A member, as far as definitions need to know it.
+    /// The member that a part belongs to.
     ///
     /// @param id its row in `nodes`
     /// @param address `host:port` where other members reach it
     public record Location(long id, String name, String address) implements RemoteMember {}
 
-    /// What a member is asked to do on its host.
+    /// Asks a member to create or delete its part of a definition on its host.
     ///
     /// @param entity `storage-pool` or `network`
     /// @param project of a network; empty for what belongs to no project
@@ -135,7 +137,7 @@ public record Definition(
             return Done.class;
         }
 
-        /// Both may be repeated.
+        /// The work to do. Both actions are idempotent.
         public enum Action {
             CREATE,
             DELETE

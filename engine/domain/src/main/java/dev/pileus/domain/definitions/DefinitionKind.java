@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What makes pools pools and networks networks. Checks refuse with an
+/// The behaviour in which storage pools and networks differ. Failed checks throw
 /// [dev.pileus.api.ApiException].
 public interface DefinitionKind {
     /// `storage-pool` or `network`.
@@ -22,43 +22,43 @@ public interface DefinitionKind {
 
     DefinitionMessages words();
 
-    /// Keys whose value differs from member to member.
+    /// Returns whether the key has a separate value on each member.
     boolean isMemberSpecific(String key);
 
-    /// Refuses names, keys and values that no such definition can have. Keys may be of either sort.
+    /// Validates the name, keys and values. Both global and member-specific keys are accepted.
     void check(NewDefinition wanted);
 
-    /// Refuses a change of the keys of one member that cannot be made any more.
+    /// Rejects a change of member-specific keys that the part's state no longer allows.
     void checkChange(DefinitionPart part, Map<String, String> wanted);
 
-    /// Refuses one more where there may be no more.
+    /// Rejects a new definition that would exceed a limit of the scope.
     ///
-    /// @return goes with its insertion
+    /// @return a batch to write together with the insertion
     default Batch demandRoom(Reader reader, Scope scope) {
         return Batch.empty();
     }
 
-    /// The keys that are the same everywhere, with those added that the server chooses.
+    /// Returns the requested keys plus the defaults that the server chooses, such as addresses.
     Map<String, String> complete(Reader reader, NewDefinition wanted);
 
-    /// URLs of what needs it.
+    /// Returns the URLs of the objects that use the definition.
     List<String> usedBy(Reader reader, Scope scope, Definition definition);
 
-    /// Makes it on this host; may be repeated.
+    /// Creates the pool or network on this host. Idempotent.
     ///
-    /// @param config all keys as this member sees them
-    /// @return the keys of this member to be kept
+    /// @param config the global keys merged with this member's
+    /// @return the member-specific keys to store
     Map<String, String> create(Definition definition, Map<String, String> config);
 
-    /// Removes it from this host; may be repeated.
+    /// Removes the pool or network from this host. Idempotent.
     void delete(Definition definition, Map<String, String> config);
 
     /// The tables of one kind of definition.
     ///
-    /// @param table such as `storage_pools`; `_nodes` (the parts on members) and `_config` are
-    ///   beside it
-    /// @param reference the column by which those refer to it
-    /// @param type the column that tells the driver or type
+    /// @param table such as `storage_pools`; the suffixes `_nodes` (the parts on members) and
+    ///   `_config` give its child tables
+    /// @param reference the foreign key column of the child tables
+    /// @param type the column that holds the driver or type
     public record DefinitionTables(String table, String reference, String type) {
         String nodes() {
             return table + "_nodes";
@@ -72,7 +72,8 @@ public interface DefinitionKind {
             return scope.project().isEmpty() ? "TRUE" : "project_id = ?";
         }
 
-        /// For the question marks of a condition and of what stands around it.
+        /// Returns the SQL arguments in order: those before the scope's condition, the project id
+        /// if there is one, and those after it.
         static @Nullable Object[] arguments(
                 List<? extends @Nullable Object> before, Scope scope, Object... after) {
             var all = new ArrayList<@Nullable Object>(before);
@@ -82,11 +83,11 @@ public interface DefinitionKind {
         }
     }
 
-    /// What a newcomer has filled into its form.
+    /// Groups the member-specific values that a joining member supplies (`member_config`).
     final class MemberValues {
         private MemberValues() {}
 
-        /// The keys of each definition of a kind, by its name.
+        /// Returns the keys and values for one entity type, by definition name.
         ///
         /// @param entity `storage-pool` or `network`
         public static Map<String, Map<String, String>> of(

@@ -4,13 +4,13 @@ import dev.pileus.api.ApiException;
 import java.util.List;
 import java.util.Locale;
 
-/// How refusals speak of a kind of definition. Texts are the stock servers', codes too unless those
-/// answer 500 where the request is at fault (contract 13.2, 14, 21).
+/// Builds the errors for one kind of definition. Messages match the stock servers'; so do status
+/// codes, except where those answer 500 to a faulty request (contract 13.2, 14, 21).
 public interface DefinitionMessages {
-    /// `Storage pool`, `Network`.
+    /// Returns the full noun for messages: `Storage pool` or `Network`.
     String title();
 
-    /// `Pool`, `Network`.
+    /// Returns the short noun for messages: `Pool` or `Network`.
     String brief();
 
     ApiException alreadyDefined(String name, String member);
@@ -19,12 +19,12 @@ public interface DefinitionMessages {
 
     ApiException typeDiffers(String wanted, String present);
 
-    /// A key that is the same everywhere was given for one member.
+    /// Returns the error for a global key in a definition for one member.
     default ApiException notMemberSpecific(String key) {
         return refusal("Config key \"%s\" may not be used as member-specific key".formatted(key));
     }
 
-    /// The same in a change.
+    /// Returns the error for a global key in an update for one member.
     default ApiException notMemberSpecificInChange(String key) {
         return notMemberSpecific(key);
     }

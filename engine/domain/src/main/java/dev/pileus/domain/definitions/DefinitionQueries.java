@@ -25,7 +25,7 @@ final class DefinitionQueries {
         this.tables = tables;
     }
 
-    /// By name.
+    /// Returns the definitions of a scope, sorted by name.
     List<Definition> all(Reader reader, Scope scope) {
         return load(
                 reader,
@@ -51,7 +51,7 @@ final class DefinitionQueries {
                         + " WHERE "
                         + where
                         + ")";
-        // first: whatever changes meanwhile is noticed by the revision
+        // read first, so that the revision detects any change during the later selects
         var definitions =
                 reader.select(
                         "SELECT * FROM " + tables.table() + " WHERE " + where + " ORDER BY name",
@@ -118,6 +118,6 @@ final class DefinitionQueries {
         return configs;
     }
 
-    /// Whose keys: a definition's on a member, or [#EVERYWHERE].
+    /// Identifies a set of keys by definition and member id; [#EVERYWHERE] marks the global keys.
     private record Owner(long definition, long member) {}
 }

@@ -39,7 +39,7 @@ final class DefinitionStatements {
                 scope.project().getAsLong());
     }
 
-    /// Defines it on a member as well.
+    /// Inserts the part for one member, with its member-specific keys.
     Batch insertPart(
             Scope scope,
             String name,
@@ -73,7 +73,7 @@ final class DefinitionStatements {
         return batch.build();
     }
 
-    /// The keys of a definition that is inserted in the same batch.
+    /// Inserts the global keys of a definition that is inserted in the same batch.
     Batch insertConfig(Scope scope, String name, Map<String, String> config) {
         var batch = Batch.builder();
         new TreeMap<>(config)
@@ -91,8 +91,7 @@ final class DefinitionStatements {
         return batch.build();
     }
 
-    /// Notes a change; fails to be applied when there was another one since the definition was
-    /// read.
+    /// Updates state and description; conflicts if the definition has changed since it was read.
     Statement change(Definition definition, DefinitionStage stage, String description) {
         return Statement.of(
                         "UPDATE "
@@ -126,7 +125,7 @@ final class DefinitionStatements {
                 .expecting(1);
     }
 
-    /// Replaces the keys that are the same everywhere.
+    /// Replaces the global keys.
     Batch replaceConfig(Definition definition, Map<String, String> config) {
         return replace(
                 definition,
@@ -158,7 +157,7 @@ final class DefinitionStatements {
                 config);
     }
 
-    /// Moves a part on, where it still is as it was read.
+    /// Sets the state of a part; conflicts if that state has changed since it was read.
     Statement stage(Definition definition, DefinitionPart part, DefinitionStage next) {
         return Statement.of(
                         "UPDATE "

@@ -21,7 +21,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 
-/// Keeps the definitions of one kind. Refusals are [ApiException]s. Safe for use by many threads.
+/// Manages the definitions of one kind. Refusals are [dev.pileus.api.ApiException]s. Safe for use
+/// by many threads.
 public final class DefinitionsService {
     private static final String VOLATILE = "volatile.";
 
@@ -42,7 +43,7 @@ public final class DefinitionsService {
         this.hostWork = new HostWork(database, kind, self, peers);
     }
 
-    /// By name.
+    /// Returns the definitions of a scope, sorted by name.
     public List<Definition> all(Reader reader, Scope scope) {
         return queries.all(reader, scope);
     }
@@ -51,17 +52,22 @@ public final class DefinitionsService {
         return queries.find(reader, scope, name);
     }
 
+    /// Returns the definition with this name.
+    ///
+    /// @throws dev.pileus.api.ApiException 404 if there is none
     public Definition known(Reader reader, Scope scope, String name) {
         return find(reader, scope, name).orElseThrow(() -> kind.words().notFound());
     }
 
-    /// The part on a member that was asked for by name.
+    /// Returns the part on the named member.
+    ///
+    /// @throws dev.pileus.api.ApiException 404 if the member is unknown or has no part
     public DefinitionPart part(Reader reader, Definition definition, String member) {
         var known = MembersReader.known(reader, member);
         return definition.on(known.id()).orElseThrow(() -> kind.words().notFound());
     }
 
-    /// First step of a creation: writes down what it will be on one member.
+    /// Records a pending part with its member-specific keys: the first phase of a creation.
     public void define(Scope scope, String member, NewDefinition wanted) {
         kind.check(wanted);
         wanted.config().keySet().stream()
@@ -105,17 +111,16 @@ public final class DefinitionsService {
                 .build();
     }
 
-    /// Last step of a creation: makes it on every member where that has not succeeded before. A
-    /// server without other members needs no first step.
+    /// Creates the definition on every member where that has not yet succeeded: the second phase of
+    /// a creation. A server without other members needs no first phase.
     public void create(Scope scope, NewDefinition wanted) {
         kind.check(wanted);
         new TwoPhaseCreation(database, kind, hostWork).run(scope, wanted);
     }
 
-    /// Changes the keys that are the same everywhere, and the description; on a server of its own
-    /// all keys.
+    /// Updates the description and the global keys; on a standalone server, all keys.
     ///
-    /// @param edit may throw to refuse, and is repeated when somebody else was faster
+    /// @param edit may throw to refuse; called again after a concurrent change
     public void update(Scope scope, String name, UnaryOperator<ConfigUpdate> edit) {
         database.change(reader -> {
             var definition = known(reader, scope, name);
@@ -158,10 +163,9 @@ public final class DefinitionsService {
                 .build();
     }
 
-    /// Changes the keys of one member. Keys that are the same everywhere may be repeated as they
-    /// are.
+    /// Updates the member-specific keys of one member. Global keys are accepted only if unchanged.
     ///
-    /// @param edit may throw to refuse, and is repeated when somebody else was faster
+    /// @param edit may throw to refuse; called again after a concurrent change
     public void updateOn(
             Scope scope, String name, String member, UnaryOperator<ConfigUpdate> edit) {
         database.change(reader -> {
@@ -198,18 +202,19 @@ public final class DefinitionsService {
         });
     }
 
-    /// Removes it from every member, then from the database. What it was only defined for needs no
-    /// member.
+    /// Removes the definition from every member's host, then from the database. Members whose part
+    /// is only pending are not contacted.
     public void delete(Scope scope, String name) {
         new TwoPhaseDeletion(database, kind, hostWork).run(scope, name);
     }
 
-    /// What another member asked this one to do on its host.
+    /// Runs a task from another member on this host.
     public void perform(Scope scope, HostTask task) {
         hostWork.perform(scope, task);
     }
 
-    /// What a newcomer has to fill in: a form, without values (contract 8.1).
+    /// Returns the member-specific keys that a joining member must supply, with empty values
+    /// (contract 8.1).
     public List<MemberConfigKey> memberConfig(Reader reader, Scope scope) {
         return all(reader, scope).stream()
                 .flatMap(definition -> form(definition).stream())
@@ -235,11 +240,11 @@ public final class DefinitionsService {
                 .toList();
     }
 
-    /// Notes what a newcomer has made on its host before it asked to be let in. Its row is in
-    /// `nodes` already, or is inserted earlier in the same batch. What is only pending stays
-    /// undefined for it.
+    /// Returns a batch that records the parts which a joining member created on its host before
+    /// requesting the join. Its row in `nodes` must exist or be inserted earlier in the same batch.
+    /// Pending definitions get no part.
     ///
-    /// @param config the newcomer's keys for each definition, by its name
+    /// @param config the joining member's keys, by definition name
     public Batch join(
             Reader reader, Scope scope, long newcomer, Map<String, Map<String, String>> config) {
         var batch = Batch.builder();
@@ -261,8 +266,8 @@ public final class DefinitionsService {
         return batch.build();
     }
 
-    /// What is [DefinitionStage#ERRORED] has not been made by the newcomer: the last step will,
-    /// when it is repeated.
+    /// A joining member does not create a definition that is [DefinitionStage#ERRORED], so its part
+    /// stays pending until the second phase is repeated.
     private static DefinitionStage stageOfNewcomer(Definition definition) {
         return definition.stage() == DefinitionStage.CREATED
                 ? DefinitionStage.CREATED
@@ -274,7 +279,7 @@ public final class DefinitionsService {
         return new NewDefinition(definition.name(), definition.type(), description, config);
     }
 
-    /// A configuration, parted into the keys that are the same everywhere and those of one member.
+    /// A configuration split into global and member-specific keys.
     record DefinitionKeys(Map<String, String> ofAll, Map<String, String> ofMember) {
         static DefinitionKeys of(DefinitionKind kind, Map<String, String> config) {
             var ofAll = new TreeMap<>(config);

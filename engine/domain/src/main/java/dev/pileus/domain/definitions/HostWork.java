@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Has the parts of definitions made and removed on the members' hosts, and notes what was done.
+/// Creates and deletes the parts of definitions on the members' hosts, and records the outcome.
 final class HostWork {
     private final Database database;
     private final DefinitionKind kind;
@@ -33,7 +33,7 @@ final class HostWork {
         this.statements = new DefinitionStatements(kind.tables());
     }
 
-    /// Refuses unless the members of all parts answer.
+    /// Fails with 500 unless the members of all parts respond.
     void demandAlive(List<DefinitionPart> parts) {
         var others =
                 parts.stream()
@@ -46,7 +46,7 @@ final class HostWork {
         }
     }
 
-    /// On all members at once; when it throws, some of them may have made their parts.
+    /// Creates the local part, then the others in parallel. After a failure some parts may exist.
     void createEverywhere(Scope scope, Definition definition, List<DefinitionPart> parts) {
         var task = task(HostTask.Action.CREATE, scope, definition);
         if (parts.stream().map(DefinitionPart::location).anyMatch(this::isSelf)) {
@@ -74,7 +74,7 @@ final class HostWork {
         return new HostTask(action, kind.entity(), scope.projectName(), definition.name());
     }
 
-    /// One member after the other; the first that refuses ends it.
+    /// Deletes the parts one member at a time, stopping at the first failure.
     void deleteEverywhere(Scope scope, Definition definition, List<DefinitionPart> parts) {
         var task = task(HostTask.Action.DELETE, scope, definition);
         for (var part : parts) {
@@ -128,7 +128,7 @@ final class HostWork {
         return member.id() == self.id();
     }
 
-    /// What to write about a part as it is now.
+    /// Builds the update of a part from its latest state.
     private interface Note {
         Batch write(Definition definition, DefinitionPart part);
     }

@@ -12,9 +12,10 @@ import dev.pileus.domain.members.Member;
 import dev.pileus.domain.members.MembersReader;
 import java.util.List;
 
-/// The last step of a creation. From its beginning until it has succeeded on every member the
-/// definition is [DefinitionStage#ERRORED], so that a member that dies half-way leaves a truth
-/// behind; what was made stays made, and the step can be repeated.
+/// Runs the second phase of a creation. The definition is [DefinitionStage#ERRORED] until every
+/// member has succeeded, so its state is accurate if a member crashes half-way. Created parts are
+/// kept, and the phase can be repeated. Without a first phase the definition stays pending instead,
+/// and is deleted on failure.
 final class TwoPhaseCreation {
     private final Database database;
     private final DefinitionKind kind;
@@ -54,7 +55,7 @@ final class TwoPhaseCreation {
         });
     }
 
-    /// Whether it was not even defined before.
+    /// Starts the creation. The result is true if there was no first phase.
     private Decision<Boolean> begin(Reader reader, Scope scope, NewDefinition wanted) {
         var members = MembersReader.accepted(reader);
         var present = queries.find(reader, scope, wanted.name());

@@ -32,7 +32,7 @@ final class TwoPhaseDeletion {
                         .filter(part -> part.stage() != DefinitionStage.PENDING)
                         .toList();
         if (!made.isEmpty()) {
-            // a member that is down is told before anything changes
+            // reports a member that is down before anything changes
             hostWork.demandAlive(made);
             database.change(reader -> {
                 var present = unused(reader, scope, name);
@@ -49,7 +49,7 @@ final class TwoPhaseDeletion {
         database.change(reader -> Batch.of(statements.delete(unused(reader, scope, name))));
     }
 
-    /// Where the first member refused, it is as if nobody had tried.
+    /// Restores the state CREATED after a failure if no part has been deleted.
     private void goOnWith(Scope scope, String name) {
         database.change(reader -> {
             var present =
