@@ -18,7 +18,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/// Passes events on to those who listen. Safe for use by many threads.
+/// Delivers events to the listeners on this member. Safe for use by many threads.
 public final class EventHub {
     private final ThisMember here;
     private final InstantSource time;
@@ -29,7 +29,7 @@ public final class EventHub {
         this.time = time;
     }
 
-    /// Tells what was done; the current caller is named as the one who asked for it.
+    /// Publishes a lifecycle event with the current caller as its requestor.
     public void publish(LifecycleEvent event) {
         var context = new TreeMap<String, JsonNode>();
         event.context().forEach((key, value) -> context.put(key, Json.mapper().valueToTree(value)));
@@ -45,21 +45,22 @@ public final class EventHub {
                 event.action(), event.source(), context, requestor, "", event.project());
     }
 
-    /// Tells how far an operation is.
+    /// Publishes the current state of an operation.
     public void publish(Operation operation, String project) {
         publish(Event.OPERATION, project, operation);
     }
 
-    /// Tells what was written to the log.
+    /// Publishes a log message.
     public void publish(LogLine line) {
         publish(Event.LOGGING, "", line);
     }
 
-    /// Passes on what another member has told.
+    /// Delivers an event received from another member to the local listeners.
     public void relay(Event event) {
         listeners.forEach(listener -> listener.receive(event, false));
     }
 
+    /// Registers a listener until the returned subscription is closed.
     public ChangeSubscription subscribe(EventListener listener) {
         listeners.add(listener);
         return () -> listeners.remove(listener);
@@ -79,7 +80,7 @@ public final class EventHub {
         listeners.forEach(listener -> listener.receive(event, true));
     }
 
-    /// A line of the log, as events of type `logging` tell it.
+    /// The metadata of a `logging` event.
     ///
     /// @param level `debug`, `info`, `warning` or `error`
     public record LogLine(String level, String message, Map<String, String> context) {
@@ -88,10 +89,11 @@ public final class EventHub {
         }
     }
 
-    /// Which events somebody wants to hear.
+    /// A subscriber's event filter.
     ///
-    /// @param projects empty: of all projects
-    /// @param server whether also what belongs to no project, such as members and tokens
+    /// @param projects empty for all projects
+    /// @param server whether to include events outside any project, such as those of members and
+    ///   tokens
     public record EventInterest(Set<String> types, Set<String> projects, boolean server) {
         private static final List<String> TYPES =
                 List.of(Event.OPERATION, Event.LOGGING, Event.LIFECYCLE, "network-acl");
@@ -101,10 +103,11 @@ public final class EventHub {
             projects = Set.copyOf(projects);
         }
 
-        /// Reads the parameter `type`.
+        /// Parses the query parameter `type`.
         ///
-        /// @param types separated by commas; empty: everything that the caller may see
-        /// @throws ApiException 400 on a type that does not exist
+        /// @param types separated by commas; empty for all types that the caller may see
+        /// @throws ApiException 400 for an unknown type, 403 if a restricted caller asks for
+        ///   `logging`
         public static Set<String> types(String types, boolean unrestricted) {
             if (types.isEmpty()) {
                 return unrestricted ? Set.copyOf(TYPES) : Set.of(Event.OPERATION, Event.LIFECYCLE);
@@ -130,12 +133,12 @@ public final class EventHub {
         }
     }
 
-    /// Takes events; called on the thread on which something happened, and must return at once.
+    /// Receives events on the publishing thread, and must not block.
     @FunctionalInterface
     public interface EventListener {
-        /// Takes one event.
+        /// Handles one event.
         ///
-        /// @param local false when another member has told of it
+        /// @param local false if it was relayed from another member
         void receive(Event event, boolean local);
     }
 }

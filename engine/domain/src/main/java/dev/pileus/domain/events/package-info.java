@@ -1,4 +1,4 @@
-/// What happens, told to whoever listens: on this member and, through streams, everywhere.
+/// Publishes events to listeners on this member and, through event streams, on other members.
 @NullMarked
 package dev.pileus.domain.events;
 
