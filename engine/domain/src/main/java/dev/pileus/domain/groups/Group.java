@@ -6,8 +6,8 @@ import java.util.Map;
 
 /// A group as it is stored.
 ///
-/// @param id 0 before it is
-/// @param members their names
+/// @param id 0 if it is not stored yet
+/// @param members the names of its members
 record Group(
         long id,
         String name,

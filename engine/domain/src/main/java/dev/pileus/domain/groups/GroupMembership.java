@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Groups as a member sees them: for the decisions that change a member.
+/// Reads and changes the groups of a member, within the transactions that change members.
 public final class GroupMembership {
     private GroupMembership() {}
 
@@ -25,14 +25,16 @@ public final class GroupMembership {
         return groups;
     }
 
-    /// The groups that there are.
+    /// Returns the names of all groups.
     public static Set<String> names(Reader reader) {
         return GroupsRepository.all(reader).stream()
                 .map(Group::name)
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /// Makes these the member's groups.
+    /// Returns a batch that replaces the member's groups.
+    ///
+    /// @throws ApiException 400 if no group is given, 404 if one does not exist
     public static Batch assign(
             Reader reader, long member, List<String> current, List<String> wanted) {
         if (wanted.isEmpty()) {
@@ -55,7 +57,7 @@ public final class GroupMembership {
         return batch.build();
     }
 
-    /// A new member belongs to the default group.
+    /// Returns a batch that adds a new member to the default group.
     public static Batch welcome(long member) {
         return GroupsRepository.enter(Group.DEFAULT, member);
     }

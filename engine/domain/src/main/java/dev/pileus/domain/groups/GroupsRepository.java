@@ -51,7 +51,7 @@ final class GroupsRepository {
         return ids;
     }
 
-    /// Standalone is one row with this name (contract 19.5).
+    /// A standalone server is stored as a single row named `none` (contract 19.5).
     static boolean isClustered(Reader reader) {
         return reader.select("SELECT id FROM nodes WHERE name = 'none'").isEmpty();
     }
@@ -66,7 +66,7 @@ final class GroupsRepository {
                 .build();
     }
 
-    /// Replaces description and config, where the name is still the one that was read.
+    /// Replaces description and config; conflicts if the group has been renamed since it was read.
     static Batch update(Group group) {
         return Batch.builder()
                 .one(
@@ -113,7 +113,7 @@ final class GroupsRepository {
                 .build();
     }
 
-    /// Only while the member is in another group as well.
+    /// Removes a member from a group; conflicts unless the member is in another group as well.
     static Batch leave(String group, long member) {
         return Batch.builder()
                 .one(

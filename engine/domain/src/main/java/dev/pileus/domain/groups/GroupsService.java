@@ -29,7 +29,9 @@ public final class GroupsService {
         this.events = events;
     }
 
-    /// By name.
+    /// Returns all groups, sorted by name.
+    ///
+    /// @throws ApiException 400 if the server is not clustered
     public List<ClusterGroup> list() {
         return database.read(reader -> {
             demandCluster(reader);
@@ -67,7 +69,7 @@ public final class GroupsService {
 
     /// Changes description, members and config.
     ///
-    /// @param change may throw to refuse, and is repeated when somebody else was faster
+    /// @param change may throw to refuse; called again after a concurrent change
     public void update(String name, UnaryOperator<ClusterGroup> change) {
         database.change(reader -> {
             demandCluster(reader);
@@ -87,6 +89,10 @@ public final class GroupsService {
         publish("cluster-group-updated", name);
     }
 
+    /// Renames a group and updates the references to it.
+    ///
+    /// @throws ApiException 400 for an invalid name, 403 for the default group, 404 if the group
+    ///   does not exist, 409 if the name is taken
     public void rename(String name, String newName) {
         database.change(reader -> {
             demandCluster(reader);
@@ -105,6 +111,10 @@ public final class GroupsService {
                 LifecycleEvent.of("cluster-group-renamed", url(newName)).with("old_name", name));
     }
 
+    /// Deletes a group.
+    ///
+    /// @throws ApiException 400 if it has members or is in use, 403 for the default group, 404 if
+    ///   it does not exist
     public void delete(String name) {
         database.change(reader -> {
             demandCluster(reader);
@@ -135,7 +145,8 @@ public final class GroupsService {
         return group.shown(uses.urls(reader, group.name()));
     }
 
-    /// What makes exactly these the group's members; nobody is left without a group.
+    /// Returns a batch that replaces the group's members; 400 if a member would be left without a
+    /// group.
     private static Batch move(Reader reader, Group group, List<String> wanted) {
         var ids = GroupsRepository.memberIds(reader);
         var names = new LinkedHashSet<>(wanted);
@@ -202,7 +213,7 @@ public final class GroupsService {
         }
     }
 
-    /// The keys that a group knows (contract 10).
+    /// Validates the configuration keys of a group (contract 10).
     static final class GroupConfig {
         private static final Pattern CPU =
                 Pattern.compile("instances\\.vm\\.cpu\\.[a-z0-9_]+\\.(baseline|flags)");
@@ -219,8 +230,8 @@ public final class GroupsService {
         }
     }
 
-    /// What a group may be called: `?target=@NAME` and `/1.0/cluster/groups/NAME` must be able to
-    /// say it.
+    /// Validates group names, which must be usable in `?target=@NAME` and
+    /// `/1.0/cluster/groups/NAME`.
     private static final class GroupNames {
         private GroupNames() {}
 
@@ -253,7 +264,7 @@ public final class GroupsService {
     public interface GroupUses {
         GroupUses NONE = (reader, group) -> List.of();
 
-        /// Several of them as one.
+        /// Combines several implementations into one.
         static GroupUses of(GroupUses... uses) {
             var all = List.of(uses);
             return new GroupUses() {
@@ -271,10 +282,10 @@ public final class GroupsService {
             };
         }
 
-        /// URLs of the users, such as `/1.0/instances/i1`.
+        /// Returns the URLs of the objects that use the group, such as `/1.0/instances/i1`.
         List<String> urls(Reader reader, String group);
 
-        /// What follows a new name.
+        /// Returns a batch that updates the references to a renamed group.
         default Batch renamed(Reader reader, String group, String newName) {
             return Batch.empty();
         }

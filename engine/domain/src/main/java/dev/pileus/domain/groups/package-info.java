@@ -1,4 +1,4 @@
-/// Groups of members: placement looks at them, and every member is always in at least one.
+/// Cluster groups, which instance placement takes into account. Every member is in at least one.
 @NullMarked
 package dev.pileus.domain.groups;
 
