@@ -3,13 +3,13 @@ package dev.pileus.domain.networks;
 import java.util.List;
 import java.util.Optional;
 
-/// A managed network as a host has it: a bridge to which the interfaces of instances are plugged.
+/// The host settings of a managed network: a bridge to which instance interfaces are attached.
 ///
-/// @param mtu 0: as the kernel likes
-/// @param hardwareAddress empty: the kernel chooses
-/// @param ports interfaces of the host that belong to it
-/// @param names absent: names are not served
-/// @param raw lines for the name and address server as the admin wrote them
+/// @param mtu in bytes; 0 for the kernel's default
+/// @param hardwareAddress the MAC address; empty to let the kernel choose
+/// @param ports the host interfaces attached to the bridge
+/// @param names the DNS settings; empty if DNS is disabled
+/// @param raw the unparsed lines of `raw.dnsmasq`
 public record Bridge(
         String name,
         int mtu,
@@ -23,59 +23,60 @@ public record Bridge(
         ports = List.copyOf(ports);
     }
 
-    /// How its instances reach others by IPv4.
+    /// The IPv4 settings of a bridge.
     ///
-    /// @param address its own, with the length of the prefix
-    /// @param nat whether the world sees the host's address instead
-    /// @param routing whether the host lets its instances out at all
-    /// @param leases absent: addresses are not given out
+    /// @param address the bridge's address in CIDR notation
+    /// @param nat whether outgoing traffic is translated to the host's address
+    /// @param routing whether the host forwards the instances' traffic
+    /// @param leases the DHCP settings; empty if DHCP is disabled
     public record Ipv4(String address, boolean nat, boolean routing, Optional<Leases> leases) {}
 
-    /// How its instances reach others by IPv6.
+    /// The IPv6 settings of a bridge.
     ///
-    /// @param address its own, with the length of the prefix
-    /// @param nat whether the world sees the host's address instead
-    /// @param routing whether the host lets its instances out at all
-    /// @param announced whether instances are told the prefix, and make up their addresses
+    /// @param address the bridge's address in CIDR notation
+    /// @param nat whether outgoing traffic is translated to the host's address
+    /// @param routing whether the host forwards the instances' traffic
+    /// @param announced whether the prefix is advertised, so that instances derive their addresses
+    ///   from it (SLAAC)
     public record Ipv6(String address, boolean nat, boolean routing, boolean announced) {}
 
-    /// Addresses that are given out.
+    /// The DHCP settings of a bridge.
     ///
-    /// @param time such as `1h`
-    /// @param gateway empty: the bridge itself
+    /// @param time the lease time, such as `1h`
+    /// @param gateway empty for the bridge itself
     public record Leases(List<Range> ranges, String time, String gateway) {
         public Leases {
             ranges = List.copyOf(ranges);
         }
     }
 
-    /// From the first to the last address, both included.
+    /// An address range that includes both ends.
     public record Range(String first, String last) {}
 
-    /// The names of its instances.
+    /// The DNS settings of a bridge.
     ///
-    /// @param domain of all its instances
-    /// @param reserved whether instances have the names that the cluster gives them; else they
-    ///   choose
+    /// @param domain the DNS domain of its instances
+    /// @param reserved whether the cluster assigns the host names; otherwise instances choose their
+    ///   own
     public record Names(String domain, boolean reserved) {}
 
-    /// For a host that has none.
+    /// Returns a copy without IPv6 settings, for a host that lacks IPv6.
     public Bridge withoutIpv6() {
         return new Bridge(name, mtu, hardwareAddress, ports, ipv4, Optional.empty(), names, raw);
     }
 
-    /// Whether anything is served to instances.
+    /// Returns whether DHCP or IPv6 prefix advertisement is enabled.
     public boolean serves() {
         return ipv4.flatMap(Ipv4::leases).isPresent() || ipv6.filter(Ipv6::announced).isPresent();
     }
 
-    /// Whether its instances reach nobody outside, at least by one protocol.
+    /// Returns whether routing is disabled for IPv4 or IPv6.
     public boolean isolates() {
         return ipv4.filter(one -> !one.routing()).isPresent()
                 || ipv6.filter(one -> !one.routing()).isPresent();
     }
 
-    /// Whether the host stands for its instances.
+    /// Returns whether NAT is enabled for IPv4 or IPv6.
     public boolean hides() {
         return ipv4.filter(Ipv4::nat).isPresent() || ipv6.filter(Ipv6::nat).isPresent();
     }

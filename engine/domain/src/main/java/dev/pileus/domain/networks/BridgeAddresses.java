@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// The addresses of bridges, in CIDR notation.
+/// Validates and generates bridge addresses in CIDR notation.
 final class BridgeAddresses {
     static final String AUTO = "auto";
 
@@ -23,7 +23,7 @@ final class BridgeAddresses {
 
     private BridgeAddresses() {}
 
-    /// The two kinds of addresses.
+    /// An IP address family.
     enum Family {
         IPV4(BridgeAddresses.IPV4),
         IPV6(BridgeAddresses.IPV6);
@@ -51,10 +51,10 @@ final class BridgeAddresses {
         }
     }
 
-    /// The addresses of an IPv4 network that instances can have. The bridge's own one is left out
-    /// where it comes first; elsewhere whoever gives addresses out does not give out its own.
+    /// Returns the range of an IPv4 subnet that is available to instances. The bridge's address is
+    /// excluded if it is the first; otherwise the DHCP server skips it.
     ///
-    /// @return empty where there is no room
+    /// @return empty if the subnet is too small
     static Optional<Bridge.Range> hosts(String cidr) {
         var parts = cidr.split("/", 2);
         var length = Integer.parseInt(parts[1]);
@@ -83,7 +83,7 @@ final class BridgeAddresses {
                 .collect(Collectors.joining("."));
     }
 
-    /// A private network that nobody has taken.
+    /// Returns a bridge address in a random private subnet that is not in `taken`.
     static String random(Family family, RandomGenerator random, Set<String> taken) {
         for (var attempt = 0; attempt < ATTEMPTS; attempt++) {
             var address = random(family, random);

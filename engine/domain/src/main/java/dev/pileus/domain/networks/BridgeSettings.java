@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// What the keys of a network ask of the bridge on a host. Keys that this server knows and cannot
-/// do are refused here, when somebody begins to rely on them.
+/// Translates a network's configuration into the settings of its bridge. Keys that are valid but
+/// not implemented are rejected here, when the bridge is needed.
 final class BridgeSettings {
     private static final Pattern DONE =
             Pattern.compile(
@@ -29,9 +29,9 @@ final class BridgeSettings {
         this.config = network.config();
     }
 
-    /// The bridge of a network.
+    /// Returns the bridge settings of a network.
     ///
-    /// @throws ApiException 400 for what this server cannot do
+    /// @throws ApiException 400 for an unsupported key or an unusable value
     static Bridge of(Network network) {
         return new BridgeSettings(network).bridge();
     }

@@ -16,10 +16,11 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Networks on this member's host. A bridge comes up when the first instance needs it, follows its
-/// network from then on, and goes with it. Safe for use by many threads.
+/// Manages the bridges of managed networks on this member's host. A bridge is created when the
+/// first instance needs it, is updated when its network changes, and is removed with the network.
+/// Safe for use by many threads.
 public final class NetworkHost {
-    /// Tables whose changes a bridge follows.
+    /// The tables after whose changes the bridges must be reconciled.
     public static final Set<String> TABLES = Set.of("networks", "networks_config");
 
     private static final Logger LOG = LoggerFactory.getLogger(NetworkHost.class);
@@ -34,17 +35,18 @@ public final class NetworkHost {
         this.peers = peers;
     }
 
-    /// The managed network that an instance is about to be connected to; its bridge is there
-    /// afterwards, and knows the instance's name if both are of one project.
+    /// Prepares a managed network for connecting an instance: brings its bridge up and, if the
+    /// network belongs to the instance's project, reserves the instance's host name.
     ///
-    /// @return empty where there is no managed one of that name
-    /// @throws ApiException when the bridge cannot be there
+    /// @return the network; empty if there is no managed network of that name
+    /// @throws ApiException if the bridge cannot be brought up
     public Optional<Network> connect(String project, String name, Reservation reservation) {
         var found = networks.here(project, name);
         found.filter(NetworkHost::isBridge)
                 .ifPresent(network -> {
                     raise(network);
-                    // names of guests from other projects could be those of its own instances
+                    // names of instances from other projects could collide with the owning
+                    // project's
                     if (network.project().equals(project)) {
                         bridges.reserve(network.name(), reservation);
                     }
@@ -66,7 +68,7 @@ public final class NetworkHost {
         bridges.raise(BridgeSettings.of(network));
     }
 
-    /// The addresses that have been given out on a network, by all members that can be reached.
+    /// Returns the DHCP leases of a network from all reachable members.
     public List<NetworkLease> leases(String project, String name) {
         return Stream.concat(
                         ownLeases(project, name).stream(),
@@ -75,14 +77,14 @@ public final class NetworkHost {
                 .toList();
     }
 
-    /// Answers other members.
+    /// Registers the handler for other members' lease requests.
     public void answer(MessageHandlers handlers) {
         handlers.on(
                 AskLeases.class,
                 (ask, stream) -> new ToldLeases(ownLeases(ask.project(), ask.network())));
     }
 
-    /// Asks a member for the addresses that it has given out.
+    /// Asks a member for its DHCP leases on a network.
     record AskLeases(String project, String network) implements Message<ToldLeases> {
         @Override
         public Class<ToldLeases> answer() {
@@ -114,7 +116,7 @@ public final class NetworkHost {
                 .toList();
     }
 
-    /// Lets the bridges that are up follow their networks.
+    /// Reconciles this member's bridges with their networks, and removes those of deleted networks.
     public void follow() {
         var own = bridges.own();
         if (own.isEmpty()) {
@@ -139,43 +141,44 @@ public final class NetworkHost {
         }
     }
 
-    /// Takes down what nothing is plugged into, because the host goes down or the member ends.
+    /// Removes this member's bridges that have no interface attached, when the host or the daemon
+    /// shuts down.
     public void release() {
         bridges.own().stream().filter(bridges::awaitUnused).forEach(bridges::lower);
     }
 
-    /// The name that belongs to an interface of an instance.
+    /// The host name reserved for the MAC address of an instance's interface.
     public record Reservation(String hardwareAddress, String hostName) {}
 
-    /// The bridges on this member's host. Those that somebody else has made are used, and never
-    /// changed or removed: an admin's own, or those of another member on the same host.
+    /// Controls the bridges on this member's host. Bridges created by an administrator or by
+    /// another member on the same host are used, but never changed or removed.
     public interface Bridges {
-        /// Has the bridge there as wanted, whatever was there before of this member's making.
+        /// Creates the bridge, or reconfigures it if this member created it earlier.
         ///
-        /// @throws dev.pileus.api.ApiException 500 that says what the host lacks
+        /// @throws dev.pileus.api.ApiException 500 with a message that names what the host lacks
         void raise(Bridge wanted);
 
-        /// Takes away a bridge of this member's making, with all that belongs to it.
+        /// Removes a bridge that this member created, with everything set up for it.
         void lower(String name);
 
-        /// Those of this member's making.
+        /// Returns the names of the bridges that this member created.
         Set<String> own();
 
-        /// Names an interface, whatever its instance calls itself. Names are only kept for bridges
-        /// of this member's making.
+        /// Assigns a host name to an interface, regardless of the name its instance announces. Has
+        /// no effect on bridges that this member did not create.
         void reserve(String name, Reservation reservation);
 
-        /// What this member has given out on a bridge.
+        /// Returns the DHCP leases that this member has issued on a bridge.
         List<Lease> leases(String name);
 
-        /// An address that somebody has for a while.
+        /// A DHCP lease.
         ///
-        /// @param hostName as it names itself; may be empty
+        /// @param hostName the name that the client announced; may be empty
         record Lease(String hostName, String hardwareAddress, String address) {}
 
-        /// Waits a few seconds for instances that are stopping to be unplugged.
+        /// Waits a few seconds for stopping instances to detach from the bridge.
         ///
-        /// @return false if anything stays plugged in
+        /// @return false if an interface is still attached
         boolean awaitUnused(String name);
     }
 
@@ -183,7 +186,7 @@ public final class NetworkHost {
     public interface HostInterfaces {
         List<HostInterface> list();
 
-        /// What an interface does at this moment; empty when there is none of that name.
+        /// Returns the current state of an interface; empty if there is none of that name.
         Optional<NetworkState> state(String name);
 
         /// An interface.

@@ -20,8 +20,8 @@ import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 
-/// Networks as definitions. What is done on hosts is done when instances need it: see
-/// [NetworkHost].
+/// The network-specific part of definitions. It does no work on hosts: [NetworkHost] creates
+/// bridges when instances need them.
 final class NetworkKind implements DefinitionKind {
     static final String ENTITY = "network";
     static final String BRIDGE = "bridge";
@@ -78,7 +78,7 @@ final class NetworkKind implements DefinitionKind {
         return project.claimRoom();
     }
 
-    /// A network's name becomes that of an interface.
+    /// Validates a network name, which is also used as the name of a host interface.
     private static void checkName(String name) {
         refuseIf(name.isEmpty(), "No name provided");
         refuseIf(
@@ -150,7 +150,7 @@ final class NetworkKind implements DefinitionKind {
     @Override
     public void delete(Definition network, Map<String, String> config) {}
 
-    /// How refusals speak of networks.
+    /// The error messages for networks.
     private static final class NetworkMessages implements DefinitionMessages {
         @Override
         public String title() {

@@ -7,7 +7,7 @@ import dev.pileus.domain.definitions.DefinitionKind.MemberValues;
 import dev.pileus.domain.members.MemberHooks;
 import java.util.List;
 
-/// Makes the cluster's networks on a member that joins, and removes them from one that leaves.
+/// Lists the network keys that a joining member must supply, and records its parts of the networks.
 public final class NetworkMemberHooks implements MemberHooks {
     private final NetworksService networks;
 

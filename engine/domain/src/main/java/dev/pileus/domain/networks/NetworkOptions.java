@@ -22,7 +22,7 @@ final class NetworkOptions {
             "((25[0-5]|2[0-4]\\d|1?\\d?\\d)\\.){3}(25[0-5]|2[0-4]\\d|1?\\d?\\d)";
     private static final String RANGE = ADDRESS + "\\s*-\\s*" + ADDRESS;
 
-    /// IPv6 does not work with less.
+    /// The minimum MTU of IPv6, in bytes.
     private static final int LEAST_MTU = 1280;
 
     private static final int LARGEST_MTU = 65_535;

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Networks as clients see them.
+/// Converts networks to their API representation.
 final class NetworkViews {
     private final ThisMember self;
     private final NetworkKind kind;
@@ -22,7 +22,7 @@ final class NetworkViews {
         this.kind = kind;
     }
 
-    /// One that is managed: as the only server has it, or what all members have in common.
+    /// Returns a managed network: with all keys on a standalone server, else with the global keys.
     Network of(Reader reader, Scope scope, Definition network) {
         if (!self.isClustered()) {
             var own = network.on(self.id());
@@ -33,7 +33,7 @@ final class NetworkViews {
         return shown(reader, scope, network, network.config(), network.stage());
     }
 
-    /// One that is managed, as a member has it.
+    /// Returns a managed network with the keys and status of one member.
     Network of(Reader reader, Scope scope, Definition network, DefinitionPart part) {
         return shown(reader, scope, network, network.config(part), part.stage());
     }
@@ -56,7 +56,7 @@ final class NetworkViews {
                 scope.projectName());
     }
 
-    /// What the host has without us.
+    /// Returns a host interface as an unmanaged network.
     Network unmanaged(Reader reader, Scope scope, HostInterfaces.HostInterface found) {
         return new Network(
                 Map.of(),

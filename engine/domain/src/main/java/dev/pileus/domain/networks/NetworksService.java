@@ -35,8 +35,8 @@ import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
-/// Networks (contract 14). Each call names the project somebody works in; which project owns its
-/// networks is found here. Refusals are [ApiException]s. Safe for use by many threads.
+/// Manages networks (contract 14). Methods take the request's project and resolve the project that
+/// owns its networks. Refusals are [ApiException]s. Safe for use by many threads.
 public final class NetworksService {
     private final Database database;
     private final ThisMember self;
@@ -46,10 +46,10 @@ public final class NetworksService {
     private final NetworkViews views;
     private final EventHub events;
 
-    /// Keeps the networks of one database.
+    /// Creates the service.
     ///
-    /// @param random chooses addresses
-    /// @param uses who may be connected to a network
+    /// @param random chooses the subnets of new networks
+    /// @param uses report the objects that are connected to a network
     public NetworksService(
             Database database,
             ThisMember self,
@@ -67,7 +67,7 @@ public final class NetworksService {
         this.views = new NetworkViews(self, kind);
     }
 
-    /// The managed ones by name, then what the host has besides them.
+    /// Returns the managed networks sorted by name, then the host's unmanaged interfaces.
     public List<Network> list(String project) {
         return database.read(reader -> {
             var scope = scope(reader, project);
@@ -80,7 +80,7 @@ public final class NetworksService {
         });
     }
 
-    /// Clients that are limited to a project see the networks only that it may use.
+    /// Restricted clients see only the networks that the project may use.
     private static boolean isVisible(Reader reader, String project, String network) {
         return isCallerUnrestricted() || Projects.known(reader, project).allowsNetwork(network);
     }
@@ -93,7 +93,8 @@ public final class NetworksService {
         return network -> network.name().equals(name);
     }
 
-    /// The managed ones of all projects, by project and name, then what the host has besides them.
+    /// Returns the managed networks of all projects, sorted by project and name, then the host's
+    /// unmanaged interfaces.
     public List<Network> listAll() {
         return database.read(reader -> {
             var all = new ArrayList<Network>();
@@ -106,7 +107,7 @@ public final class NetworksService {
         });
     }
 
-    /// The host's own interfaces are for those who may do everything.
+    /// Returns the host's interfaces, which only unrestricted callers may see.
     private List<HostInterfaces.HostInterface> unmanaged() {
         return isCallerUnrestricted() ? host.list() : List.of();
     }
@@ -118,6 +119,9 @@ public final class NetworksService {
                 .forEach(found -> all.add(views.unmanaged(reader, scope, found)));
     }
 
+    /// Returns the managed network, or else the unmanaged host interface, with this name.
+    ///
+    /// @throws ApiException 404 if there is none that the caller may see
     public Network get(String project, String name) {
         return database.read(reader -> {
             var scope = scope(reader, project);
@@ -133,7 +137,7 @@ public final class NetworksService {
         });
     }
 
-    /// The network as one member has it.
+    /// Returns a managed network with the keys and status of one member.
     public Network getOn(String project, String name, String member) {
         return database.read(reader -> {
             var scope = scope(reader, project);
@@ -145,12 +149,12 @@ public final class NetworksService {
         });
     }
 
-    /// How locations call this member.
+    /// Returns this member's name as used in `location` fields.
     String memberName() {
         return self.name();
     }
 
-    /// A managed network as this member has it.
+    /// Returns a managed network with this member's keys and status; empty if there is none.
     Optional<Network> here(String project, String name) {
         if (!database.read(reader -> exists(reader, project, name))) {
             return Optional.empty();
@@ -159,7 +163,9 @@ public final class NetworksService {
                 self.isClustered() ? getOn(project, name, self.name()) : get(project, name));
     }
 
-    /// What the interface of that name does on this host.
+    /// Returns the current state of an interface on this host.
+    ///
+    /// @throws ApiException 404 if there is no such interface
     public NetworkState state(String name) {
         return host.state(name)
                 .orElseThrow(() ->
@@ -167,14 +173,15 @@ public final class NetworksService {
                                 404, "Network interface \"%s\" not found".formatted(name)));
     }
 
-    /// First step in a cluster: what the network will be on one member.
+    /// Defines a pending network on one member: the first phase of a creation in a cluster.
     public void define(String project, String member, NewNetwork wanted) {
         var scope = scope(project);
         demandNoOther(scope, wanted.name());
         networks.define(scope, member, definition(wanted));
     }
 
-    /// Last step in a cluster, the only one elsewhere. Can be repeated until it succeeds.
+    /// Creates the network on all members: the second phase in a cluster, the only one on a
+    /// standalone server. Can be repeated until it succeeds.
     public void create(String project, NewNetwork wanted) {
         var scope = scope(project);
         demandNoOther(scope, wanted.name());
@@ -182,8 +189,8 @@ public final class NetworksService {
         publish("network-created", scope, wanted.name());
     }
 
-    /// Its name becomes that of a bridge on the hosts, where there is one of each: neither another
-    /// project's network nor another kind of interface may have it.
+    /// Rejects a name used by another project's network or by a host interface that is not a
+    /// bridge, since it becomes an interface name, which is unique per host.
     private void demandNoOther(Scope scope, String name) {
         database.read(this::namesByProject).entrySet().stream()
                 .filter(owner -> !owner.getKey().equals(scope.projectName()))
@@ -207,9 +214,9 @@ public final class NetworksService {
                 });
     }
 
-    /// Changes what is the same everywhere.
+    /// Updates the description and the global keys; on a standalone server, all keys.
     ///
-    /// @param edit may throw to refuse, and is repeated when somebody else was faster
+    /// @param edit may throw to refuse; called again after a concurrent change
     public void update(String project, String name, UnaryOperator<ConfigUpdate> edit) {
         var scope = scope(project);
         networks.update(scope, name, edit);
@@ -218,7 +225,7 @@ public final class NetworksService {
 
     /// Changes the keys of one member.
     ///
-    /// @param edit may throw to refuse, and is repeated when somebody else was faster
+    /// @param edit may throw to refuse; called again after a concurrent change
     public void updateOn(
             String project, String name, String member, UnaryOperator<ConfigUpdate> edit) {
         var scope = scope(project);
@@ -226,6 +233,10 @@ public final class NetworksService {
         publish("network-updated", scope, name);
     }
 
+    /// Renames a network of a standalone server.
+    ///
+    /// @throws ApiException 400 in a cluster, 404 if there is no such network, 409 if another
+    ///   network has the new name
     public void rename(String project, String name, String newName) {
         if (self.isClustered()) {
             throw new ApiException(400, "Renaming clustered network not supported");
@@ -255,29 +266,29 @@ public final class NetworksService {
         return networks.find(reader, scope(reader, project), name).isPresent();
     }
 
-    /// Whether somebody who works in the project can be connected to such a managed network: not
-    /// while it is being deleted.
+    /// Returns whether the project's instances can connect to this managed network: it exists and
+    /// is not errored, as it is during deletion.
     public boolean canBeUsed(Reader reader, String project, String name) {
         return networks.find(reader, scope(reader, project), name)
                 .filter(network -> network.stage() != DefinitionStage.ERRORED)
                 .isPresent();
     }
 
-    /// The form for a newcomer.
+    /// Returns the member-specific network keys that a joining member must supply.
     public List<MemberConfigKey> memberConfig(Reader reader) {
         return scopes(reader).stream()
                 .flatMap(scope -> networks.memberConfig(reader, scope).stream())
                 .toList();
     }
 
-    /// What another member asked this one to do on its host.
+    /// Runs a task from another member on this host.
     public void perform(HostTask task) {
         networks.perform(scope(task.project()), task);
     }
 
-    /// Notes the networks of a newcomer.
+    /// Returns a batch that records a joining member's parts of the networks.
     ///
-    /// @param config its keys, by network
+    /// @param config its member-specific keys, by network
     public Batch join(Reader reader, long newcomer, Map<String, Map<String, String>> config) {
         var batch = Batch.builder();
         scopes(reader).forEach(scope -> batch.add(networks.join(reader, scope, newcomer, config)));
@@ -318,10 +329,10 @@ public final class NetworksService {
                 wanted.config());
     }
 
-    /// Somebody whose objects are connected to networks.
+    /// Reports which objects of a feature are connected to a network.
     @FunctionalInterface
     public interface NetworkUse {
-        /// URLs of those that use the network.
+        /// Returns the URLs of the objects that use the network.
         ///
         /// @param owner the project that the network belongs to
         List<String> urls(Reader reader, StoredProject owner, String network);

@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// The networks of a project.
+/// Reports the networks of a project and enforces `limits.networks`.
 public final class ProjectNetworks implements ProjectContents {
     private static final String LIMIT = "limits.networks";
 
-    /// The names of all, whatever project they are of.
+    /// Returns the names of the managed networks of all projects.
     public static Set<String> names(Reader reader) {
         return Set.copyOf(reader.select("SELECT name FROM networks").list(row -> row.text("name")));
     }
@@ -53,7 +53,7 @@ public final class ProjectNetworks implements ProjectContents {
                 .build();
     }
 
-    /// Refuses one more than there may be.
+    /// Rejects a new network if the project has reached its limit.
     ///
     /// @throws ApiException 400
     void checkOneMore(Reader reader, StoredProject project) {

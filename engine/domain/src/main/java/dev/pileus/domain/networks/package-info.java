@@ -1,5 +1,4 @@
-/// Networks: definitions, two-phase creation, and the interfaces that the host has anyway (contract
-/// 14).
+/// Networks: definitions, two-phase creation, and the host's unmanaged interfaces (contract 14).
 @NullMarked
 package dev.pileus.domain.networks;
 
