@@ -35,12 +35,13 @@ public final class Options {
         return rule(key).isPresent();
     }
 
-    /// Whether only the stock servers have the key. It is refused, so that nobody relies on it.
+    /// Returns whether only stock servers support the key. Such keys are rejected rather than
+    /// silently ignored.
     public boolean lacks(String key) {
         return !knows(key) && unsupported.matcher(key).matches();
     }
 
-    /// What is kept of a configuration: an empty value means that the key is not set.
+    /// Returns a sorted copy without empty values, which mean that a key is not set.
     public static Map<String, String> present(Map<String, String> config) {
         var present = new TreeMap<>(config);
         present.values().removeIf(String::isEmpty);
@@ -51,7 +52,7 @@ public final class Options {
         return new Builder();
     }
 
-    /// Collects keys; later families never hide earlier ones.
+    /// Collects keys and key patterns. If several patterns match a key, the first one applies.
     public static final class Builder {
         private final Map<String, ValueRule> keys = new LinkedHashMap<>();
         private final SequencedMap<Pattern, ValueRule> families = new LinkedHashMap<>();
@@ -67,19 +68,19 @@ public final class Options {
             return this;
         }
 
-        /// Keys that the stock servers have and this one does not.
+        /// Sets the regular expression for keys that only stock servers support.
         public Builder unsupported(String expression) {
             unsupported = Pattern.compile(expression);
             return this;
         }
 
-        /// Keys that match a regular expression.
+        /// Adds a rule for all keys that match a regular expression.
         public Builder family(ValueRule rule, String expression) {
             families.put(Pattern.compile(expression), rule);
             return this;
         }
 
-        /// Whatever an admin likes to note.
+        /// Accepts the free-form `user.*` keys.
         public Builder userKeys() {
             return family(ValueRule.anything(), "user\\..+");
         }

@@ -14,7 +14,7 @@ public final class Sizes {
 
     private Sizes() {}
 
-    /// Bytes or bits; empty when it is no size, or larger than can be counted.
+    /// Parses a size into bytes or bits; empty if it is malformed or overflows a `long`.
     public static OptionalLong parse(String text) {
         var match = SHAPE.matcher(text.replace("KiB", "kiB").replace("Kibit", "kibit"));
         if (!match.matches()) {
@@ -28,7 +28,7 @@ public final class Sizes {
                 : OptionalLong.empty();
     }
 
-    /// Such as `512.0MiB`.
+    /// Formats a byte count with a binary unit, such as `512.0MiB`.
     public static String words(long bytes) {
         if (bytes < BINARY) {
             return bytes + "B";

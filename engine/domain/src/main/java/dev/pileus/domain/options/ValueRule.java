@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// What the value of a key must look like. The words of a complaint are the stock servers'.
+/// Validates the value of a configuration key. Error messages match the stock servers'.
 @FunctionalInterface
 public interface ValueRule {
-    /// What is wrong with the value; empty when nothing is.
+    /// Returns the error message for an invalid value; empty if the value is valid.
     Optional<String> complaint(String value);
 
     static ValueRule anything() {
@@ -62,7 +62,7 @@ public interface ValueRule {
         return matching(Patterns.SIZE_OR_PERCENT);
     }
 
-    /// Programs by which images can be compressed, with their arguments.
+    /// Accepts an image compression program, optionally with arguments.
     static ValueRule compression() {
         return matching(Patterns.COMPRESSION);
     }
@@ -75,7 +75,7 @@ public interface ValueRule {
         return Patterns.INTEGER.matcher(value).matches();
     }
 
-    /// Shapes of values.
+    /// The regular expressions of the rules.
     final class Patterns {
         private static final String NUMBER_AND_UNIT =
                 "\\d+ ?(([kMGTPE]?B)|([KMGTPE]iB)|([kMGTPE]?bit)|([KMGTPE]ibit))?";
