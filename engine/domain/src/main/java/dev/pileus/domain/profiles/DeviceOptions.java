@@ -59,7 +59,7 @@ final class DeviceOptions {
 
     private DeviceOptions() {}
 
-    /// Empty when there is no such type, or not here.
+    /// Returns the keys of a device type; empty if the type is unknown or unsupported.
     static Optional<Options> of(String type) {
         return Optional.ofNullable(BY_TYPE.get(type));
     }

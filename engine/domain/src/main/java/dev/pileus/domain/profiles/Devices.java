@@ -17,12 +17,11 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Refuses devices that no instance can have, of profiles and of instances. The words are the stock
-/// servers'.
+/// Validates the devices of profiles and instances. Error messages match the stock servers'.
 public final class Devices {
     private static final Set<String> NIC_TYPES = Set.of("bridged", "macvlan", "p2p", "physical");
 
-    /// Only the stock servers have them.
+    /// NIC types that only the stock servers support.
     private static final Set<String> UNSUPPORTED_NICS = Set.of("ipvlan", "ovn", "routed", "sriov");
 
     private static final List<String> FLAGS = List.of("readonly", "recursive", "required", "shift");
@@ -30,7 +29,7 @@ public final class Devices {
     private static final Pattern INTERFACE =
             Pattern.compile("(?!(lo|all|default|\\.{1,2})$)[^\\s/:%]+");
 
-    /// Of interfaces on Linux.
+    /// The maximum length of a Linux interface name.
     private static final int LONGEST_NAME = 15;
 
     private static final int LONGEST_FILE_NAME = 255;
@@ -41,16 +40,19 @@ public final class Devices {
     private final KnownNetworks networks;
     private final Function<Map<String, String>, Optional<String>> host;
 
-    /// @param host what is wrong with settings, as this host's liblxc and kernel see it
+    /// Creates a validator.
+    ///
+    /// @param host returns an error message if this host's liblxc or kernel rejects a configuration
     public Devices(KnownNetworks networks, Function<Map<String, String>, Optional<String>> host) {
         this.networks = networks;
         this.host = host;
     }
 
-    /// Refuses the first one that cannot be, and settings that no instance would start with here.
+    /// Rejects the first invalid device, and a configuration with which no instance would start on
+    /// this host.
     ///
-    /// @param project whose networks they can be connected to
-    /// @param config that stands beside them
+    /// @param project the project whose networks the devices may use
+    /// @param config the configuration of the same profile or instance
     /// @throws ApiException 400
     public void check(
             Reader reader,
@@ -75,7 +77,7 @@ public final class Devices {
                 });
     }
 
-    /// Refuses two disks at one place, and two interfaces of one name.
+    /// Rejects two disks with the same path, and two NICs with the same interface name.
     ///
     /// @throws ApiException 400
     public static void demandDistinct(Map<String, Map<String, String>> devices) {
@@ -116,8 +118,8 @@ public final class Devices {
         demandKnown(options, keys);
     }
 
-    /// Refuses devices of a container that this server cannot give it. It has let in more in the
-    /// past.
+    /// Rejects device types and keys that this server cannot provide to a container. Stored devices
+    /// may have them, since earlier versions accepted more.
     ///
     /// @throws ApiException 400
     public static void demandSupported(Map<String, Map<String, String>> devices) {
@@ -149,7 +151,8 @@ public final class Devices {
         }
     }
 
-    /// Names and values stand in configuration files for liblxc.
+    /// Rejects control characters, since names and values are written to liblxc configuration
+    /// files.
     private static void demandOneLine(String name, Map<String, String> keys) {
         Stream.concat(Stream.of(name), keys.values().stream())
                 .filter(text -> text.chars().anyMatch(Character::isISOControl))
@@ -285,7 +288,7 @@ public final class Devices {
         return new ApiException(400, "Failed loading device \"%s\": %s".formatted(name, why));
     }
 
-    /// Which managed networks there are.
+    /// Checks whether a managed network exists.
     @FunctionalInterface
     public interface KnownNetworks {
         boolean exists(Reader reader, String project, String network);

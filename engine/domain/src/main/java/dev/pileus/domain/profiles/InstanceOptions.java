@@ -19,12 +19,12 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// The keys that instances, and profiles for them, can have. What is accepted here works: a value
-/// that the host could not do anything with would keep each instance from starting.
+/// Validates the configuration keys of instances and profiles. Values that the host cannot apply
+/// are rejected, since they would keep the instances from starting.
 public final class InstanceOptions {
     private static final String VOLATILE = "volatile.";
 
-    /// What an image told of itself.
+    /// The prefix of keys that hold the properties of the source image.
     private static final String IMAGE = "image.";
 
     private static final Pattern MAY_HAVE_LINES =
@@ -35,21 +35,22 @@ public final class InstanceOptions {
     private static final Pattern ALLOWANCE =
             Pattern.compile("(\\d{1,6})%|(\\d{1,6})ms/(\\d{1,6})ms");
 
-    /// What the kernel may be told for one container alone.
+    /// Matches the sysctls that are namespaced, and so can be set for a single container.
     private static final String SYSCTL =
             "linux\\.sysctl\\.(net\\..+|fs\\.mqueue\\..+|kernel\\.(msg\\w+|sem|shm\\w+))";
 
     private static final String RESOURCE_LIMIT = "limits\\.kernel\\.";
 
-    /// The kernel's own limit, unless the host was told another.
+    /// The kernel's default upper bound on open files per process (`fs.nr_open`).
     private static final long MOST_FILES = 1L << 20;
 
-    /// One text of an environment can have 128 KiB.
+    /// The maximum length of `snapshots.pattern`, in characters.
     private static final int LONGEST_NAME = 200;
 
+    /// In bytes. The kernel allows 128 KiB for one environment string.
     private static final int LONGEST_VARIABLE = 100_000;
 
-    /// The kernel takes 2 MiB with everything else that a program is given.
+    /// In bytes. The kernel allows 2 MiB for a program's environment and arguments together.
     private static final int LARGEST_ENVIRONMENT = 1_000_000;
 
     private static final Pattern SOFT_AND_HARD =
@@ -58,19 +59,20 @@ public final class InstanceOptions {
 
     private static final int LONGEST_RAW = 64_000;
 
-    /// Characters of a whole configuration. Members keep those that they work with in memory.
+    /// The maximum size of a configuration in characters, since members keep those in use in
+    /// memory.
     private static final int LARGEST = 1 << 20;
 
-    /// Each of them is tried out on the host.
+    /// Limited because each sysctl is tested on the host.
     private static final int MOST_SYSCTLS = 50;
 
-    /// What this server needs itself, or what has a key of its own.
+    /// Matches `raw.lxc` settings that the server manages itself or that have a dedicated key.
     private static final Pattern LXC_REFUSED =
             Pattern.compile("\\s*lxc\\.(ephemeral|idmap|log|net|prlimit|rootfs|sysctl|uts)\\b.*");
 
     private static final long LEAST_ID = 65_536;
 
-    /// A start needs some besides the first.
+    /// Starting a container needs several processes besides init.
     private static final int LEAST_PROCESSES = 8;
 
     /// Bytes.
@@ -182,7 +184,7 @@ public final class InstanceOptions {
                 });
     }
 
-    /// Refuses keys and values that an instance cannot have of its own.
+    /// Validates an instance's local configuration, which may also have volatile and image keys.
     ///
     /// @throws ApiException 400
     public static void checkInstance(Map<String, String> config) {
@@ -192,7 +194,7 @@ public final class InstanceOptions {
         checkProfile(settings);
     }
 
-    /// Refuses names that no interface can have, and variables that are too long together.
+    /// Rejects invalid interface names in volatile keys, and an environment that is too large.
     private static void demandStartable(Map<String, String> config) {
         var environment = 0;
         for (var entry : config.entrySet()) {
@@ -218,7 +220,7 @@ public final class InstanceOptions {
                 pattern.matcher(value).matches() ? Optional.empty() : Optional.of(complaint);
     }
 
-    /// Those below belong to the host's own users.
+    /// Rejects an ID map base below 65536, since those IDs belong to the host's users.
     private static Optional<String> firstId(String value) {
         return value.matches("\\d{5,10}") && Long.parseLong(value) >= LEAST_ID
                 ? Optional.empty()
@@ -232,7 +234,7 @@ public final class InstanceOptions {
                 : Optional.of("Invalid value: " + value);
     }
 
-    /// The kernel takes periods up to a second.
+    /// Validates a percentage or a quota and period; the kernel accepts periods up to one second.
     private static Optional<String> allowance(String value) {
         var parts = ALLOWANCE.matcher(value);
         if (!parts.matches()) {
@@ -267,8 +269,8 @@ public final class InstanceOptions {
         return softAndHard(least, Long.MAX_VALUE);
     }
 
-    /// With less than the least no instance starts, and more than the most is refused by the
-    /// kernel.
+    /// Returns a rule for a `soft[:hard]` resource limit. Below `least` no instance starts; above
+    /// `most` the kernel rejects it.
     private static ValueRule softAndHard(long least, long most) {
         return value -> softAndHard(value, least, most);
     }

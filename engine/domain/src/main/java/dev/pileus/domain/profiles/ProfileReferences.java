@@ -14,7 +14,7 @@ import dev.pileus.domain.storage.StoragePoolsService.PoolUse;
 import java.util.List;
 import java.util.Map;
 
-/// What profiles are to pools, networks and projects.
+/// Reports the profiles that use a storage pool or network, or belong to a project.
 public final class ProfileReferences implements PoolUse, NetworkUse, ProjectContents {
     private static final String BY_DEVICE =
             """
@@ -63,7 +63,8 @@ public final class ProfileReferences implements PoolUse, NetworkUse, ProjectCont
                 .toList();
     }
 
-    /// A project with profiles of its own has one from its beginning.
+    /// Replaces the project's profiles with an empty default profile, or with none if
+    /// `features.profiles` is off.
     @Override
     public Batch furnish(String project, Map<String, String> config) {
         var batch =

@@ -11,11 +11,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 
-/// Finds profiles for other features, inside of their own reads and decisions.
+/// Looks up profiles for other features, within their own queries and transactions.
 public final class Profiles {
     private Profiles() {}
 
-    /// What profiles hold, by id. Only those that are asked for: together they can be large.
+    /// Returns the contents of the given profiles, by id. Loads only those, since all profiles
+    /// together can be large.
     public static Map<Long, ProfileUpdate> contents(Reader reader, Collection<Long> ids) {
         var contents = new HashMap<Long, ProfileUpdate>();
         ProfilesRepository.of(reader, new HashSet<>(ids))
@@ -23,9 +24,9 @@ public final class Profiles {
         return contents;
     }
 
-    /// The profiles with these names, in the same order.
+    /// Returns the ids of the named profiles, in the same order.
     ///
-    /// @param owner whose profiles they are
+    /// @param owner the project that owns the profiles
     /// @throws ApiException 404 if there is no such profile, 400 if one is named twice
     public static List<Long> ids(Reader reader, StoredProject owner, List<String> names) {
         var ids = new ArrayList<Long>();

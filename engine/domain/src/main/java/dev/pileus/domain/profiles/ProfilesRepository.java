@@ -23,7 +23,7 @@ final class ProfilesRepository {
 
     private ProfilesRepository() {}
 
-    /// By name.
+    /// Returns the profiles of a project, sorted by name.
     static List<StoredProfile> all(Reader reader, long project) {
         return load(reader, "project_id = " + project);
     }
@@ -33,7 +33,7 @@ final class ProfilesRepository {
         return ids.isEmpty() ? List.of() : load(reader, "id IN (" + list + ")");
     }
 
-    /// Revisions are read first: whatever changes meanwhile is noticed by them.
+    /// Reads the revisions first, so that they detect any change during the later selects.
     ///
     /// @param where a condition on the table `profiles` alone
     private static List<StoredProfile> load(Reader reader, String where) {
@@ -61,7 +61,7 @@ final class ProfilesRepository {
                         row.number("revision")));
     }
 
-    /// How many characters the profiles of a project hold.
+    /// Returns the total length of the configuration keys and values of a project's profiles.
     static long size(Reader reader, long project) {
         return reader.select(
                         """
@@ -187,7 +187,7 @@ final class ProfilesRepository {
 
     /// A profile as it is in the database.
     ///
-    /// @param devices name to its keys
+    /// @param devices the keys of each device, by device name
     /// @param revision grows with every change
     record StoredProfile(
             long id,

@@ -24,10 +24,10 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/// Profiles (contract 18). Each call names the project somebody works in; which project owns its
-/// profiles is found here. Refusals are [ApiException]s. Safe for use by many threads.
+/// Manages profiles (contract 18). Methods take the request's project and resolve the project that
+/// owns its profiles. Refusals are [ApiException]s. Safe for use by many threads.
 public final class ProfilesService {
-    /// Characters of all profiles of a project.
+    /// The maximum total size of the configurations of a project's profiles, in characters.
     private static final long LARGEST = 16L << 20;
 
     private final Database database;
@@ -35,7 +35,7 @@ public final class ProfilesService {
     private final Devices devices;
     private final EventHub events;
 
-    /// Keeps the profiles of one database.
+    /// Creates the service.
     public ProfilesService(Database database, ProfileUse use, Devices devices, EventHub events) {
         this.database = database;
         this.use = use;
@@ -43,7 +43,7 @@ public final class ProfilesService {
         this.devices = devices;
     }
 
-    /// By name.
+    /// Returns the profiles visible in a project, sorted by name.
     public List<Profile> list(String project) {
         return database.read(reader -> {
             var owner = owner(reader, project);
@@ -53,7 +53,7 @@ public final class ProfilesService {
         });
     }
 
-    /// Those of all projects, by project and name.
+    /// Returns the profiles of all projects, sorted by project and name.
     public List<Profile> listAll() {
         return database.read(reader ->
                 Projects.all(reader).stream()
@@ -63,7 +63,7 @@ public final class ProfilesService {
                         .toList());
     }
 
-    /// The project whose profiles are meant when somebody works in a project.
+    /// Returns the project that owns the profiles visible in a project: itself, or the default one.
     public String owner(String project) {
         return database.read(reader -> owner(reader, project).name());
     }
@@ -95,7 +95,7 @@ public final class ProfilesService {
 
     /// Changes description, config and devices.
     ///
-    /// @param edit may throw to refuse, and is repeated when somebody else was faster
+    /// @param edit may throw to refuse; called again after a concurrent change
     public void update(String project, String name, UnaryOperator<ProfileUpdate> edit) {
         var home =
                 database.decide(reader -> {
@@ -117,7 +117,7 @@ public final class ProfilesService {
         events.publish(event("profile-updated", home, name));
     }
 
-    /// Instances keep the root disk that they live on.
+    /// Rejects changing the type, path or pool of a root disk on which an instance relies.
     private void demandRoots(Reader reader, StoredProfile profile, ProfileUpdate wanted) {
         profile.writable()
                 .devices()
@@ -136,6 +136,10 @@ public final class ProfilesService {
                 });
     }
 
+    /// Renames a profile.
+    ///
+    /// @throws ApiException 400 for an invalid name, 403 for the default profile, 404 if the
+    ///   profile does not exist, 409 if the name is taken
     public void rename(String project, String name, String newName) {
         var home =
                 database.decide(reader -> {
@@ -152,6 +156,10 @@ public final class ProfilesService {
         events.publish(event("profile-renamed", home, newName).with("old_name", name));
     }
 
+    /// Deletes a profile.
+    ///
+    /// @throws ApiException 400 if it is in use, 403 for the default profile, 404 if it does not
+    ///   exist
     public void delete(String project, String name) {
         var home =
                 database.decide(reader -> {
@@ -198,7 +206,8 @@ public final class ProfilesService {
         }
     }
 
-    /// Every member has them all on its disk, and reads them for each instance.
+    /// Limits the total size of profiles: every member stores them and reads them for each
+    /// instance.
     private static void demandRoom(Reader reader, StoredProject owner, ProfileUpdate content) {
         ProjectRoom.demand(reader, owner.name());
         var size =
@@ -228,24 +237,25 @@ public final class ProfilesService {
         }
     }
 
-    /// An empty value means that the key is not set.
+    /// Removes empty values, which mean that a key is not set.
     private static ProfileUpdate present(ProfileUpdate content) {
         var devices = new TreeMap<String, Map<String, String>>();
         content.devices().forEach((name, keys) -> devices.put(name, Options.present(keys)));
         return new ProfileUpdate(content.description(), Options.present(content.config()), devices);
     }
 
-    /// Somebody whose objects are made of profiles: instances.
+    /// Reports which instances use a profile.
     @FunctionalInterface
     public interface ProfileUse {
         ProfileUse NONE = (reader, profile) -> List.of();
 
-        /// URLs of those that use the profile.
+        /// Returns the URLs of the instances that use the profile.
         ///
         /// @param profile its row in `profiles`
         List<String> urls(Reader reader, long profile);
 
-        /// Whether any of those gets a device from the profile as it is.
+        /// Returns whether an instance that uses the profile has this device with exactly these
+        /// keys.
         ///
         /// @param profile its row in `profiles`
         default boolean relies(
@@ -253,10 +263,12 @@ public final class ProfilesService {
             return false;
         }
 
-        /// Refuses what they, or their projects, have no room for.
+        /// Rejects a profile change that would exceed the limits of its instances or their
+        /// projects.
         ///
         /// @param profile its row in `profiles`
-        /// @return goes with the change, so that nobody uses the same room meanwhile
+        /// @return a batch to write with the change, so that concurrent writes cannot use the same
+        ///   quota
         /// @throws dev.pileus.api.ApiException 400
         default Batch checkChange(Reader reader, long profile, ProfileUpdate wanted) {
             return Batch.empty();

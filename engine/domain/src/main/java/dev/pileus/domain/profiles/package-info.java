@@ -1,5 +1,4 @@
-/// Profiles: what instances can have in common, and which keys and devices that may be (contract
-/// 18).
+/// Profiles, and the validation of instance configuration keys and devices (contract 18).
 @NullMarked
 package dev.pileus.domain.profiles;
 
