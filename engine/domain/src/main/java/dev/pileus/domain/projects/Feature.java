@@ -3,7 +3,7 @@ package dev.pileus.domain.projects;
 import dev.pileus.api.Flags;
 import java.util.Map;
 
-/// What a project can have of its own; where it does not, it uses the default project's.
+/// A kind of object that a project can isolate. Without the feature it uses the default project's.
 public enum Feature {
     IMAGES("features.images", true),
     NETWORKS("features.networks", false),
@@ -24,12 +24,12 @@ public enum Feature {
         return key;
     }
 
-    /// Whether a project with this configuration has it.
+    /// Returns whether the feature is enabled in this project configuration.
     public boolean isIn(Map<String, String> config) {
         return Flags.isOn(config.getOrDefault(key, "false"));
     }
 
-    /// Whether a new project has it when nobody says otherwise.
+    /// Returns whether new projects have the feature by default.
     boolean isUsual() {
         return usual;
     }

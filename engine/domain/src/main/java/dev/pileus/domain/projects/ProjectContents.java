@@ -5,34 +5,34 @@ import dev.pileus.database.Reader;
 import java.util.List;
 import java.util.Map;
 
-/// A feature whose objects live in projects.
+/// Reports and checks the objects of one kind, such as profiles or networks, within projects.
 public interface ProjectContents {
-    /// URLs of its objects in the project.
+    /// Returns the URLs of the objects in the project.
     List<String> urls(Reader reader, StoredProject project);
 
-    /// Its objects that keep the project from being empty.
+    /// Returns the URLs of the objects that make the project count as non-empty.
     default List<String> obstacles(Reader reader, StoredProject project) {
         return urls(reader, project);
     }
 
-    /// What it puts into a project that is created, or whose features change while it is empty.
+    /// Returns a batch that creates the initial objects of a new project, or of an empty project
+    /// whose features change.
     ///
     /// @param project its name; its row is inserted earlier in the same batch
-    /// @param config as it will be
+    /// @param config the project's new configuration
     default Batch furnish(String project, Map<String, String> config) {
         return Batch.empty();
     }
 
-    /// How much its objects in the project use of what projects can limit, by resource.
+    /// Returns the objects' usage of the resources that projects can limit, by resource name.
     default Map<String, Long> usage(Reader reader, StoredProject project) {
         return Map.of();
     }
 
-    /// Refuses limits below what its objects in the project use already, and restrictions that they
-    /// do not keep.
+    /// Rejects limits below the current usage, and restrictions that existing objects violate.
     ///
-    /// @param config the project's, as it would be
-    /// @return goes with the new limits: fails when the objects use something else by then
+    /// @param config the project's proposed configuration
+    /// @return a batch to write with the new limits; it conflicts if the usage has changed by then
     /// @throws dev.pileus.api.ApiException 400
     default Batch checkLimits(Reader reader, StoredProject project, Map<String, String> config) {
         return Batch.empty();

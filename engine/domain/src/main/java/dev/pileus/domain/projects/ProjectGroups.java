@@ -8,7 +8,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// What projects that are restricted to groups are to those groups.
+/// Reports the projects that are restricted to a cluster group, and updates them when it is
+/// renamed.
 public final class ProjectGroups implements GroupUses {
     @Override
     public List<String> urls(Reader reader, String group) {

@@ -94,21 +94,21 @@ final class ProjectOptions {
                                 }));
     }
 
-    /// The keys that say what the objects of a project may be.
+    /// Returns the keys that start with `restricted`.
     static Map<String, String> restrictions(Map<String, String> config) {
         var restrictions = new TreeMap<>(config);
         restrictions.keySet().removeIf(key -> !key.startsWith("restricted"));
         return restrictions;
     }
 
-    /// The keys that limit what the objects of a project use together.
+    /// Returns the `limits.*` keys, which cap the total usage of a project's objects.
     static Map<String, String> limits(Map<String, String> config) {
         var limits = new TreeMap<>(config);
         limits.keySet().removeIf(key -> !key.startsWith("limits."));
         return limits;
     }
 
-    /// How much of a kind of resource a project may have; -1: no limit.
+    /// Returns the project's limit for a resource, or -1 if there is none.
     static long limit(Map<String, String> config, String resource) {
         return Sizes.parse(config.getOrDefault("limits." + resource, "")).orElse(-1);
     }

@@ -4,11 +4,11 @@ import dev.pileus.api.ApiException;
 import dev.pileus.database.Reader;
 import dev.pileus.domain.caller.Caller;
 
-/// How much the objects of a project write into the database. Every member has all of it on its
-/// disk and reads much of it at once: clients that are limited to projects must not fill it. Those
-/// who may do everything can stop a member anyway.
+/// Limits the database space that a project's objects take. Every member stores all of it and reads
+/// much of it at once, so restricted clients must not be able to fill it. Unrestricted clients are
+/// exempt, since they can stop a member anyway.
 public final class ProjectRoom {
-    /// Bytes; a row counts as some more.
+    /// The limit in bytes. Each object counts as 200 bytes more than its text.
     private static final long LARGEST = 8L << 20;
 
     private static final String SIZE =
@@ -50,11 +50,11 @@ public final class ProjectRoom {
 
     private ProjectRoom() {}
 
-    /// Refuses to write more for the current caller where there is much already. A single document
-    /// is limited: nobody gets far beyond.
+    /// Rejects a write by a restricted caller if the project already exceeds the limit. The size of
+    /// a single request is limited too, so the limit cannot be overshot by much.
     ///
-    /// @param project that owns the objects
-    /// @throws ApiException 400
+    /// @param project the project that owns the objects
+    /// @throws ApiException 400 if it holds more than 8 MiB
     public static void demand(Reader reader, String project) {
         if (Caller.current().map(Caller::isUnrestricted).orElse(true)) {
             return;

@@ -6,11 +6,11 @@ import dev.pileus.database.Reader;
 import java.util.List;
 import java.util.Optional;
 
-/// Finds projects for other features, inside of their own reads and decisions.
+/// Looks up projects for other features, within their own queries and transactions.
 public final class Projects {
     private Projects() {}
 
-    /// By name.
+    /// Returns all projects, sorted by name.
     public static List<StoredProject> all(Reader reader) {
         return ProjectsRepository.all(reader);
     }
@@ -19,9 +19,9 @@ public final class Projects {
         return ProjectsRepository.find(reader, name);
     }
 
-    /// Refuses unless there is such a project.
+    /// Returns the project with this name.
     ///
-    /// @throws ApiException 404
+    /// @throws ApiException 404 if there is none
     public static StoredProject known(Reader reader, String name) {
         return find(reader, name).orElseThrow(Projects::unknown);
     }
@@ -30,10 +30,10 @@ public final class Projects {
         return new ApiException(404, "Project not found");
     }
 
-    /// The project whose objects of a kind are meant when somebody works in the project named:
-    /// itself, or the default project.
+    /// Returns the project that owns a feature's objects as seen from the named project: that
+    /// project if it has the feature, otherwise the default project.
     ///
-    /// @throws ApiException 404
+    /// @throws ApiException 404 if there is no such project
     public static StoredProject owner(Reader reader, String name, Feature feature) {
         var project = known(reader, name);
         return project.has(feature) ? project : known(reader, Project.DEFAULT);

@@ -13,9 +13,9 @@ import java.util.TreeMap;
 final class ProjectsRepository {
     private ProjectsRepository() {}
 
-    /// By name.
+    /// Returns all projects, sorted by name.
     static List<StoredProject> all(Reader reader) {
-        // first: whatever changes meanwhile is noticed by the revision
+        // read first, so that the revision detects any change during the later select
         var projects =
                 reader.select("SELECT id, name, description, revision FROM projects ORDER BY name");
         var configs = new HashMap<Long, Map<String, String>>();
@@ -80,8 +80,8 @@ final class ProjectsRepository {
                 .build();
     }
 
-    /// Fails to touch its row when somebody has put something into the project meanwhile that would
-    /// go with it.
+    /// Returns a batch that conflicts if an instance, image, network or non-default profile has
+    /// been added to the project meanwhile, which would be deleted with it.
     static Batch stillEmpty(StoredProject project) {
         return Batch.builder()
                 .one(

@@ -37,16 +37,16 @@ public final class ProjectsService {
     private final List<ProjectContents> tenants;
     private final EventHub events;
 
-    /// Keeps the projects of one database.
+    /// Creates the service.
     ///
-    /// @param tenants the features whose objects live in projects
+    /// @param tenants one for each kind of object that projects contain
     public ProjectsService(Database database, List<ProjectContents> tenants, EventHub events) {
         this.database = database;
         this.tenants = List.copyOf(tenants);
         this.events = events;
     }
 
-    /// By name.
+    /// Returns all projects, sorted by name.
     public List<Project> list() {
         return database.read(reader ->
                 ProjectsRepository.all(reader).stream()
@@ -78,7 +78,7 @@ public final class ProjectsService {
 
     /// Changes description and config.
     ///
-    /// @param edit may throw to refuse, and is repeated when somebody else was faster
+    /// @param edit may throw to refuse; called again after a concurrent change
     public void update(String name, UnaryOperator<ConfigUpdate> edit) {
         database.change(reader -> {
             var project = Projects.known(reader, name);
@@ -102,11 +102,15 @@ public final class ProjectsService {
         events.publish(event("project-updated", name));
     }
 
-    /// Refuses what [#rename] would refuse.
+    /// Runs the checks of [#rename] without changing anything.
     public void checkRename(String name, String newName) {
         database.readLatest(reader -> renamable(reader, name, newName));
     }
 
+    /// Renames an empty project.
+    ///
+    /// @throws ApiException 400 if it is not empty or the name is invalid, 403 for the default
+    ///   project, 404 if it does not exist, 409 if the name is taken
     public void rename(String name, String newName) {
         database.change(
                 reader -> ProjectsRepository.rename(renamable(reader, name, newName), newName));
@@ -126,6 +130,10 @@ public final class ProjectsService {
         return project;
     }
 
+    /// Deletes an empty project.
+    ///
+    /// @throws ApiException 400 if it is not empty, 403 for the default project, 404 if it does not
+    ///   exist
     public void delete(String name) {
         database.change(reader -> {
             var project = Projects.known(reader, name);
@@ -177,7 +185,7 @@ public final class ProjectsService {
         return tenants.stream().allMatch(tenant -> tenant.obstacles(reader, project).isEmpty());
     }
 
-    /// How much of its limits a project uses.
+    /// Returns the limit and the usage of each resource that a project can limit.
     public ProjectState state(Project project) {
         var usage = new HashMap<String, Long>();
         database.read(reader -> {
@@ -196,7 +204,7 @@ public final class ProjectsService {
         return new ProjectState(shares);
     }
 
-    /// The refusal where there is no such project, or none that somebody may know of.
+    /// Returns the 404 error for a project that does not exist or that the caller may not see.
     public static ApiException unknown() {
         return Projects.unknown();
     }
@@ -232,7 +240,7 @@ public final class ProjectsService {
         }
     }
 
-    /// What a project may be called: its name stands in URLs, and is a prefix of others' names.
+    /// Validates project names, which appear in URLs and as prefixes of other objects' names.
     private static final class ProjectNames {
         private static final Set<String> RESERVED = Set.of("*", "all");
 
@@ -250,7 +258,7 @@ public final class ProjectsService {
                     name.contains("'") || name.contains("\""),
                     "Project names may not contain quotes");
             refuseIf(RESERVED.contains(name), "Reserved project name");
-            // folders whose names begin so are the daemon's own
+            // directory names that start with a dot are reserved for the daemon
             refuseIf(name.startsWith("."), "Invalid project name \"%s\"".formatted(name));
         }
 

@@ -53,7 +53,7 @@ public record StoredProject(
         demand(allowsNetwork(network), "network", network);
     }
 
-    /// Refuses another server's images where the project is limited to some servers.
+    /// Rejects an image server that `restricted.images.servers` does not allow.
     ///
     /// @param url of the server
     /// @throws ApiException 403
@@ -71,8 +71,8 @@ public record StoredProject(
         }
     }
 
-    /// Goes with a write that uses what projects can limit: it is decided again when limits are set
-    /// meanwhile, or when somebody else uses the same room.
+    /// Returns a batch to add to a write that consumes project quota. It forces a retry if limits
+    /// are set meanwhile, or if a concurrent write consumes the same quota.
     public Batch claimRoom() {
         var read = new Revision("projects", id, revision);
         return ProjectOptions.limits(config).isEmpty() ? read.unchanged() : read.next();

@@ -1,4 +1,4 @@
-/// Projects: which of them own what, what restricts them (contract 18).
+/// Projects: ownership of objects, limits and restrictions (contract 18).
 @NullMarked
 package dev.pileus.domain.projects;
 
