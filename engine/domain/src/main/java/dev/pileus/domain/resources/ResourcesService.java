@@ -5,7 +5,7 @@ import dev.pileus.api.MemberState;
 import dev.pileus.api.MemberState.SystemInfo;
 import dev.pileus.domain.storage.StoragePoolsService;
 
-/// Tells of this member's host.
+/// Reports the hardware and the load of this member's host.
 public final class ResourcesService {
     private final Host host;
     private final StoragePoolsService pools;
@@ -19,11 +19,12 @@ public final class ResourcesService {
         return host.resources();
     }
 
+    /// Returns the host's load and the usage of this member's storage pools.
     public MemberState state() {
         return new MemberState(host.load(), pools.usages());
     }
 
-    /// The host of this member. What cannot be found out is left empty.
+    /// Reads the hardware and load of the host. Values that cannot be determined are left empty.
     public interface Host {
         HostResources resources();
 

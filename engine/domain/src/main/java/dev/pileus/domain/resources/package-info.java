@@ -1,4 +1,4 @@
-/// What members' hosts are made of, and how busy they are (contract 9.5, 18).
+/// The hardware and the load of members' hosts (contract 9.5, 18).
 @NullMarked
 package dev.pileus.domain.resources;
 
