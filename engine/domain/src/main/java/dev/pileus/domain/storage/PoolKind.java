@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/// Pools as definitions.
+/// The pool-specific part of definitions: validation, and delegation to the storage drivers.
 final class PoolKind implements DefinitionKind {
     static final String ENTITY = "storage-pool";
 
@@ -126,7 +126,7 @@ final class PoolKind implements DefinitionKind {
         return driver;
     }
 
-    /// How refusals speak of pools.
+    /// The error messages for storage pools.
     private static final class PoolMessages implements DefinitionMessages {
         @Override
         public String title() {

@@ -11,7 +11,8 @@ import java.util.TreeMap;
 final class PoolOptions {
     static final String SOURCE = "source";
 
-    /// Of all drivers that servers of this API know: a client must not take them for global ones.
+    /// Includes the keys of drivers that only stock servers have, so that they are never treated as
+    /// global.
     private static final Set<String> MEMBER_SPECIFIC =
             Set.of(
                     "size",

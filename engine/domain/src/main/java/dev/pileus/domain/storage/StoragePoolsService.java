@@ -28,7 +28,8 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/// Storage pools (contract 13). Refusals are [ApiException]s. Safe for use by many threads.
+/// Manages storage pools (contract 13). Refusals are [dev.pileus.api.ApiException]s. Safe for use
+/// by many threads.
 public final class StoragePoolsService {
     private final Database database;
     private final ThisMember self;
@@ -36,10 +37,10 @@ public final class StoragePoolsService {
     private final DefinitionsService pools;
     private final EventHub events;
 
-    /// Keeps the pools of one database.
+    /// Creates the service.
     ///
-    /// @param drivers what this member's host can do
-    /// @param uses who else may be on a pool
+    /// @param drivers the storage drivers available on this member's host
+    /// @param uses report the objects that use a pool
     public StoragePoolsService(
             Database database,
             ThisMember self,
@@ -58,7 +59,7 @@ public final class StoragePoolsService {
         this.pools = new DefinitionsService(database, kind, self, peers);
     }
 
-    /// By name, without the keys that differ per member.
+    /// Returns all pools, sorted by name. In a cluster, member-specific keys are omitted.
     public List<StoragePool> list() {
         return database.read(reader ->
                 pools.all(reader, Scope.SERVER).stream().map(pool -> shown(reader, pool)).toList());
@@ -68,7 +69,7 @@ public final class StoragePoolsService {
         return database.read(reader -> shown(reader, known(reader, name)));
     }
 
-    /// The pool as one member has it.
+    /// Returns a pool with the keys and status of one member.
     public StoragePool getOn(String name, String member) {
         return database.read(reader -> {
             var pool = known(reader, name);
@@ -76,8 +77,8 @@ public final class StoragePoolsService {
         });
     }
 
-    /// The pool as this member has it, without what uses it: asked for whenever something is looked
-    /// for there.
+    /// Returns a pool with this member's keys and status. Omits `used_by`, since it is called for
+    /// every path lookup in the pool.
     public StoragePool here(String name) {
         return database.read(reader -> {
             var pool = known(reader, name);
@@ -92,20 +93,21 @@ public final class StoragePoolsService {
         return database.read(reader -> Projects.known(reader, project).allowsPool(name));
     }
 
-    /// First step in a cluster: what the pool will be on one member.
+    /// Defines a pending pool on one member: the first phase of a creation in a cluster.
     public void define(String member, NewStoragePool wanted) {
         pools.define(Scope.SERVER, member, definition(wanted));
     }
 
-    /// Last step in a cluster, the only one elsewhere. Can be repeated until it succeeds.
+    /// Creates the pool on all members: the second phase in a cluster, the only one on a standalone
+    /// server. Can be repeated until it succeeds.
     public void create(NewStoragePool wanted) {
         pools.create(Scope.SERVER, definition(wanted));
         publish("storage-pool-created", wanted.name());
     }
 
-    /// Changes what is the same everywhere.
+    /// Updates the description and the global keys; on a standalone server, all keys.
     ///
-    /// @param edit may throw to refuse, and is repeated when somebody else was faster
+    /// @param edit may throw to refuse; called again after a concurrent change
     public void update(String name, UnaryOperator<ConfigUpdate> edit) {
         pools.update(Scope.SERVER, name, edit);
         publish("storage-pool-updated", name);
@@ -113,7 +115,7 @@ public final class StoragePoolsService {
 
     /// Changes the keys of one member.
     ///
-    /// @param edit may throw to refuse, and is repeated when somebody else was faster
+    /// @param edit may throw to refuse; called again after a concurrent change
     public void updateOn(String name, String member, UnaryOperator<ConfigUpdate> edit) {
         pools.updateOn(Scope.SERVER, name, member, edit);
         publish("storage-pool-updated", name);
@@ -128,12 +130,12 @@ public final class StoragePoolsService {
         events.publish(LifecycleEvent.of(action, Urls.of("storage-pools", pool)));
     }
 
-    /// How full the pool is on this member.
+    /// Returns the pool's space (in bytes) and inode usage on this member.
     public PoolUsage usage(String name) {
         return usageOf(database.read(reader -> known(reader, name)));
     }
 
-    /// How full all pools are that this member has.
+    /// Returns the usage of every pool that is created on this member, by pool name.
     public Map<String, PoolUsage> usages() {
         var usages = new TreeMap<String, PoolUsage>();
         database.read(reader -> pools.all(reader, Scope.SERVER)).stream()
@@ -145,21 +147,21 @@ public final class StoragePoolsService {
         return usages;
     }
 
-    /// The form for a newcomer.
+    /// Returns the member-specific pool keys that a joining member must supply.
     public List<MemberConfigKey> memberConfig(Reader reader) {
         return pools.memberConfig(reader, Scope.SERVER);
     }
 
-    /// What another member asked this one to do on its host.
+    /// Runs a task from another member on this host.
     public void perform(HostTask task) {
         pools.perform(Scope.SERVER, task);
     }
 
-    /// Makes a pool of the cluster that this server is about to join.
+    /// Creates on this host a pool of the cluster that this server is about to join.
     ///
-    /// @param pool as the cluster has it
-    /// @param config the keys that are this member's own
-    /// @return those to be noted when the server has joined
+    /// @param pool the cluster's pool, with its global keys
+    /// @param config this member's member-specific keys
+    /// @return the member-specific keys to store once the server has joined
     public Map<String, String> prepare(StoragePool pool, Map<String, String> config) {
         var all = new TreeMap<>(pool.config());
         all.putAll(config);
@@ -175,7 +177,7 @@ public final class StoragePoolsService {
         kind.driver(pool.driver()).delete(pool.name(), config);
     }
 
-    /// Removes this member's parts of all pools from its host: it leaves the cluster.
+    /// Removes all pools from this member's host when it leaves the cluster.
     public void leave() {
         database.read(reader -> pools.all(reader, Scope.SERVER))
                 .forEach(pool ->
@@ -186,7 +188,7 @@ public final class StoragePoolsService {
                                                 .delete(pool.name(), pool.config(part))));
     }
 
-    /// Notes the pools of a newcomer.
+    /// Returns a batch that records a joining member's parts of the pools.
     ///
     /// @param config what [#prepare] returned, by pool
     public Batch join(Reader reader, long newcomer, Map<String, Map<String, String>> config) {
@@ -241,23 +243,23 @@ public final class StoragePoolsService {
                 wanted.name(), wanted.driver(), wanted.description(), wanted.config());
     }
 
-    /// A feature whose objects lie on pools, or name them. A pool in use is not deleted.
+    /// Reports which objects are stored on a pool or refer to it. A pool in use cannot be deleted.
     @FunctionalInterface
     public interface PoolUse {
-        /// URLs of those that use the pool.
+        /// Returns the URLs of the objects that use the pool.
         List<String> urls(Reader reader, String pool);
     }
 
-    /// What a storage driver does on the host of this member. May be called again after a failure.
+    /// A storage driver's operations on this member's host. Each may be retried after a failure.
     public interface PoolDriver {
-        /// As clients call it, such as `dir`.
+        /// Returns the driver's name in the API, such as `dir`.
         String name();
 
-        /// Makes a place for the pool.
+        /// Creates the pool's storage on the host.
         ///
-        /// @param config all keys as this member sees them
-        /// @return the keys of this member to be kept, among them where the place is
-        /// @throws dev.pileus.api.ApiException when the host cannot have such a pool
+        /// @param config the global keys merged with this member's
+        /// @return the member-specific keys to store, including the location of the storage
+        /// @throws dev.pileus.api.ApiException if the host cannot provide such a pool
         Map<String, String> create(String pool, Map<String, String> config);
 
         /// Removes what [#create] made, and nothing else.
