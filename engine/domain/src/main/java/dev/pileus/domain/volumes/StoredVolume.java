@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A custom volume as it is in the database.
 ///
-/// @param member row in `nodes` of the one that has it
+/// @param member the id in `nodes` of the member that stores it
 /// @param location that member's name
 /// @param snapshots the oldest first
 /// @param whole false while its files are being copied
@@ -33,7 +33,7 @@ public record StoredVolume(
         snapshots = List.copyOf(snapshots);
     }
 
-    /// What distinguishes it in a pool on its member's host.
+    /// Returns its directory name within the pool: `PROJECT_NAME`.
     public String handle() {
         return handle(project, name);
     }
@@ -42,7 +42,8 @@ public record StoredVolume(
         return project + "_" + name;
     }
 
-    /// How clients address it; in a cluster there may be others of its name.
+    /// Returns its API URL. In a cluster this includes `target`, since other members may have
+    /// volumes of the same name.
     public String url(boolean clustered) {
         var url = Urls.in(project, "storage-pools", pool, "volumes", StorageVolume.CUSTOM, name);
         return clustered ? targeted(url, location) : url;
@@ -52,7 +53,7 @@ public record StoredVolume(
         return url + (url.contains("?") ? "&" : "?") + "target=" + Urls.encode(member);
     }
 
-    /// The same under other names.
+    /// Returns a copy with another pool, project and name.
     StoredVolume at(String newPool, String newProject, String newName) {
         return new StoredVolume(
                 id,
@@ -69,7 +70,7 @@ public record StoredVolume(
                 revision);
     }
 
-    /// The same with other snapshots.
+    /// Returns a copy with other snapshots.
     StoredVolume with(List<StoredVolumeSnapshot> others) {
         return new StoredVolume(
                 id,
@@ -116,7 +117,7 @@ public record StoredVolume(
             config = Map.copyOf(config);
         }
 
-        /// One that is still to be copied.
+        /// Returns a copy marked as incomplete, for a snapshot whose files are still to be copied.
         StoredVolumeSnapshot unfinished() {
             return new StoredVolumeSnapshot(
                     id, name, description, config, createdAt, expiresAt, false, revision);
@@ -126,6 +127,7 @@ public record StoredVolume(
             return named(volume + "/" + name);
         }
 
+        /// Returns the API representation, named without the volume's name as a prefix.
         public VolumeSnapshot shown() {
             return named(name);
         }

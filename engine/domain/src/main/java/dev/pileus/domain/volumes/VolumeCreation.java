@@ -32,9 +32,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Makes volumes on this member: empty ones, copies of others wherever they are, and moves them to
-/// other pools. The database has a volume first, so that nobody else takes its name; if its files
-/// cannot be made, it is gone again. Refusals are [ApiException]s. Safe for use by many threads.
+/// Creates custom volumes on this member, empty or as copies from any member, and moves them to
+/// other pools. The row is inserted first to reserve the name, and deleted again if the files
+/// cannot be created. Refusals are [ApiException]s. Safe for use by many threads.
 public final class VolumeCreation {
     private final Database database;
     private final ThisMember here;
@@ -75,7 +75,9 @@ public final class VolumeCreation {
         this.time = time;
     }
 
-    /// An empty volume.
+    /// Creates an empty volume on this member.
+    ///
+    /// @throws ApiException 409 if the name is taken
     public StoredVolume create(String pool, String project, NewVolume wanted) {
         VolumeRules.check(wanted);
         VolumeRules.checkNew(Map.of(), wanted.config());
@@ -84,7 +86,8 @@ public final class VolumeCreation {
         return volume;
     }
 
-    /// A copy of another volume, or of one of its snapshots.
+    /// Starts an operation that copies a volume, or one of its snapshots, to a new volume on this
+    /// member.
     public Operation copy(String pool, String project, NewVolume wanted) {
         VolumeRules.check(wanted);
         demandUse(wanted.source().project());
@@ -121,7 +124,7 @@ public final class VolumeCreation {
                 .toList();
     }
 
-    /// @param project empty: that of the request
+    /// @param project empty for the request's project, which has been checked already
     private static void demandUse(String project) {
         if (!project.isEmpty()) {
             Caller.demandUse(project);
@@ -132,11 +135,11 @@ public final class VolumeCreation {
             throws InterruptedException {
         for (var brought : volume.snapshots()) {
             if (!copyFolder(source, brought.name(), places.snapshot(volume, brought.name()))) {
-                // its time was over before its turn came
+                // the source snapshot expired or was deleted before it could be copied
                 database.change(reader -> VolumesRepository.delete(brought));
             }
         }
-        // there at once: while root is still writing, no instance may put a link in its way
+        // stage and rename, so that no instance can plant a symlink while root is still writing
         if (!copyFolder(source, snapshot, places.incoming(volume))) {
             throw Volumes.unknown();
         }
@@ -144,8 +147,8 @@ public final class VolumeCreation {
         folders.move(places.incoming(volume), places.of(volume));
     }
 
-    /// @param source as it was when the copy was asked for
-    /// @return false if it is not there any more
+    /// @param source the source volume at the time of the request
+    /// @return false if the snapshot no longer exists
     private boolean copyFolder(StoredVolume source, String snapshot, Path to)
             throws InterruptedException {
         var wanted = VolumeSender.Read.of(source, snapshot);
@@ -171,11 +174,11 @@ public final class VolumeCreation {
 
     /// Moves a volume of this member to another pool or project.
     ///
-    /// @param project in which somebody works; it may be limited to certain pools
+    /// @param project the request's project, which may be restricted to certain pools
     public Operation move(String project, StoredVolume which, VolumePost wanted) {
         VolumeRules.checkName(wanted.name());
         demandUse(wanted.project());
-        // the place is taken from now on: nobody else makes a volume of that name meanwhile
+        // a placeholder row reserves the target name against concurrent creation
         var reserved =
                 inserted(reader -> {
                     var found = moved(reader, which, wanted);
@@ -189,7 +192,8 @@ public final class VolumeCreation {
                 BackgroundTask.of(
                                 "Moving storage volume",
                                 progress ->
-                                        // both: nobody takes the place for an abandoned one
+                                        // lock both, or recovery could take the placeholder for
+                                        // abandoned
                                         work.alone(
                                                 reserved.id(),
                                                 _ ->
@@ -234,7 +238,7 @@ public final class VolumeCreation {
                         .with("old_name", which.name()));
     }
 
-    /// Gives a reserved place free, unless the volume has taken it.
+    /// Deletes the placeholder row, unless the moved volume has replaced it.
     private void release(StoredVolume reserved) {
         database.change(reader ->
                 Volumes.on(
@@ -253,7 +257,7 @@ public final class VolumeCreation {
         var moved = volume.at(reserved.pool(), reserved.project(), reserved.name());
         var from = places.folders(volume);
         var to = places.folders(moved);
-        // no instance can write what would be lost
+        // set aside first, so that no instance can write data that the copy would miss
         moves.setAside(held, from);
         if (!moved.pool().equals(volume.pool())) {
             moves.copy(held, from, to);
@@ -306,7 +310,7 @@ public final class VolumeCreation {
                 reader -> VolumesRepository.delete(VolumesService.again(reader, volume)));
     }
 
-    /// Tells the database of a volume that has no files yet.
+    /// Inserts the row of a volume that has no files yet, and returns it as stored.
     private StoredVolume inserted(Function<Reader, StoredVolume> drawing) {
         var draft =
                 database.decide(reader -> {
@@ -338,7 +342,7 @@ public final class VolumeCreation {
                 Options.present(wanted.config()));
     }
 
-    /// One of this member that has no files yet.
+    /// Returns an unsaved, incomplete volume on this member.
     private StoredVolume unfilled(
             String pool,
             String owner,
@@ -367,7 +371,7 @@ public final class VolumeCreation {
                 database.readLatest(reader -> {
                     Projects.known(reader, project).demandPool(wanted.pool());
                     var owner = Volumes.owner(reader, inProject);
-                    // a server on its own calls itself many names
+                    // ignored on a standalone server, whose location can go by several names
                     var target = here.isClustered() ? wanted.location() : "";
                     var near =
                             target.isEmpty()
@@ -389,7 +393,7 @@ public final class VolumeCreation {
         return slash < 0 ? "" : wanted.name().substring(slash + 1);
     }
 
-    /// What `POST` with a source of another kind gets.
+    /// Returns the 400 error for a `POST` with an unsupported source type.
     public static ApiException unknownSource(String type) {
         return new ApiException(400, "Unknown source type \"%s\"".formatted(type));
     }

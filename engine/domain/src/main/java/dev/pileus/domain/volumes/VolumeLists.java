@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// All volumes of a pool: those that people have made, and one for each instance.
+/// Lists the volumes of a pool: the custom volumes, and a root volume for each instance.
 final class VolumeLists {
     private VolumeLists() {}
 
-    /// @param target a member's name, empty: of all members
+    /// @param target a member's name; empty for all members
     static List<StorageVolume> of(
             Reader reader,
             String pool,

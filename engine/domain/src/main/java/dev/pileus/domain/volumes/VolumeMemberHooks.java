@@ -5,7 +5,7 @@ import dev.pileus.domain.members.MemberHooks;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// The custom volumes of a member. They go with it only by force.
+/// Reports a member's custom volumes, which block its removal unless that is forced.
 public final class VolumeMemberHooks implements MemberHooks {
     @Override
     public Optional<String> remains(Reader reader, long member) {

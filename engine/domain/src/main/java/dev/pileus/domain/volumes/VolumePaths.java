@@ -15,13 +15,13 @@ public final class VolumePaths {
 
     /// The folder of a volume.
     ///
-    /// @param owner the project that owns it
+    /// @param owner the project that owns the volume
     /// @throws dev.pileus.api.ApiException when the pool is not on this member
     public Path of(String pool, String owner, String name) {
         return pools.place(pool).resolve("custom").resolve(StoredVolume.handle(owner, name));
     }
 
-    /// Where the volumes of a pool are, and where their snapshots.
+    /// Returns the two parent folders of a pool's custom volumes and of their snapshots.
     List<Path> rooms(String pool) {
         return List.of(of(pool).resolve("custom"), of(pool).resolve("custom-snapshots"));
     }
@@ -49,18 +49,19 @@ public final class VolumePaths {
         return List.of(of(volume), snapshots(volume));
     }
 
-    /// The same of one snapshot.
+    /// Returns the folders that move with one snapshot.
     List<Path> folders(StoredVolume volume, String snapshot) {
         return List.of(snapshot(volume, snapshot));
     }
 
-    /// Where a copy is made, of another volume or of a snapshot, before it takes the volume's
-    /// place.
+    /// Returns the staging folder for a copy of another volume or of a snapshot, which later
+    /// replaces the volume's folder.
     Path incoming(StoredVolume volume) {
         return of(volume).resolveSibling(".incoming." + volume.id());
     }
 
-    /// Where that copy is once it is complete.
+    /// Returns the folder that holds a completely copied snapshot during a restore, until it
+    /// replaces the volume's folder.
     Path restored(StoredVolume volume) {
         return of(volume).resolveSibling(".restored." + volume.id());
     }

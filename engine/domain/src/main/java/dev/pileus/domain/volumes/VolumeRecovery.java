@@ -18,13 +18,13 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Finishes or clears up what was cut short with the custom volumes of this member: by the end of a
-/// daemon, a full disk or a lost majority. What somebody works on is left alone. Safe for use by
-/// many threads.
+/// Completes or cleans up work on this member's custom volumes that a daemon exit, a full disk or a
+/// lost quorum interrupted. Locked volumes are skipped. Safe for use by many threads.
 public final class VolumeRecovery {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeRecovery.class);
 
-    /// From the moment the database has a volume or a snapshot until somebody begins to make it.
+    /// The longest expected delay from inserting a volume or snapshot row until work on its files
+    /// begins.
     private static final Duration LONGEST_COMMISSION = Duration.ofMinutes(2);
 
     private final Database database;
@@ -36,7 +36,7 @@ public final class VolumeRecovery {
     private final VolumeSnapshotsService snapshots;
     private final InstantSource time;
 
-    /// What is older and unfinished was begun by an earlier daemon.
+    /// Incomplete rows older than this were left by an earlier run of the daemon.
     private final Instant startedAt;
 
     public VolumeRecovery(
@@ -58,7 +58,8 @@ public final class VolumeRecovery {
         this.startedAt = time.instant();
     }
 
-    /// Looks at all volumes, and deletes what an earlier daemon was deleting.
+    /// Recovers this member's volumes, and completes deletions that an earlier run of the daemon
+    /// left unfinished.
     public void run() throws InterruptedException {
         var pools = database.read(reader -> Instances.pools(reader, here.id()));
         for (var volume : database.read(Volumes::all)) {
@@ -72,12 +73,12 @@ public final class VolumeRecovery {
         pools.stream().map(places::of).forEach(folders::finishDeletions);
     }
 
-    /// Deletes snapshots whose time is over. That may take long, and nothing waits for it.
+    /// Deletes expired snapshots. This may take long, and no other work waits for it.
     public void deleteExpired() throws InterruptedException {
         snapshots.deleteExpired();
     }
 
-    /// What is aside and belongs to no volume any more.
+    /// Deletes temporary folders whose id matches no volume of this member.
     private void deleteNobodys(List<String> pools) {
         var asides =
                 pools.stream()
@@ -110,7 +111,8 @@ public final class VolumeRecovery {
                                                 List.of(places.folders(volume, snapshot.name()))));
     }
 
-    /// Whether nobody makes it, since nobody works on the volume.
+    /// Returns whether an incomplete volume or snapshot is abandoned, provided that no job holds
+    /// the volume's lock.
     private boolean isAbandoned(boolean whole, Instant createdAt) {
         return !whole
                 && (createdAt.isBefore(startedAt)
@@ -123,7 +125,7 @@ public final class VolumeRecovery {
                 .toList();
     }
 
-    /// The database may have changed since the list was made.
+    /// Reloads the volume first, since the database may have changed since it was listed.
     private void recover(Held held, List<String> pools) {
         try {
             database.readLatest(Volumes::all).stream()

@@ -7,7 +7,7 @@ import dev.pileus.domain.projects.StoredProject;
 import dev.pileus.domain.storage.StoragePoolsService.PoolUse;
 import java.util.List;
 
-/// What custom volumes are to pools and projects.
+/// Reports the custom volumes that are on a storage pool or belong to a project.
 public final class VolumeReferences implements PoolUse, ProjectContents {
     private final ThisMember here;
 

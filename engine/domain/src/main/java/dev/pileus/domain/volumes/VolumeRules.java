@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// What volumes may be called and which keys they may have.
+/// Validates the names and configuration keys of volumes.
 final class VolumeRules {
-    /// In bytes: it is the name of a folder, with the project's before it.
+    /// The maximum name length in bytes: with the project's name as a prefix, it is a folder name.
     private static final int LONGEST = 200;
 
     private static final Options OPTIONS =
@@ -34,9 +34,9 @@ final class VolumeRules {
                 : Optional.of("Invalid expiry expression \"%s\"".formatted(value));
     }
 
-    /// Refuses what nobody would carry out.
+    /// Rejects setting or changing keys that this server stores but does not implement.
     ///
-    /// @param before what the volume has already
+    /// @param before the existing keys, which may be kept
     static void checkNew(Map<String, String> before, Map<String, String> config) {
         for (var key : List.of("size", "snapshots.pattern", "snapshots.schedule")) {
             var value = config.getOrDefault(key, "");
@@ -64,7 +64,7 @@ final class VolumeRules {
         check(wanted.name(), wanted.config());
     }
 
-    /// The name becomes that of a folder.
+    /// Validates a volume or snapshot name, which is used as a folder name.
     static void checkName(String name) {
         if (name.isEmpty()) {
             throw new ApiException(400, "No name provided");

@@ -19,9 +19,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
-/// Gives the files of this member's custom volumes to other members.
+/// Streams the files of this member's custom volumes to other members.
 public final class VolumeSender {
-    /// A member that does not read does not keep the volume for longer.
+    /// The write timeout, so that a receiver that stops reading cannot keep the volume locked.
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final Database database;
@@ -43,10 +43,10 @@ public final class VolumeSender {
         this.streams = streams;
     }
 
-    /// Where something is, under whatever name it has by now.
+    /// Returns the current folder of a volume or snapshot, which may have been renamed.
     ///
-    /// @return empty for a snapshot that is gone
-    /// @throws ApiException 404 if the volume is
+    /// @return empty if the snapshot no longer exists
+    /// @throws ApiException 404 if the volume no longer exists
     Optional<Path> folder(Read wanted) {
         var volume = database.readLatest(reader -> VolumesService.latest(reader, wanted.volume()));
         if (!volume.whole() || volume.member() != here.id()) {
@@ -65,7 +65,7 @@ public final class VolumeSender {
         return folder(wanted).orElseThrow(VolumeSnapshotsService::unknown);
     }
 
-    /// Answers other members.
+    /// Registers the handler for other members' read requests.
     public void answer(MessageHandlers handlers) {
         handlers.on(
                 Read.class,
@@ -76,7 +76,7 @@ public final class VolumeSender {
                 });
     }
 
-    /// Alone with the volume: a restore would take the files away while they are being read.
+    /// Sends under the volume's lock, since a restore would remove the files while they are read.
     private void send(Read wanted, OutputStream output) throws IOException {
         try (var watched = new WatchedOutput(output, PATIENCE)) {
             work.<IOException>alone(
@@ -99,7 +99,7 @@ public final class VolumeSender {
     record Read(long volume, long snapshot) implements Message<Message.Content> {
         static final long NONE = 0;
 
-        /// @param snapshot empty: the volume as it is now
+        /// @param snapshot the snapshot's name; empty for the volume itself
         /// @throws ApiException 404
         static Read of(StoredVolume volume, String snapshot) {
             return new Read(
@@ -115,8 +115,9 @@ public final class VolumeSender {
         }
     }
 
-    /// Interrupts whoever writes when a single write takes too long: the other side does not read
-    /// any more. Made and used by one thread, and closed by it; what is behind it stays open.
+    /// Interrupts the writing thread when a single write takes too long, which means that the
+    /// receiver has stopped reading. One thread must create, use and close it; closing leaves the
+    /// underlying stream open.
     static final class WatchedOutput extends FilterOutputStream {
         private static final ScheduledExecutorService CLOCK =
                 Executors.newSingleThreadScheduledExecutor(
@@ -125,12 +126,12 @@ public final class VolumeSender {
         private final Thread writer = Thread.currentThread();
         private final ScheduledFuture<?> watch;
 
-        /// How often the watch has come by during the write that is under way.
+        /// The number of watchdog checks during the current write.
         private int rounds;
 
         private boolean writing;
 
-        /// @param patience after twice as much at the latest a write is interrupted
+        /// @param patience a blocked write is interrupted after one to two times this duration
         WatchedOutput(OutputStream output, Duration patience) {
             super(output);
             var period = patience.toMillis();

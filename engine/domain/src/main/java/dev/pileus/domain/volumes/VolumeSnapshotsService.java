@@ -64,9 +64,9 @@ public final class VolumeSnapshotsService {
         this.time = time;
     }
 
-    /// One snapshot of a volume.
+    /// Returns the snapshot with this name.
     ///
-    /// @throws ApiException 404
+    /// @throws ApiException 404 if there is none, or it is incomplete
     public static StoredVolumeSnapshot known(StoredVolume volume, String name) {
         return present(volume, name)
                 .filter(StoredVolumeSnapshot::whole)
@@ -77,14 +77,16 @@ public final class VolumeSnapshotsService {
         return new ApiException(404, "Storage volume snapshot not found");
     }
 
-    /// The same, also while its files are being copied.
+    /// Finds a snapshot by name, even while its files are being copied.
     private static Optional<StoredVolumeSnapshot> present(StoredVolume volume, String name) {
         return volume.snapshots().stream()
                 .filter(snapshot -> snapshot.name().equals(name))
                 .findFirst();
     }
 
-    /// Keeps a volume as it is now.
+    /// Starts an operation that takes a snapshot. An empty name becomes the first free `snapN`.
+    ///
+    /// @throws ApiException 409 if the name is taken
     public Operation create(StoredVolume which, NewVolumeSnapshot wanted) {
         var name = wanted.name().isEmpty() ? madeUp(which) : wanted.name();
         VolumeRules.checkName(name);
@@ -109,7 +111,8 @@ public final class VolumeSnapshotsService {
         return begin("Creating storage volume snapshot", which, (_, now) -> make(now, snapshot));
     }
 
-    /// As asked for, else as the volume has it.
+    /// Returns the requested expiry time, else the one from the volume's `snapshots.expiry`; null
+    /// for none.
     private @Nullable Instant end(NewVolumeSnapshot wanted, StoredVolume volume) {
         var end =
                 wanted.expiresAt() == null
@@ -120,12 +123,13 @@ public final class VolumeSnapshotsService {
         return end.orElse(null);
     }
 
-    /// Clients send a moment long ago for those that stay.
+    /// Drops times up to the epoch, which clients send for snapshots that never expire.
     private static Optional<Instant> set(@Nullable Instant end) {
         return Optional.ofNullable(end).filter(Instant.EPOCH::isBefore);
     }
 
-    /// Deletes those on this member whose time is over. What is busy gets its turn next time.
+    /// Deletes the expired snapshots on this member. Locked volumes are skipped until the next
+    /// call.
     void deleteExpired() throws InterruptedException {
         for (var volume : database.read(Volumes::all)) {
             if (volume.member() == here.id()
@@ -145,7 +149,8 @@ public final class VolumeSnapshotsService {
                 && set(snapshot.expiresAt()).filter(time.instant()::isAfter).isPresent();
     }
 
-    /// A daemon that ends in the middle finds it unfinished when it comes back.
+    /// Marks the snapshot incomplete before deleting it, so that recovery finishes the deletion
+    /// after a crash.
     private void erase(StoredVolume volume, String name) {
         database.change(reader ->
                 present(VolumesService.again(reader, volume), name)
@@ -183,7 +188,7 @@ public final class VolumeSnapshotsService {
 
     /// Changes description and expiry.
     ///
-    /// @param edit may throw to refuse, and is repeated when somebody else was faster
+    /// @param edit may throw to refuse; called again after a concurrent change
     public void update(StoredVolume which, String name, UnaryOperator<VolumeSnapshotUpdate> edit) {
         database.change(reader -> {
             var snapshot = known(VolumesService.again(reader, which), name);
@@ -193,6 +198,9 @@ public final class VolumeSnapshotsService {
         publish("storage-volume-snapshot-updated", which, name);
     }
 
+    /// Starts an operation that renames a snapshot.
+    ///
+    /// @throws ApiException 404 if there is no such snapshot, 409 if the new name is taken
     public Operation rename(StoredVolume which, String name, String newName) {
         VolumeRules.checkName(newName);
         demandFree(which, newName);
@@ -225,12 +233,18 @@ public final class VolumeSnapshotsService {
                 .orElseThrow(VolumeSnapshotsService::unknown);
     }
 
+    /// Starts an operation that deletes a snapshot.
+    ///
+    /// @throws ApiException 404 if there is no such snapshot
     public Operation delete(StoredVolume which, String name) {
         known(which, name);
         return begin("Deleting storage volume snapshot", which, (_, now) -> erase(now, name));
     }
 
-    /// Makes a volume again what it was. What is there now is gone only when the copy is complete.
+    /// Restores a volume from a snapshot. The current files are replaced only once the copy is
+    /// complete.
+    ///
+    /// @throws ApiException 400 if an instance uses the volume, 404 if there is no such snapshot
     public void restore(StoredVolume which, String name) {
         try {
             alone(which, (_, now) -> restoreAlone(now, name));
@@ -246,7 +260,7 @@ public final class VolumeSnapshotsService {
         var incoming = places.incoming(volume);
         folders.delete(incoming);
         folders.copy(places.snapshot(volume, snapshot.name()), incoming);
-        // that may have taken long
+        // check again, since the copy may have taken long
         demandNoInstance(volume);
         folders.move(incoming, places.restored(volume));
         folders.moveIfThere(places.restored(volume), places.of(volume));
@@ -279,7 +293,7 @@ public final class VolumeSnapshotsService {
                                         reader -> VolumesService.latest(reader, volume))));
     }
 
-    /// Work on a volume, as it is when its turn has come.
+    /// Work that runs under a volume's lock, with the volume reloaded after locking.
     @FunctionalInterface
     private interface Job {
         void run(Held held, StoredVolume now) throws InterruptedException;
@@ -300,7 +314,7 @@ public final class VolumeSnapshotsService {
                 .orElseThrow();
     }
 
-    /// Those of a volume, the oldest first. In a list their names begin with the volume's.
+    /// Returns the complete snapshots of a volume, oldest first, named `VOLUME/SNAPSHOT`.
     public static List<VolumeSnapshot> list(StoredVolume volume) {
         return volume.snapshots().stream()
                 .filter(StoredVolumeSnapshot::whole)

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// Who uses a volume: instances on its member, and profiles.
+/// Finds the objects that use a volume: instances on its member, and profiles.
 final class VolumeUses {
     private static final String PROFILES =
             """
@@ -25,7 +25,7 @@ final class VolumeUses {
 
     private VolumeUses() {}
 
-    /// URLs, those of instances first.
+    /// Returns the URLs of the instances, then of the profiles, that use the volume.
     static List<String> urls(Reader reader, StoredVolume volume) {
         return Stream.concat(
                         instances(reader, volume).stream(),

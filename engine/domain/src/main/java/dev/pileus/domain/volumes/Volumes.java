@@ -7,11 +7,11 @@ import dev.pileus.domain.projects.Projects;
 import java.util.List;
 import java.util.Optional;
 
-/// Finds custom volumes, inside of reads and decisions.
+/// Looks up custom volumes within the caller's queries and transactions.
 public final class Volumes {
     private Volumes() {}
 
-    /// By pool, project, name and member.
+    /// Returns all custom volumes, sorted by pool, project, name and member id.
     public static List<StoredVolume> all(Reader reader) {
         return VolumesRepository.all(reader);
     }
@@ -21,7 +21,7 @@ public final class Volumes {
         return Projects.owner(reader, project, Feature.STORAGE_VOLUMES).name();
     }
 
-    /// All of a name.
+    /// Returns the volumes with this name on all members.
     ///
     /// @param owner the project that owns them
     static List<StoredVolume> named(Reader reader, String pool, String owner, String name) {
@@ -32,7 +32,7 @@ public final class Volumes {
                 .toList();
     }
 
-    /// The one on a member.
+    /// Finds the volume with this name on one member.
     static Optional<StoredVolume> on(
             Reader reader, long member, String pool, String owner, String name) {
         return named(reader, pool, owner, name).stream()
@@ -40,10 +40,10 @@ public final class Volumes {
                 .findFirst();
     }
 
-    /// The only one of its name, or the one on the member named.
+    /// Returns the volume with this name on the target member, or without a target the only one.
     ///
-    /// @param target a member's name, empty when nobody says where
-    /// @throws ApiException 404, 400 when it is not clear which one, or it is still being made
+    /// @param target a member's name; empty if none was given
+    /// @throws ApiException 404 if there is none, 400 if several match or it is still being created
     static StoredVolume known(
             Reader reader, String pool, String owner, String name, String target) {
         demandPool(reader, pool);

@@ -25,7 +25,8 @@ final class VolumesRepository {
             ORDER BY p.name, o.name, v.name, v.node_id\
             """;
 
-    /// By its names: its row may be inserted by the same batch.
+    /// Selects a volume's id by pool, member, project and name, since the same batch may insert its
+    /// row.
     private static final String NEW =
             """
             (SELECT v.id FROM storage_volumes v
@@ -36,9 +37,9 @@ final class VolumesRepository {
 
     private VolumesRepository() {}
 
-    /// By pool, project, name and member.
+    /// Returns all custom volumes, sorted by pool, project, name and member id.
     static List<StoredVolume> all(Reader reader) {
-        // first: whatever changes meanwhile is noticed by the revision
+        // read first, so that the revision detects any change during the later selects
         var volumes = reader.select(VOLUMES);
         var configs =
                 configs(
@@ -107,7 +108,7 @@ final class VolumesRepository {
         return configs;
     }
 
-    /// A new volume, with the snapshots that it brings. None of them is whole yet.
+    /// Inserts a volume and its snapshots, all marked as incomplete.
     static Batch insert(StoredVolume volume) {
         var batch =
                 Batch.builder()
@@ -177,7 +178,7 @@ final class VolumesRepository {
         return batch.build();
     }
 
-    /// Its files are complete, and those of all its snapshots.
+    /// Marks a volume and all its snapshots as complete.
     static Batch whole(StoredVolume volume) {
         return Batch.builder()
                 .one("UPDATE storage_volumes SET whole = 1 WHERE id = ?", volume.id())
@@ -187,7 +188,7 @@ final class VolumesRepository {
                 .build();
     }
 
-    /// Whether the files of a snapshot are complete.
+    /// Marks a snapshot as complete or incomplete.
     static Batch whole(StoredVolumeSnapshot snapshot, boolean whole) {
         return Batch.builder()
                 .one(
@@ -220,7 +221,7 @@ final class VolumesRepository {
         return batch.build();
     }
 
-    /// Another name, pool or project.
+    /// Changes the name, pool or project of a volume.
     static Batch move(StoredVolume volume, StoredVolume moved) {
         return touched(volume)
                 .one(

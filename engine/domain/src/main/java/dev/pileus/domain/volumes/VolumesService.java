@@ -21,10 +21,9 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/// Custom volumes (contract 13.4). The same name may be there once on every member; what changes
-/// files is asked of the member that has them. Each call names the project somebody works in; which
-/// project owns its volumes is found here. Refusals are [ApiException]s. Safe for use by many
-/// threads.
+/// Manages custom volumes (contract 13.4). Names are unique per member; calls that change files
+/// must be made on the member that stores them. Methods take the request's project and resolve the
+/// project that owns its volumes. Refusals are [ApiException]s. Safe for use by many threads.
 public final class VolumesService {
     private final Database database;
     private final ThisMember here;
@@ -48,9 +47,10 @@ public final class VolumesService {
         this.events = events;
     }
 
-    /// Those of a pool that are seen in a project, and those of its instances, by name and member.
+    /// Returns the volumes of a pool for a project: the root volumes of its instances, then the
+    /// custom volumes visible in it, sorted by name and member.
     ///
-    /// @param target a member's name, empty: of all members
+    /// @param target a member's name; empty for all members
     public List<StorageVolume> list(String pool, String project, String target) {
         return database.read(reader -> {
             Volumes.demandPool(reader, pool);
@@ -64,7 +64,7 @@ public final class VolumesService {
         });
     }
 
-    /// Those of a pool in all projects.
+    /// Returns the volumes of a pool in all projects.
     public List<StorageVolume> listAll(String pool, String target) {
         return database.read(reader -> {
             Volumes.demandPool(reader, pool);
@@ -72,15 +72,15 @@ public final class VolumesService {
         });
     }
 
-    /// The project whose volumes are meant when somebody works in a project.
+    /// Returns the project that owns the volumes visible in a project: itself, or the default one.
     public String owner(String project) {
         return database.read(reader -> Volumes.owner(reader, project));
     }
 
-    /// One volume, with its snapshots.
+    /// Returns a custom volume with its snapshots.
     ///
-    /// @param target a member's name, empty when nobody says where
-    /// @throws ApiException 404, 400 when it is not clear which one
+    /// @param target a member's name; empty if none was given
+    /// @throws ApiException 404 if there is none, 400 if several match or it is still being created
     public StoredVolume find(String pool, String project, String name, String target) {
         return database.read(reader -> known(reader, pool, project, name, target));
     }
@@ -93,7 +93,7 @@ public final class VolumesService {
         return volume.url(here.isClustered());
     }
 
-    /// How clients address a volume of a list.
+    /// Returns the API URL of a volume from a listing.
     public String url(String pool, StorageVolume volume) {
         var url =
                 Urls.in(
@@ -106,7 +106,7 @@ public final class VolumesService {
         return here.isClustered() ? StoredVolume.targeted(url, volume.location()) : url;
     }
 
-    /// How clients address a snapshot of a list.
+    /// Returns the API URL of a snapshot from a listing, where it is named `VOLUME/SNAPSHOT`.
     public String url(StoredVolume volume, VolumeSnapshot snapshot) {
         var url =
                 Urls.in(
@@ -121,13 +121,14 @@ public final class VolumesService {
         return here.isClustered() ? StoredVolume.targeted(url, volume.location()) : url;
     }
 
+    /// Returns the API representation of a volume, including the objects that use it.
     public StorageVolume show(StoredVolume volume) {
         return database.read(reader -> volume.shown(VolumeUses.urls(reader, volume)));
     }
 
     /// Changes description and keys.
     ///
-    /// @param edit may throw to refuse, and is repeated when somebody else was faster
+    /// @param edit may throw to refuse; called again after a concurrent change
     public void update(StoredVolume which, UnaryOperator<ConfigUpdate> edit) {
         var changed =
                 database.decide(reader -> {
@@ -146,7 +147,9 @@ public final class VolumesService {
         publish("storage-volume-updated", changed);
     }
 
-    /// Gives a volume of this member another name.
+    /// Renames a volume of this member.
+    ///
+    /// @throws ApiException 400 if it is in use or the name is invalid, 409 if the name is taken
     public StoredVolume rename(StoredVolume which, String newName) {
         VolumeRules.checkName(newName);
         alone(which, held -> renameAlone(held, which, newName));
@@ -182,6 +185,8 @@ public final class VolumesService {
     }
 
     /// Deletes a volume of this member, with its snapshots.
+    ///
+    /// @throws ApiException 400 if it is in use
     public void delete(StoredVolume which) {
         alone(which, held -> deleteAlone(held, which));
         work.forget(which.id());
@@ -203,18 +208,18 @@ public final class VolumesService {
         }
     }
 
-    /// As it is now. Another one that has got its name since is not meant.
+    /// Reloads a volume by name; 404 if it is gone, or another volume has taken the name.
     ///
-    /// @param which one that is new has no id yet
+    /// @param which matched by name alone if it is new and its id is 0
     static StoredVolume again(Reader reader, StoredVolume which) {
         return Volumes.on(reader, which.member(), which.pool(), which.project(), which.name())
                 .filter(found -> which.id() == 0 || which.id() == found.id())
                 .orElseThrow(Volumes::unknown);
     }
 
-    /// The same under whatever name it has by now.
+    /// Reloads a volume by id, even if it has been renamed.
     ///
-    /// @param which one that is new has no id yet
+    /// @param which matched by name if it is new and its id is 0
     static StoredVolume latest(Reader reader, StoredVolume which) {
         if (which.id() == 0) {
             return again(reader, which);

@@ -1,4 +1,4 @@
-/// Custom volumes: what people keep on storage pools apart from instances (contract 13.4).
+/// Custom storage volumes, which hold data independently of instances (contract 13.4).
 @NullMarked
 package dev.pileus.domain.volumes;
 
