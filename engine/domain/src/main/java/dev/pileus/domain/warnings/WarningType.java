@@ -3,7 +3,7 @@ package dev.pileus.domain.warnings;
 import java.util.Arrays;
 import java.util.Optional;
 
-/// What can be warned of.
+/// The types of warnings, each with its severity.
 public enum WarningType {
     OFFLINE_MEMBER("Offline cluster member", Severity.LOW),
     POOL_UNAVAILABLE("Storage pool unavailable", Severity.HIGH),
@@ -30,7 +30,7 @@ public enum WarningType {
         return Arrays.stream(values()).filter(type -> type.title.equals(title)).findFirst();
     }
 
-    /// How much it matters.
+    /// The `severity` of a warning in the API.
     enum Severity {
         LOW("low"),
         MODERATE("moderate"),

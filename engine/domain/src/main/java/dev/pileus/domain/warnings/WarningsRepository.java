@@ -126,7 +126,7 @@ final class WarningsRepository {
     /// A warning as it is in the database.
     record Stored(Warning shown, WarningStatus status, Instant updated) {}
 
-    /// What has become of a warning.
+    /// The status of a warning.
     enum WarningStatus {
         NEW(1, "new"),
         ACKNOWLEDGED(2, "acknowledged"),
@@ -140,7 +140,7 @@ final class WarningsRepository {
             this.word = word;
         }
 
-        /// As it is in the database.
+        /// Returns the code stored in the database.
         int number() {
             return number;
         }
@@ -156,9 +156,9 @@ final class WarningsRepository {
                     .orElseThrow(() -> new DatabaseException("no warning has status " + number));
         }
 
-        /// What an admin may set it to.
+        /// Parses a status that an administrator may set.
         ///
-        /// @throws ApiException 400, 403
+        /// @throws ApiException 400 for an unknown status, 403 for `resolved`
         static WarningStatus settable(String word) {
             var status =
                     Arrays.stream(values())

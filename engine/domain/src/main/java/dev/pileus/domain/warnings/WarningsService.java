@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Warnings (contract 18). Refusals are [ApiException]s. Safe for use by many threads.
 public final class WarningsService {
-    /// How long a resolved warning can still be looked at.
+    /// How long a resolved warning is retained.
     private static final Duration MEMORY = Duration.ofDays(1);
 
     private final Database database;
@@ -52,8 +52,8 @@ public final class WarningsService {
         return database.read(reader -> known(reader, uuid).shown());
     }
 
-    /// Warns, or notes that it was seen once more. What was resolved is new again; what was
-    /// acknowledged stays so.
+    /// Creates a warning, or increments the count of the existing one for the subject. A resolved
+    /// warning becomes new again; an acknowledged one stays acknowledged.
     public void raise(WarningSubject subject, String message) {
         var now = clock.instant();
         var uuid = ids.get().toString();
@@ -70,7 +70,7 @@ public final class WarningsService {
                         .orElseGet(() -> WarningsRepository.insert(uuid, subject, message, now)));
     }
 
-    /// Notes that there is nothing to warn of any more, whoever had noticed it.
+    /// Resolves the warnings of this type about an object, whichever member raised them.
     public void resolve(WarningType type, String entityUrl) {
         var now = clock.instant();
         database.change(reader -> {
@@ -88,7 +88,7 @@ public final class WarningsService {
         });
     }
 
-    /// What is warned of at present: URLs of the objects concerned.
+    /// Returns the URLs of the objects that have an unresolved warning of this type.
     List<String> unresolved(WarningType type) {
         return list().stream()
                 .filter(warning -> warning.type().equals(type.title()))
@@ -98,9 +98,11 @@ public final class WarningsService {
                 .toList();
     }
 
-    /// What an admin says of it.
+    /// Acknowledges a warning, or resets it to new.
     ///
     /// @param status `acknowledged` or `new`
+    /// @throws ApiException 400 for an unknown status, 403 for `resolved`, 404 if there is no such
+    ///   warning
     public void setStatus(String uuid, String status) {
         var wanted = WarningStatus.settable(status);
         var now = clock.instant();
@@ -118,7 +120,7 @@ public final class WarningsService {
         events.publish(LifecycleEvent.of(action, Urls.of("warnings", uuid)));
     }
 
-    /// Forgets what has been resolved for a day. To be called now and then.
+    /// Deletes the warnings that were resolved more than a day ago. To be called periodically.
     public void forgetResolved() {
         if (!database.read(this::outdated).isEmpty()) {
             database.change(reader -> WarningsRepository.delete(outdated(reader)));
@@ -140,7 +142,8 @@ public final class WarningsService {
                 .orElseThrow(() -> new ApiException(404, "Warning not found"));
     }
 
-    /// Warns of members that are offline; said by the leader, which is where the warning belongs.
+    /// Raises and resolves warnings about offline members. Runs on the leader, which becomes the
+    /// warning's location.
     public static final class OfflineMembers implements OfflineWarnings {
         private final WarningsService warnings;
         private final ThisMember here;
@@ -171,7 +174,7 @@ public final class WarningsService {
         }
     }
 
-    /// What a warning is about; there is at most one of the same subject.
+    /// Identifies a warning; there is at most one warning per subject.
     ///
     /// @param member row in `nodes` of the member that noticed it; null when it belongs to none
     /// @param entityUrl such as `/1.0/cluster/members/m2`, or empty

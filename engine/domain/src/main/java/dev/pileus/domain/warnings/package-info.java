@@ -1,4 +1,4 @@
-/// What a server wants an admin to know (contract 18).
+/// Warnings about conditions that need an administrator's attention (contract 18).
 @NullMarked
 package dev.pileus.domain.warnings;
 
