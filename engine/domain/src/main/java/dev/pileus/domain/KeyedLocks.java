@@ -5,14 +5,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// Lets one piece of work at a time change an instance, or a volume, on this member; the next one
-/// waits. Safe for use by many threads.
+/// Serializes changes to an instance or volume on this member, with one fair lock per database id.
+/// Safe for use by many threads.
 public final class KeyedLocks {
     private final Map<Long, ReentrantLock> locks = new ConcurrentHashMap<>();
 
-    /// Does something with what nothing else is being done with.
+    /// Runs the job while holding the object's lock, waiting for the lock if necessary.
     ///
-    /// @param row its id in the database
+    /// @param row the object's id in the database
     public <X extends Exception> void alone(long row, Job<X> job) throws X, InterruptedException {
         var lock = lock(row);
         lock.lockInterruptibly();
@@ -23,11 +23,11 @@ public final class KeyedLocks {
         }
     }
 
-    /// The same at once; nothing happens where something else is being done with it, or waits.
+    /// Runs the job like [#alone], but skips it if another thread holds or awaits the lock.
     public <X extends Exception> void unlessBusy(long row, Job<X> job)
             throws X, InterruptedException {
         var lock = lock(row);
-        // unlike the other way to try, this one does not overtake
+        // unlike tryLock(), the timed form honours fairness and does not overtake waiting threads
         if (lock.tryLock(0, TimeUnit.SECONDS)) {
             try {
                 job.run(new Held(row));
@@ -41,19 +41,19 @@ public final class KeyedLocks {
         return locks.computeIfAbsent(row, id -> new ReentrantLock(true));
     }
 
-    /// Once there is no such row any more.
+    /// Discards the lock of a row that has been deleted.
     public void forget(long row) {
         locks.remove(row);
     }
 
-    /// A piece of work.
+    /// Work that runs under a lock.
     @FunctionalInterface
     public interface Job<X extends Exception> {
         void run(Held held) throws X, InterruptedException;
     }
 
-    /// Shows that nobody else changes an instance, or a volume, until the job ends that was given
-    /// this.
+    /// Proof that the lock of an instance or volume is held. Valid until the job that received it
+    /// ends.
     public static final class Held {
         private final long row;
 
@@ -61,12 +61,12 @@ public final class KeyedLocks {
             this.row = row;
         }
 
-        /// Its id in the database.
+        /// Returns the database id of the locked object.
         public long row() {
             return row;
         }
 
-        /// A snapshot of it, which is held together with it.
+        /// Returns the proof for a snapshot of the object, which the same lock covers.
         public Held snapshot(long id) {
             return new Held(id);
         }

@@ -11,17 +11,19 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.stream.Gatherers;
 
-/// Does several things at once, each on a thread of its own, in the name of the current caller.
+/// Runs tasks concurrently, each on its own virtual thread, with the current [Caller] bound.
 public final class Parallel {
-    /// So many jobs at once where each of them stops a container, sends its files or starts it.
+    /// The concurrency limit for jobs that stop a container, transfer its files or start it.
     public static final int HEAVY_JOBS =
             Math.clamp(Runtime.getRuntime().availableProcessors() * 2L, 4, 16);
 
     private Parallel() {}
 
-    /// Waits for all of them; the first one that fails fails the whole, and interrupts the others.
+    /// Applies the function to all elements concurrently and waits for the results. The first
+    /// failure is rethrown and interrupts the remaining tasks.
     ///
-    /// @return the results, in the order of the things
+    /// @return the results, in the order of the elements
+    /// @throws IllegalStateException if the calling thread was interrupted
     public static <T, R> List<R> map(Collection<T> things, Function<? super T, R> work) {
         var caller = Caller.current();
         Function<T, R> named =
@@ -31,18 +33,20 @@ public final class Parallel {
                                 : work.apply(thing);
         var results =
                 things.stream().gather(Gatherers.mapConcurrent(Integer.MAX_VALUE, named)).toList();
-        // the JDK waits on and only remembers it, but who is being closed shall not go on
+        // mapConcurrent keeps waiting and only restores the flag, but a caller that is being closed
+        // must stop
         if (Thread.currentThread().isInterrupted()) {
             throw new IllegalStateException("Interrupted while others were busy");
         }
         return results;
     }
 
-    /// Does a job with each of them; when this returns, all are done. Jobs do not throw: what
-    /// fails, they note.
+    /// Runs the job for each element and waits until all have finished. Jobs must record their
+    /// failures instead of throwing.
     ///
-    /// @param most so many at once
-    /// @throws InterruptedException when those that had begun are done: no other one begins
+    /// @param most the maximum number of concurrent jobs
+    /// @throws InterruptedException if interrupted; thrown once the running jobs have ended, and no
+    ///   further job starts
     public static <T> void each(Collection<T> things, int most, Job<T> job)
             throws InterruptedException {
         var caller = Caller.current();
@@ -75,7 +79,7 @@ public final class Parallel {
         return thing;
     }
 
-    /// What is done with one of them.
+    /// The work for one element.
     @FunctionalInterface
     public interface Job<T> {
         void run(T thing) throws InterruptedException;

@@ -4,14 +4,15 @@ import dev.pileus.database.Batch;
 import dev.pileus.database.Reader;
 import java.util.Optional;
 
-/// How often something was changed. Read before anything else of it: a decision whose batch holds
-/// [#next] is made again when somebody else was faster.
+/// The change counter of a row, for optimistic locking. Read it before the object's other data: a
+/// decision whose batch contains [#next] is then retried after any concurrent change.
 ///
-/// @param table `nodes`, `cluster_groups`, `certificates` or `projects`
+/// @param table a table with `id` and `revision` columns, such as `nodes`, `cluster_groups`,
+///   `certificates` or `projects`
 public record Revision(String table, long id, long number) {
-    /// That of a row; empty when there is none.
+    /// Reads the revision of a row; empty if there is no such row.
     ///
-    /// @param column that names it
+    /// @param column the column in which the name is looked up
     public static Optional<Revision> of(Reader reader, String table, String column, String name) {
         return reader.select(
                         "SELECT id, revision FROM %s WHERE %s = ?".formatted(table, column), name)
@@ -19,7 +20,8 @@ public record Revision(String table, long id, long number) {
                 .map(row -> new Revision(table, row.number("id"), row.number("revision")));
     }
 
-    /// Fails when somebody else has changed its row; others may do the same at the same time.
+    /// Returns a batch that conflicts if the row has changed. It does not increment the revision,
+    /// so several such batches can succeed concurrently.
     public Batch unchanged() {
         return Batch.builder()
                 .one(
@@ -30,7 +32,7 @@ public record Revision(String table, long id, long number) {
                 .build();
     }
 
-    /// Fails to touch its row when somebody else has changed it.
+    /// Returns a batch that increments the revision, and conflicts if the row has changed.
     public Batch next() {
         return Batch.builder()
                 .one(

@@ -27,11 +27,12 @@ public final class Schema {
 
     private Schema() {}
 
+    /// Returns the migrations of the replicated database.
     public static Migrations migrations() {
         return Migrations.resources(Schema.class, "schema", FILES);
     }
 
-    /// The tables of what only one member knows.
+    /// Returns the migrations of a member's local database, which is not replicated.
     public static Migrations local() {
         return Migrations.resources(
                 Schema.class,

@@ -1,12 +1,12 @@
 package dev.pileus.domain;
 
-/// The member that this program is, as the database knows it. Changes when a server becomes
-/// clustered, joins, or is renamed: ask each time. Thread-safe.
+/// The identity of the local cluster member in the database. It changes when the server enables
+/// clustering, joins or is renamed, so values must not be cached. Thread-safe.
 public interface ThisMember {
     /// What a standalone server is called in `location` and in the table `nodes`.
     String STANDALONE = "none";
 
-    /// Its row in `nodes`.
+    /// Returns the member's id in the table `nodes`.
     long id();
 
     /// The member's name, [#STANDALONE] while it is no part of a cluster.
@@ -16,7 +16,7 @@ public interface ThisMember {
         return !name().equals(STANDALONE);
     }
 
-    /// A server that is no part of a cluster.
+    /// Returns the fixed identity of a server that is not clustered.
     static ThisMember standalone() {
         return new ThisMember() {
             @Override

@@ -1,4 +1,4 @@
-/// The system itself: one package for each feature, and the tables that all of them share.
+/// The engine's domain logic: one package for each feature, and the schema that they share.
 @NullMarked
 package dev.pileus.domain;
 
