@@ -6,19 +6,19 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
-/// Everything that a container is started with. Texts that end up in its configuration hold no line
-/// breaks.
+/// Describes everything that a container is started with. Strings that are written to its
+/// configuration file contain no line breaks.
 ///
-/// @param handle its name on the host
-/// @param hostName its name as it sees itself
-/// @param rootfs what it sees as `/`
-/// @param privileged whether its root is the host's
-/// @param ids which user and group ids of the host it has, unless it is privileged
+/// @param handle the container's name on the host
+/// @param hostName the host name inside the container
+/// @param rootfs the host directory that becomes its `/`
+/// @param privileged whether its root user is the host's root
+/// @param ids its range of host user and group IDs, unless it is privileged
 /// @param nesting whether it may run containers itself
-/// @param environment of its first process
-/// @param sysctls kernel settings of its own, such as `net.ipv4.ip_forward`
-/// @param resources limits of its processes, such as `nofile` to `1024:2048`
-/// @param raw lines for the container's configuration as the admin wrote them
+/// @param environment the environment variables of its init process
+/// @param sysctls its kernel parameters, such as `net.ipv4.ip_forward`
+/// @param resources the resource limits of its processes, such as `nofile` to `1024:2048`
+/// @param raw the lines of `raw.lxc`, copied to the container's configuration unchanged
 public record ContainerSpec(
         String handle,
         String hostName,
@@ -42,48 +42,48 @@ public record ContainerSpec(
         raw = List.copyOf(raw);
     }
 
-    /// Ids of the host.
+    /// The range of host user and group IDs that a container is mapped to.
     ///
-    /// @param isolated whether no other container has them
-    /// @param first 0: any
-    /// @param count 0: as many as images need
+    /// @param isolated whether no other container shares the range
+    /// @param first the first host ID, or 0 to choose any
+    /// @param count the number of IDs, or 0 for as many as images need
     public record Ids(boolean isolated, long first, long count) {
-        /// Those of all containers that are not isolated.
+        /// The range shared by all containers that are not isolated.
         public static final Ids SHARED = new Ids(false, 0, 0);
     }
 
-    /// How much it may use.
+    /// The resource limits of a container.
     ///
-    /// @param cpus which processors, such as `0-1,3`; empty: all
-    /// @param cpuShare how much of a second of processor time it gets each second; absent: all
-    /// @param memory bytes
-    /// @param processes how many
+    /// @param cpus a number of CPUs, or a list such as `0-1,3`; empty for all
+    /// @param cpuShare the allowed CPU time per period
+    /// @param memory the memory limit in bytes
+    /// @param processes the maximum number of processes
     public record Limits(
             String cpus, CpuShare cpuShare, OptionalLong memory, OptionalInt processes) {
         public static final Limits NONE =
                 new Limits("", CpuShare.ALL, OptionalLong.empty(), OptionalInt.empty());
     }
 
-    /// Processor time within each period, both in microseconds; a quota of -1: no limit.
+    /// The CPU time allowed in each period, both in microseconds. A quota of -1 means no limit.
     public record CpuShare(long quota, long period) {
         public static final CpuShare ALL = new CpuShare(-1, 100_000);
     }
 
-    /// Something of the host that it sees.
+    /// A host file or directory that is mounted in the container.
     ///
-    /// @param within the directory of the host that links of the source must not leave
-    /// @param target absolute, in the container
-    /// @param shifted whether owners are the container's own, not the host's
+    /// @param within the host directory that symbolic links in the source path must not leave
+    /// @param target the absolute path in the container
+    /// @param shifted whether file owners are translated to the container's IDs
     public record Mount(
             Path within, Path source, String target, boolean readOnly, boolean shifted) {}
 
     /// A network interface.
     ///
-    /// @param name in the container
-    /// @param parent on the host; empty where the kind has none
-    /// @param hardwareAddress empty: the kernel chooses
-    /// @param hostName the other end on the host; empty where the kind has none
-    /// @param mtu 0: as the kernel likes
+    /// @param name the interface name in the container
+    /// @param parent the parent interface on the host; empty if the kind has none
+    /// @param hardwareAddress the MAC address; empty to let the kernel choose
+    /// @param hostName the name of the host-side interface; empty if the kind has none
+    /// @param mtu the MTU in bytes, or 0 for the kernel's default
     public record Nic(
             Kind kind,
             String name,
@@ -93,12 +93,12 @@ public record ContainerSpec(
             int mtu) {
         /// How the interface is connected.
         public enum Kind {
-            /// One end of a pair; the other one is a port of the bridge that is the parent.
+            /// A veth pair whose host side is attached to the parent bridge.
             BRIDGED,
-            /// One end of a pair; the other one stays on the host.
+            /// A veth pair whose host side is not attached to a bridge.
             POINT_TO_POINT,
             MACVLAN,
-            /// The host's own interface, for as long as the container is up.
+            /// A host interface that is moved into the container while it runs.
             PHYSICAL
         }
     }

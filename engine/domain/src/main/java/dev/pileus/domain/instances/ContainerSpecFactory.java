@@ -17,7 +17,7 @@ import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// Works out what an instance has to be started with from its keys, devices and place.
+/// Builds an instance's [ContainerSpec] from its expanded configuration, devices and volume.
 public final class ContainerSpecFactory {
     private static final Pattern PERCENT = Pattern.compile("(\\d{1,3})%");
     private static final Pattern PERIOD = Pattern.compile("(\\d{1,9})ms/(\\d{1,9})ms");
@@ -28,10 +28,10 @@ public final class ContainerSpecFactory {
     private final Networks networks;
     private final LongSupplier hostMemory;
 
-    /// Works for one member.
+    /// Creates the factory for this member.
     ///
-    /// @param disks what disk devices show of the host
-    /// @param hostMemory bytes
+    /// @param disks resolves the sources of disk devices
+    /// @param hostMemory supplies the host's memory size in bytes
     public ContainerSpecFactory(
             InstanceVolumes volumes,
             DiskSources disks,
@@ -43,9 +43,9 @@ public final class ContainerSpecFactory {
         this.hostMemory = hostMemory;
     }
 
-    /// What it is started with.
+    /// Returns the specification to start the instance with.
     ///
-    /// @throws ApiException 400 when a key or device makes no sense here
+    /// @throws ApiException 400 if a key or device is invalid on this member
     ContainerSpec of(StoredInstance instance) {
         InstanceOptions.checkInstance(instance.expandedConfig());
         Devices.demandSupported(instance.expandedDevices());
@@ -86,7 +86,7 @@ public final class ContainerSpecFactory {
         return value.isEmpty() ? 0 : Long.parseLong(value);
     }
 
-    /// What a disk that is not the root shows; empty when it is missing and not required.
+    /// Returns the mount for a non-root disk; empty if its source is missing and not required.
     Optional<ContainerSpec.Mount> mount(StoredInstance instance, String disk) {
         return disks.mount(instance, disk, device(instance, disk));
     }
@@ -112,7 +112,7 @@ public final class ContainerSpecFactory {
                                 Map.Entry::getValue));
     }
 
-    /// How much it may use.
+    /// Returns the instance's CPU, memory and process limits.
     ContainerSpec.Limits limits(StoredInstance instance) {
         var processes = instance.setting("limits.processes");
         return new ContainerSpec.Limits(
@@ -156,7 +156,7 @@ public final class ContainerSpecFactory {
         var reservation = new Reservation(hardwareAddress, instance.name());
         var mtu = "";
         if (network.isEmpty() && kind.equals("bridged")) {
-            // it may be a managed one all the same
+            // the parent may be a managed network even though `network` is not set
             var _ = networks.connect(instance.project(), parent, reservation);
         }
         if (!network.isEmpty()) {
@@ -204,16 +204,16 @@ public final class ContainerSpecFactory {
         }
     }
 
-    /// The managed networks of a member.
+    /// Provides the managed networks of this member.
     @FunctionalInterface
     public interface Networks {
-        /// Has the bridge of a network there for an interface of an instance.
+        /// Ensures that a network's bridge exists for an instance's NIC.
         ///
-        /// @return empty where there is no managed one of that name
+        /// @return the network, or empty if no managed network has that name
         Optional<Network> connect(String project, String network, Reservation reservation);
     }
 
-    /// The names of its network devices.
+    /// Returns the sorted names of the NIC devices.
     static List<String> nics(Map<String, Map<String, String>> devices) {
         return new TreeMap<>(devices)
                 .entrySet().stream()

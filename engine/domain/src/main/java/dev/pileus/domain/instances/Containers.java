@@ -5,24 +5,25 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
-/// The containers of this member's host, by [StoredInstance#handle]. They go on when the daemon
-/// ends. Safe for use by many threads; what cannot be done is an [dev.pileus.api.ApiException].
+/// Controls the containers on this member's host, identified by [StoredInstance#handle]. They keep
+/// running when the daemon exits. Failures are thrown as [dev.pileus.api.ApiException].
+/// Thread-safe.
 public interface Containers extends Pids {
-    /// What keeps containers from being started here, for people; empty when nothing does.
+    /// Returns a message that says why this host cannot start containers, or empty if it can.
     Optional<String> obstacle();
 
     /// Starts a container; when this returns, its init runs.
     void start(ContainerSpec launch);
 
-    /// Asks the init to end and waits for it.
+    /// Asks the container's init process to shut down, and waits for it.
     ///
-    /// @return whether the container has ended
+    /// @return whether the container stopped within the timeout
     boolean shutDown(String handle, Duration timeout) throws InterruptedException;
 
-    /// Whether its own programs have asked to begin anew when it ended. Told once.
+    /// Returns whether the container stopped because it requested a reboot, and clears that flag.
     boolean takeReboot(String handle);
 
-    /// Ends it at once; when this returns, it is gone. One that is not up is left alone.
+    /// Kills the container and waits until it has stopped. Does nothing if it is already stopped.
     void kill(String handle);
 
     void freeze(String handle);
@@ -31,34 +32,34 @@ public interface Containers extends Pids {
 
     PowerState power(String handle);
 
-    /// Those that are up.
+    /// Returns the states of the running and frozen containers, by handle.
     Map<String, PowerState> powers();
 
-    /// What it uses, disks left out; `idle` when it is not up.
+    /// Returns the container's resource usage without disks, or an idle state if it is stopped.
     InstanceState state(String handle);
 
-    /// Lets other limits hold from now on, as far as that is possible for one that is up.
+    /// Applies new limits to a running container, as far as they can be changed live.
     void limit(String handle, ContainerSpec.Limits limits);
 
-    /// Forgets what is left of a container that is not up: its configuration and logs.
+    /// Deletes the configuration file and logs of a stopped container.
     void forget(String handle);
 
-    /// Gives what is left of a container that is not up another name.
+    /// Moves the configuration file and logs of a stopped container to a new handle.
     void rename(String handle, String newHandle);
 
-    /// Changes what containers see of the host while they are up. Refusals are
-    /// [dev.pileus.api.ApiException]s.
+    /// Adds and removes devices of running containers. Failures are thrown as
+    /// [dev.pileus.api.ApiException].
     interface LiveDevices {
-        /// Shows it something of the host; where there is no place for it yet, one is made.
+        /// Mounts a host path in the container, creating the mount point if it is missing.
         void mount(String handle, ContainerSpec.Mount mount);
 
-        /// Takes away what it sees there, if anything.
+        /// Unmounts the path in the container, if anything is mounted there.
         void unmount(String handle, String target);
 
-        /// Gives it one more interface.
+        /// Adds a network interface to the container.
         void connect(String handle, ContainerSpec.Nic nic);
 
-        /// Takes an interface away.
+        /// Removes a network interface from the container.
         void disconnect(String handle, ContainerSpec.Nic nic);
     }
 }

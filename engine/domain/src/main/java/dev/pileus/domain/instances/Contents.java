@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Gives new instances on this member their files.
+/// Fills the volumes of new instances on this member from an image or another instance.
 public final class Contents {
     private final Database database;
     private final ImageSource images;
@@ -24,8 +24,8 @@ public final class Contents {
         this.folders = folders;
     }
 
-    /// Fills the place of an instance. The files get there all at once: while root is still writing
-    /// them, nobody may put a link in its way.
+    /// Fills an instance's volume. The files are written to a staging directory that is then
+    /// renamed, so that no client can plant a symbolic link while root is still writing.
     void fill(StoredInstance instance, InstanceSource source, Progress progress)
             throws InterruptedException {
         var volume = volumes.of(instance);
@@ -39,7 +39,7 @@ public final class Contents {
                 folders.make(incoming.resolve(InstanceVolume.ROOTFS));
             }
         }
-        // whoever gave it up may have made another one of its name
+        // fails if the instance was abandoned: a new one may own its name and directory
         database.readLatest(reader -> Instances.latest(reader, instance));
         folders.delete(volume.folder());
         folders.move(incoming, volume.folder());
@@ -76,7 +76,8 @@ public final class Contents {
         demandUnmoved(original, before);
     }
 
-    /// Files are found by names: those of something renamed may by now be another one's.
+    /// Throws 409 if the source or one of its snapshots was renamed during the copy. Directories
+    /// are found by name, so the copied files may belong to another instance or snapshot.
     private void demandUnmoved(StoredInstance original, List<StoredInstanceSnapshot> snapshots) {
         var now = database.readLatest(reader -> Instances.latest(reader, original));
         if (!now.handle().equals(original.handle())

@@ -35,9 +35,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// Makes instances (contract 15.2), in two steps: [#place] decides on any member what it is and
-/// where it lives, [#build] makes it there. Refusals are [ApiException]s. Safe for use by many
-/// threads.
+/// Creates instances (contract 15.2) in two steps: [#place] runs on any member, chooses the
+/// instance's member and stores its row; [#build] creates its files on that member. Errors are
+/// thrown as [ApiException]. Thread-safe.
 public final class CreationService {
     private final Database database;
     private final ThisMember here;
@@ -82,12 +82,15 @@ public final class CreationService {
         this.time = time;
     }
 
-    /// What it is called and which member gets it, unless that makes it.
+    /// The new instance's name and its final member; the latter is empty if it also builds it.
     private record Choice(String name, String destination) {}
 
-    /// Decides what it is and where it lives; from now on its name is taken.
+    /// Validates a new instance, chooses its member and stores it as incomplete, reserving its
+    /// name.
     ///
     /// @param target a member, `@GROUP`, or empty
+    /// @throws ApiException 400 if the request is invalid, 403 if the project forbids it or the
+    ///   building member is evacuated, 404 if the source is missing, 409 if the name is taken
     public PlacedInstance place(String project, NewInstance wanted, String target) {
         if (!target.isEmpty() && !here.isClustered()) {
             throw new ApiException(400, "Target only allowed when clustered");
@@ -114,7 +117,7 @@ public final class CreationService {
                             home(reader, online, owner, draft, PlacementTarget.of(target), without);
                     demandVolumes(home, without);
                     demandPool(reader, InstanceVolumes.rootPool(expansion.devices()), home);
-                    // a copy is made where its original is, for its files lie there
+                    // a copy is built on its source's member, which has the files
                     var maker = draft.copied().map(StoredInstance::member).orElse(home.id());
                     if (!MembersReader.isAtWork(reader, maker)) {
                         throw new ApiException(
@@ -155,7 +158,8 @@ public final class CreationService {
         }
     }
 
-    /// A copy stays with its original where nobody wishes otherwise: that costs the least.
+    /// Chooses the member. Without a target, a copy stays on its source's member, which is
+    /// cheapest.
     private PlacementCandidate home(
             Reader reader,
             Set<Long> online,
@@ -211,8 +215,8 @@ public final class CreationService {
         return own.withConfig(config);
     }
 
-    /// Makes an instance of an image that another server has. That may take long; only then is it
-    /// decided where the instance lives.
+    /// Starts an operation that creates an instance from a remote image. The download may take
+    /// long, so the member is chosen only afterwards.
     ///
     /// @param target a member, `@GROUP`, or empty
     public Operation fetchAndBuild(
@@ -235,9 +239,9 @@ public final class CreationService {
                         .about("instances", Urls.in(owner, "instances", name)));
     }
 
-    /// Makes an instance that has been placed here.
+    /// Starts an operation that builds a placed instance and, if requested, starts it.
     ///
-    /// @param delivery takes it on where another member gets it
+    /// @param delivery transfers the instance if its destination is another member
     public Operation build(PlacedInstance placed, NewInstance wanted, InstanceDelivery delivery) {
         var instance = placed.instance();
         return operations.start(
@@ -248,9 +252,9 @@ public final class CreationService {
                         .about("instances", instance.url()));
     }
 
-    /// Asks the member where a new instance lives to make it.
+    /// Asks the member that a new instance was placed on to build it.
     ///
-    /// @param instance row of the instance
+    /// @param instance the instance's row ID
     public record Build(long instance, NewInstance wanted) implements Message<Done> {
         @Override
         public Class<Done> answer() {
@@ -263,9 +267,9 @@ public final class CreationService {
         }
     }
 
-    /// Answers other members.
+    /// Registers the handler for [Build] requests from other members.
     ///
-    /// @param delivery takes instances to other members
+    /// @param delivery transfers instances to other members
     public void answer(MessageHandlers handlers, InstanceDelivery delivery) {
         handlers.on(
                 Build.class,
@@ -298,7 +302,8 @@ public final class CreationService {
                         if (placed.destination().isEmpty()) {
                             become(instance);
                         } else {
-                            // it becomes whole there: what is cut short here leaves nothing
+                            // marked complete only by the transfer, so an interruption leaves
+                            // nothing
                             delivery.take(held, instance, placed.destination(), progress);
                         }
                     } catch (RuntimeException | InterruptedException e) {
@@ -311,12 +316,13 @@ public final class CreationService {
                     }
                 });
         if (wanted.start() && !placed.destination().isEmpty()) {
-            // not held any more: its new member may be sending it back, and wait for this one
+            // outside the lock: the destination may be moving it back and waiting for the lock
             delivery.start(instance, placed.destination());
         }
     }
 
-    /// Its member takes away what it cannot finish; one that does not answer cannot.
+    /// Builds the instance on another member. That member removes a failed instance itself; if it
+    /// is unreachable, the incomplete row is deleted here.
     private void buildThere(
             StoredInstance instance, NewInstance wanted, InstanceDelivery delivery) {
         try {
@@ -329,7 +335,7 @@ public final class CreationService {
         }
     }
 
-    /// It is whole now.
+    /// Marks the instance as complete.
     private void become(StoredInstance instance) {
         database.change(reader -> InstanceStatements.whole(instance, true));
     }
@@ -350,14 +356,14 @@ public final class CreationService {
                                 InstanceVolumes.rootPool(instance.expandedDevices())));
     }
 
-    /// Gives the name of an instance free again that nobody can build: its member does not answer.
+    /// Deletes the row of an unbuilt instance whose member is unreachable, releasing its name.
     public void abandon(StoredInstance instance) {
         database.change(reader -> InstanceStatements.delete(instance));
     }
 
-    /// A new instance that has its place, and nothing else yet.
+    /// A new instance that has a row and a member, but no files yet.
     ///
-    /// @param instance on the member that makes it
-    /// @param destination the member that gets it afterwards; empty: it stays
+    /// @param instance the instance, located on the member that builds it
+    /// @param destination the member that it is transferred to afterwards; empty if it stays
     public record PlacedInstance(StoredInstance instance, String destination) {}
 }

@@ -13,7 +13,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/// Refuses devices that an instance cannot have, before they are written down.
+/// Validates an instance's devices before they are stored.
 public final class DeviceChecks {
     private static final String VOLUME =
             """
@@ -33,32 +33,33 @@ public final class DeviceChecks {
     private final Devices devices;
     private final DiskSources disks;
 
-    /// Works for one member.
+    /// Creates the checks for this member.
     ///
-    /// @param disks what disk devices show of the host
+    /// @param disks resolves the sources of disk devices
     public DeviceChecks(Devices devices, DiskSources disks) {
         this.devices = devices;
         this.disks = disks;
     }
 
-    /// Looks at what is so on every member; what profiles have is checked with them.
+    /// Runs the checks that do not depend on the host. Profile devices are validated with their
+    /// profile, and are only checked for conflicts here.
     void check(Reader reader, String project, InstanceUpdate own, Expansion expansion) {
         devices.check(reader, project, own.config(), own.devices());
         Devices.demandDistinct(expansion.devices());
     }
 
-    /// The same for an instance that changes.
+    /// Returns the guards for the custom volumes that an instance update attaches.
     ///
-    /// @param now the instance as it was
+    /// @param now the instance before the update
     static Batch claimVolumes(Reader reader, StoredInstance now, Expansion expansion) {
         return claimVolumes(
                 reader, now.project(), now.member(), now.expandedDevices(), expansion.devices());
     }
 
-    /// Goes with the write that gives an instance another member: its volumes must be there, and
-    /// nobody may delete one at the same moment.
+    /// Returns the guards for a write that moves an instance to another member: its custom volumes
+    /// must exist there and must not be deleted concurrently.
     ///
-    /// @throws ApiException 400 where one is missing
+    /// @throws ApiException 400 if a volume is missing
     public static Batch claimVolumesOn(Reader reader, StoredInstance instance, long member) {
         var devices = instance.expandedDevices();
         if (membersWithout(reader, instance.project(), devices).contains(member)) {
@@ -68,10 +69,10 @@ public final class DeviceChecks {
         return claimVolumes(reader, instance.project(), member, Map.of(), devices);
     }
 
-    /// Goes with a write that attaches volumes: whoever deletes one at the same moment decides
-    /// again.
+    /// Returns statements that increment the revision of each newly attached custom volume, so that
+    /// a concurrent deletion conflicts and is retried.
     ///
-    /// @param member whose volumes they are
+    /// @param member the ID of the member that has the volumes
     static Batch claimVolumes(
             Reader reader,
             String project,
@@ -101,7 +102,7 @@ public final class DeviceChecks {
         return batch.build();
     }
 
-    /// The members on which a volume is missing that disks show.
+    /// Returns the IDs of the members that lack a custom volume required by one of the disks.
     static Set<Long> membersWithout(
             Reader reader, String project, Map<String, Map<String, String>> devices) {
         var owner = Projects.owner(reader, project, Feature.STORAGE_VOLUMES).id();
@@ -117,9 +118,9 @@ public final class DeviceChecks {
         return without;
     }
 
-    /// Looks whether this host has what new disks show.
+    /// Checks that the sources of added or changed disks exist on this host.
     ///
-    /// @param now the instance as it was
+    /// @param now the instance before the update
     void checkHere(StoredInstance now, Expansion expansion) {
         for (var disk : DiskSources.names(expansion.devices())) {
             var keys = expansion.devices().getOrDefault(disk, Map.of());

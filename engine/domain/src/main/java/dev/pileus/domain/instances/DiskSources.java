@@ -12,23 +12,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 
-/// Finds what disk devices show of the host: folders and files of its own, and custom volumes.
+/// Resolves the sources of disk devices: host files and directories, and custom volumes.
 public final class DiskSources {
     private final Database database;
     private final InstanceVolumes volumes;
     private final BiPredicate<Path, Path> exists;
 
-    /// Works for one member.
+    /// Creates the resolver for this member.
     ///
-    /// @param exists whether a directory of the host, of which no link leads out, has something at
-    ///   a path
+    /// @param exists tests whether a path (second argument) exists in a host directory (first
+    ///   argument) that symbolic links must not leave
     public DiskSources(Database database, InstanceVolumes volumes, BiPredicate<Path, Path> exists) {
         this.database = database;
         this.volumes = volumes;
         this.exists = exists;
     }
 
-    /// A disk that is not the root; empty when what it shows is missing and not required.
+    /// Returns the mount for a non-root disk; empty if its source is missing and not required.
     Optional<ContainerSpec.Mount> mount(
             StoredInstance instance, String device, Map<String, String> keys) {
         var pool = keys.getOrDefault("pool", "");
@@ -59,7 +59,7 @@ public final class DiskSources {
                                 && (!pool.isEmpty() || isOn(keys, "shift"))));
     }
 
-    /// The names of the disks that are not the root; what lies in another one comes after it.
+    /// Returns the names of the non-root disks, sorted by path so that nested mounts come later.
     static List<String> names(Map<String, Map<String, String>> devices) {
         return devices.entrySet().stream()
                 .filter(device -> "disk".equals(device.getValue().get("type")))

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// What an instance has of its own laid over what its profiles give it, the later ones over the
-/// earlier ones: config key by key, devices as a whole.
+/// An instance's expanded configuration and devices. Later profiles override earlier ones, and
+/// local values override all profiles: configuration per key, devices as a whole.
 record Expansion(Map<String, String> config, Map<String, Map<String, String>> devices) {
     static Expansion of(InstanceUpdate own, List<ProfileUpdate> profiles) {
         var config = new TreeMap<String, String>();

@@ -10,13 +10,14 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
 
-/// Moves the folders of something that gets another name or another pool, so that nothing is lost
-/// when the member or the majority is.
+/// Moves the directories of an instance, volume or snapshot that is renamed or changes its pool,
+/// without losing data if the member crashes or the cluster loses its quorum.
 ///
-/// The folders are set aside under the id of their row, and get their new place once the database
-/// has the new name. A write that fails may have been made all the same, for example when the
-/// majority is lost before the answer comes. The folders stay aside until that is known, and
-/// [#finish] puts them where the database says. Safe for use by many threads.
+/// The directories are first renamed to temporary names based on the row ID, and get their new
+/// paths once the database has the new name. A failed write may still have been committed, for
+/// example if the quorum is lost before the reply. The directories then keep their temporary names
+/// until the outcome is known, and [#finish] moves them to the paths that the database names.
+/// Thread-safe.
 public final class FolderMoves {
     private static final String ASIDE = ".moving.";
 
@@ -28,19 +29,19 @@ public final class FolderMoves {
         this.folders = folders;
     }
 
-    /// Takes folders from their place, so that nobody changes them until they are moved.
+    /// Renames directories to their temporary names, so that they cannot change before the move.
     ///
-    /// @param held what they belong to
-    /// @param from where they are; those that are not there are left out
+    /// @param held the lock of the object that owns them
+    /// @param from their current paths; missing ones are skipped
     public void setAside(Held held, List<Path> from) {
         from.forEach(folder -> folders.moveIfThere(folder, aside(held.row(), folder)));
     }
 
-    /// Copies folders to another pool, where they wait for [#move]. If that fails, everything is as
-    /// it was.
+    /// Copies directories to temporary names in another pool, in preparation for [#move]. On
+    /// failure, deletes the copies and restores the originals.
     ///
-    /// @param from where they are, or were until they were set aside; the first one must be there
-    /// @param to their places in the other pool, in the same order
+    /// @param from their original paths, even if already set aside; the first directory must exist
+    /// @param to their paths in the other pool, in the same order
     public void copy(Held held, List<Path> from, List<Path> to) throws InterruptedException {
         try {
             for (var i = 0; i < from.size(); i++) {
@@ -57,12 +58,12 @@ public final class FolderMoves {
         }
     }
 
-    /// Writes the new name and moves the folders, or takes everything back.
+    /// Writes the new name to the database and moves the directories, or rolls both back.
     ///
-    /// @param to their new places; what is in another pool has been copied before
+    /// @param to their new paths; directories in another pool must have been copied before
     /// @param change writes the new name
     /// @param undo writes the old name
-    /// @throws RuntimeException why the new name could not be written
+    /// @throws RuntimeException if the new name could not be written
     public void move(
             Held held,
             List<Path> from,
@@ -84,8 +85,8 @@ public final class FolderMoves {
         finish(held, to, List.of(from));
     }
 
-    /// Deletes something with its folders. They are aside before its name is free: whoever takes
-    /// that name next is not concerned.
+    /// Deletes an object's row and directories. The directories are renamed before the name is
+    /// released, so a new object of that name is not affected.
     ///
     /// @param deletion deletes the row
     public void remove(Held held, List<Path> from, Function<Reader, Batch> deletion) {
@@ -103,19 +104,20 @@ public final class FolderMoves {
         finish(held, from, List.of(to));
     }
 
-    /// Whether a move was cut short, or is under way.
+    /// Returns whether a move was interrupted or is in progress.
     ///
-    /// @param places where the folders may have been, or were to be
+    /// @param places the possible source and target paths of the directories
     public boolean isUnfinished(long row, Collection<List<Path>> places) {
         return places.stream()
                 .flatMap(List::stream)
                 .anyMatch(folder -> folders.exists(aside(row, folder)));
     }
 
-    /// Ends a move.
+    /// Completes a move: renames the temporary directories to their final paths and deletes
+    /// leftover copies.
     ///
-    /// @param place where the folders are in the eyes of the database
-    /// @param others where else they may have been, or were to be
+    /// @param place the directories' paths according to the database
+    /// @param others their other possible source and target paths
     public void finish(Held held, List<Path> place, Collection<List<Path>> others) {
         place.reversed().forEach(folder -> folders.moveIfThere(aside(held.row(), folder), folder));
         if (folders.exists(place.getFirst())) {
@@ -123,12 +125,12 @@ public final class FolderMoves {
         }
     }
 
-    /// Where folders are while they move.
+    /// Returns the temporary paths that directories have during a move, in reverse order.
     public static Path[] asides(long row, List<Path> places) {
         return places.reversed().stream().map(folder -> aside(row, folder)).toArray(Path[]::new);
     }
 
-    /// What waits beside others for the end of something, under the id of a row.
+    /// Lists the temporary directories, named `.PURPOSE.ROW`, in a directory of a pool.
     ///
     /// @param folder such as `containers`
     public List<Aside> leftIn(Path folder) {
@@ -146,12 +148,12 @@ public final class FolderMoves {
         return String.valueOf(path.getFileName());
     }
 
-    /// A folder that was set aside.
+    /// A directory that has a temporary name.
     ///
-    /// @param row the id of what it belongs to
+    /// @param row the row ID of the object that owns it
     public record Aside(Path folder, long row) {}
 
-    /// Where a folder is while it moves.
+    /// Returns the temporary path that a directory has during a move.
     public static Path aside(long row, Path folder) {
         return folder.resolveSibling(ASIDE + row);
     }

@@ -2,13 +2,13 @@ package dev.pileus.domain.instances;
 
 import java.nio.file.Path;
 
-/// An instance of this member's host, as those see it who reach into it.
+/// Identifies an instance on this member for exec, console, file and log access.
 ///
-/// @param id of its row
-/// @param revision of its row, when somebody began to reach into it
-/// @param handle its name on the host
-/// @param url by which clients know it
-/// @param rootfs its files on the host
+/// @param id its row ID
+/// @param revision the row's revision when the access began
+/// @param handle the container's name on the host
+/// @param url its URL in the REST API
+/// @param rootfs the host path of its root file system
 public record HostedInstance(
         long id,
         long revision,
@@ -17,7 +17,7 @@ public record HostedInstance(
         String handle,
         String url,
         Path rootfs) {
-    /// An instance as it is now.
+    /// Captures the instance's current identity and revision.
     public static HostedInstance of(StoredInstance instance, Path rootfs) {
         return new HostedInstance(
                 instance.id(),

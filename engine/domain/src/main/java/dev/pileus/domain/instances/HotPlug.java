@@ -9,15 +9,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps disks and interfaces of the instances that are up in step with their devices, for
-/// [InstanceRunner]. Safe for use by many threads.
+/// Hot-plugs disks and NICs so that running instances match their devices, for [InstanceRunner].
+/// Thread-safe.
 final class HotPlug {
     private static final Logger LOG = LoggerFactory.getLogger(HotPlug.class);
 
     private final ContainerSpecFactory launches;
     private final LiveDevices live;
 
-    /// Each as it was when its devices were last in step, by handle.
+    /// Each instance as of the last time its devices were applied, by handle.
     private final Map<String, StoredInstance> inStep = new ConcurrentHashMap<>();
 
     HotPlug(ContainerSpecFactory launches, LiveDevices live) {
@@ -25,12 +25,12 @@ final class HotPlug {
         this.live = live;
     }
 
-    /// It has these devices now.
+    /// Records that the running container has this instance's devices.
     void reconcile(StoredInstance instance) {
         inStep.put(instance.handle(), instance);
     }
 
-    /// Looks after one that somebody else has started; what is known of it already is right.
+    /// Tracks an instance that this daemon did not start; an existing record is kept.
     void adopt(StoredInstance instance) {
         inStep.putIfAbsent(instance.handle(), instance);
     }
@@ -39,7 +39,7 @@ final class HotPlug {
         inStep.remove(handle);
     }
 
-    /// Its interfaces that are not there yet.
+    /// Returns the names of the NICs that are not yet attached to the container.
     List<String> newNics(StoredInstance instance) {
         var before = ContainerSpecFactory.nics(before(instance).expandedDevices());
         return ContainerSpecFactory.nics(instance.expandedDevices()).stream()
@@ -51,8 +51,8 @@ final class HotPlug {
         return inStep.getOrDefault(instance.handle(), instance);
     }
 
-    /// Takes away what it has no more, and gives it what is new. Where that fails, all is as
-    /// before.
+    /// Detaches removed devices and attaches new ones; changed devices are replaced. Rolls back on
+    /// failure.
     void follow(StoredInstance instance) {
         var before = before(instance);
         var undo = new ArrayDeque<Runnable>();

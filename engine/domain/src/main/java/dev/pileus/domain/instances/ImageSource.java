@@ -8,26 +8,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Where new instances get their files from: images. Safe for use by many threads.
+/// Provides the images that new instances are created from. Thread-safe.
 public interface ImageSource {
-    /// The image that somebody names by alias, fingerprint (or its beginning) or properties.
+    /// Finds an image by alias, fingerprint, fingerprint prefix or properties.
     ///
-    /// @param project somebody works in
+    /// @param project the project of the request
     Optional<BaseImage> find(Reader reader, String project, InstanceSource wanted);
 
-    /// Brings an image of another server into a project, unless it is there already.
+    /// Downloads a remote image into a project, unless the project already has it.
     ///
-    /// @param wanted names that server
-    /// @return the same image, of this server
-    /// @throws dev.pileus.api.ApiException when it cannot be had
+    /// @param wanted names the remote server and the image
+    /// @return a source that names the local copy
+    /// @throws dev.pileus.api.ApiException if the download fails
     InstanceSource fetch(String project, InstanceSource wanted, Progress progress)
             throws InterruptedException;
 
-    /// Puts an image's `rootfs`, and its `metadata.yaml` and `templates` where it has them, into a
-    /// folder on this member, whichever members have the image.
+    /// Unpacks an image's `rootfs` and, if present, its `metadata.yaml` and `templates` into a
+    /// local directory. Fetches the image from another member if necessary.
     ///
-    /// @param folder exists and is empty
-    /// @throws dev.pileus.api.ApiException when that cannot be done; the caller removes the folder
+    /// @param folder an existing, empty directory
+    /// @throws dev.pileus.api.ApiException on failure; the caller removes the directory
     void unpack(String project, BaseImage image, Path folder, Progress progress)
             throws InterruptedException;
 
@@ -36,7 +36,7 @@ public interface ImageSource {
     /// @param architecture as the REST API names it
     /// @param type `container` or `virtual-machine`
     /// @param properties such as `os` to `busybox`
-    /// @param profiles for instances that are given none
+    /// @param profiles the profiles to use if the request names none
     record BaseImage(
             String fingerprint,
             String architecture,

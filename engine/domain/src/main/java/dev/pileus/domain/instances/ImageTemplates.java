@@ -1,8 +1,8 @@
 package dev.pileus.domain.instances;
 
-/// Files that images want written into their instances: names of hosts, what `cloud-init` reads.
+/// Renders an image's file templates into an instance, such as its host name or `cloud-init` data.
 public interface ImageTemplates {
-    /// The key that keeps an occasion until the instance starts.
+    /// The configuration key that stores a pending template trigger until the next start.
     String DUE = "volatile.apply_template";
 
     String CREATE = "create";
@@ -10,7 +10,7 @@ public interface ImageTemplates {
     String RENAME = "rename";
     String START = "start";
 
-    /// Writes those that an occasion asks for. What cannot be written is told in the log: an
-    /// instance without it is worth more than none.
+    /// Renders the templates for a trigger. Failures are only logged, so that a broken template
+    /// does not prevent the start.
     void apply(InstanceVolume volume, StoredInstance instance, String occasion);
 }

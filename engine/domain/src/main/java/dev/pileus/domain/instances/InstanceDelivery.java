@@ -4,15 +4,15 @@ import dev.pileus.api.NewInstance;
 import dev.pileus.domain.KeyedLocks.Held;
 import dev.pileus.domain.operations.Progress;
 
-/// Takes instances that were made here to the member that gets them.
+/// Builds and starts new instances on other members, and transfers locally built ones to them.
 public interface InstanceDelivery {
-    /// When this returns, it lives there; when it throws, it lives here.
+    /// Moves the instance to the named member. If this throws, the instance remains on this member.
     void take(Held held, StoredInstance instance, String member, Progress progress)
             throws InterruptedException;
 
-    /// Has a new instance made by the member where it lives, and waits for it.
+    /// Asks the member that a new instance was placed on to build it, and waits for the result.
     void build(StoredInstance instance, NewInstance wanted);
 
-    /// Has it started there.
+    /// Asks the named member to start the instance.
     void start(StoredInstance instance, String member);
 }

@@ -16,7 +16,7 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/// Works out what a new instance is to be, from what is wanted and what it is made from.
+/// Derives a new instance's name and configuration from the request and its source.
 public final class InstanceDraftFactory {
     private static final List<String> DEFAULT_PROFILES = List.of("default");
 
@@ -26,9 +26,9 @@ public final class InstanceDraftFactory {
     private final RandomGenerator random;
     private final NicNames nics;
 
-    /// Works for one server.
+    /// Creates the factory for this server.
     ///
-    /// @param architecture of instances that are made from nothing
+    /// @param architecture the default for instances without a source
     public InstanceDraftFactory(
             ImageSource images,
             Architecture architecture,
@@ -41,7 +41,7 @@ public final class InstanceDraftFactory {
         this.nics = new NicNames(random);
     }
 
-    /// Works it out; a name that is missing is made up.
+    /// Returns the draft for a request, generating a name if it has none.
     InstanceDraft of(Reader reader, String project, NewInstance wanted) {
         var name = name(wanted);
         return switch (wanted.source().type()) {
@@ -54,7 +54,8 @@ public final class InstanceDraftFactory {
         };
     }
 
-    /// What an instance will be called, if it is of a kind that can be made here.
+    /// Returns the requested or a generated name; 400 for an invalid name or an unsupported
+    /// request.
     String name(NewInstance wanted) {
         if (!wanted.type().equals(Instance.CONTAINER)) {
             throw new ApiException(
@@ -103,7 +104,7 @@ public final class InstanceDraftFactory {
         return new InstanceDraft(name, own, Optional.empty(), Optional.empty(), "");
     }
 
-    /// What the copy is not told otherwise it has from its original.
+    /// Drafts a copy, which inherits from its source whatever the request does not override.
     private InstanceDraft copy(Reader reader, String project, String name, NewInstance wanted) {
         var source = wanted.source();
         var parts = source.source().split("/", 2);
@@ -148,16 +149,16 @@ public final class InstanceDraftFactory {
                 word, keys, devices, wanted.ephemeral(), profiles, false, wanted.description(), "");
     }
 
-    /// Hardware addresses for the interfaces that have none.
+    /// Generates the `volatile.NIC.hwaddr` keys for NICs without a MAC address.
     Map<String, String> addresses(Map<String, Map<String, String>> devices) {
         return nics.addresses(Map.of(), devices);
     }
 
-    /// An instance that somebody wants, worked out so far that only its home is missing.
+    /// A requested instance that is fully resolved except for its member.
     ///
-    /// @param image what it is made from, where that is an image
-    /// @param copied the instance it is a copy of
-    /// @param snapshot of the instance that it is a copy of; empty: as it is now
+    /// @param image the source image, if any
+    /// @param copied the source instance, if this is a copy
+    /// @param snapshot the name of the snapshot to copy; empty to copy the instance itself
     record InstanceDraft(
             String name,
             InstanceUpdate own,
@@ -165,7 +166,7 @@ public final class InstanceDraftFactory {
             Optional<StoredInstance> copied,
             String snapshot) {}
 
-    /// Names for instances that nobody has named: a kind of cloud, and how it looks today.
+    /// Generates instance names from an adjective, a cloud type and a number.
     private static final class RandomNames {
         private static final List<String> LOOKS =
                 List.of(

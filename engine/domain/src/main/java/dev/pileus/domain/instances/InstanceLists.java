@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Shows the instances of all members. Those of a member that does not answer are shown with the
-/// status `Error` (contract 15.1). Safe for use by many threads.
+/// Lists the instances of all members with their states. Instances of an unreachable member have
+/// the status `Error` (contract 15.1). Thread-safe.
 public final class InstanceLists {
     private static final Logger LOG = LoggerFactory.getLogger(InstanceLists.class);
 
@@ -39,9 +39,9 @@ public final class InstanceLists {
         this.peers = peers;
     }
 
-    /// One after the other, by project and name.
+    /// Returns the instances, sorted by project and name.
     ///
-    /// @param project empty: all
+    /// @param project empty for all projects
     public Stream<Instance> list(String project, RecursionDepth depth) {
         var instances =
                 database.read(reader ->
@@ -60,14 +60,14 @@ public final class InstanceLists {
                                 snapshots.get(instance.id())));
     }
 
-    /// The URLs alone, by project and name: nobody is asked.
+    /// Returns the instances' URLs, sorted by project and name, without querying their states.
     ///
-    /// @param project empty: of all
+    /// @param project empty for all projects
     public List<String> urls(String project) {
         return database.read(reader -> InstancesRepository.urls(reader, project));
     }
 
-    /// One instance, which lives here.
+    /// Returns the API representation of an instance on this member.
     public Instance show(StoredInstance instance, RecursionDepth depth) {
         var states = Optional.of(own(List.of(instance), depth == RecursionDepth.EVERYTHING));
         var snapshots =
@@ -83,12 +83,13 @@ public final class InstanceLists {
                         : snapshots.stream().map(StoredInstanceSnapshot::shown).toList());
     }
 
-    /// What an instance that lives here uses.
+    /// Returns the state and resource usage of an instance on this member.
     public InstanceState state(StoredInstance instance) {
         return containers.state(instance.handle());
     }
 
-    /// What this member's instances do that are up, by [StoredInstance#handle].
+    /// Returns the states of this member's running and frozen instances, by
+    /// [StoredInstance#handle].
     private Map<String, InstanceState> here(boolean detailed) {
         return own(database.read(reader -> Instances.on(reader, here.id())), detailed);
     }
@@ -117,7 +118,7 @@ public final class InstanceLists {
         return InstanceState.idle(PowerState.STOPPED.status(), PowerState.STOPPED.code());
     }
 
-    /// By member; empty for those that do not answer.
+    /// Collects the instances' states in parallel, by member name; empty for an unreachable member.
     private Map<String, Optional<Map<String, InstanceState>>> states(
             List<StoredInstance> instances, boolean detailed) {
         var byMember = instances.stream().collect(Collectors.groupingBy(StoredInstance::location));
@@ -146,14 +147,14 @@ public final class InstanceLists {
         }
     }
 
-    /// Answers other members.
+    /// Registers the handler for state requests from other members.
     public void answer(MessageHandlers handlers) {
         handlers.on(Ask.class, (ask, stream) -> new Told(here(ask.detailed())));
     }
 
-    /// Asks a member how its instances are.
+    /// Asks a member for the states of its instances.
     ///
-    /// @param detailed with what they use
+    /// @param detailed whether to include resource usage
     record Ask(boolean detailed) implements Message<Told> {
         @Override
         public Class<Told> answer() {
@@ -166,7 +167,7 @@ public final class InstanceLists {
         }
     }
 
-    /// Those that are up, by [StoredInstance#handle].
+    /// The states of a member's running and frozen instances, by [StoredInstance#handle].
     record Told(Map<String, InstanceState> states) {
         Told {
             states = Map.copyOf(states);
@@ -192,11 +193,11 @@ public final class InstanceLists {
                 : InstanceState.idle(power.status(), power.code());
     }
 
-    /// How much of instances somebody wants to see.
+    /// The level of detail of an instance listing.
     public enum RecursionDepth {
-        /// What is in the database, and whether they are up.
+        /// The stored data and the status.
         OBJECTS,
-        /// Also what they use, and their snapshots.
+        /// Also the resource usage and the snapshots.
         EVERYTHING
     }
 }

@@ -8,7 +8,8 @@ import dev.pileus.domain.members.MemberHooks;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// A member's instances: it cannot be removed in order while it has any.
+/// Prevents the removal of a member that has instances, unless it is forced, and maintains the
+/// origin of evacuated instances.
 public final class InstanceMemberHooks implements MemberHooks {
     @Override
     public Optional<String> remains(Reader reader, long member) {
@@ -23,7 +24,8 @@ public final class InstanceMemberHooks implements MemberHooks {
         return names.isEmpty() ? Optional.empty() : Optional.of("instances: " + names);
     }
 
-    /// Who has nowhere to go back to stays.
+    /// Clears the origin of instances evacuated from the removed member, so they stay where they
+    /// are.
     @Override
     public Batch depart(Reader reader, Member member) {
         return Batch.builder()
@@ -34,7 +36,7 @@ public final class InstanceMemberHooks implements MemberHooks {
                 .build();
     }
 
-    /// Evacuated instances know where they come from by name.
+    /// Updates the origin of evacuated instances, which is stored as a member name.
     @Override
     public Batch renamed(Reader reader, Member member, String newName) {
         return Batch.builder()

@@ -4,8 +4,8 @@ import dev.pileus.api.ApiException;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// What instances and snapshots may be called. Names become paths, host names and parts of the
-/// configuration of containers.
+/// Validates instance and snapshot names, which are used in paths, host names and container
+/// configuration files.
 public final class InstanceNames {
     private static final int LONGEST = 63;
     private static final Pattern SHAPE = Pattern.compile("[A-Za-z0-9-]+");
@@ -13,9 +13,9 @@ public final class InstanceNames {
 
     private InstanceNames() {}
 
-    /// Refuses what no host can be called.
+    /// Checks that an instance name is a valid host name.
     ///
-    /// @throws ApiException 400
+    /// @throws ApiException 400 if it is not
     public static void check(String name) {
         complaint(name)
                 .ifPresent(complaint -> {
@@ -38,9 +38,9 @@ public final class InstanceNames {
                 : Optional.empty();
     }
 
-    /// Refuses what a snapshot cannot be called.
+    /// Checks that a snapshot name has 1 to 128 letters, digits or `._:-` and no leading dot.
     ///
-    /// @throws ApiException 400
+    /// @throws ApiException 400 otherwise
     public static void checkSnapshot(String name) {
         if (!SNAPSHOT.matcher(name).matches() || name.startsWith(".")) {
             throw new ApiException(

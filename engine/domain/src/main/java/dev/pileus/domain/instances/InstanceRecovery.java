@@ -15,13 +15,12 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Finishes or clears up what was cut short with the instances of this member: by the end of a
-/// daemon, a full disk or a lost majority. What somebody works on is left alone. Safe for use by
-/// many threads.
+/// Completes or rolls back work on this member's instances that was interrupted by a daemon exit, a
+/// full disk or a lost quorum. Skips locked instances. Thread-safe.
 public final class InstanceRecovery {
     private static final Logger LOG = LoggerFactory.getLogger(InstanceRecovery.class);
 
-    /// From the moment an instance is placed here until this member begins to make it.
+    /// The maximum time between placing an instance on this member and the start of its build.
     private static final Duration LONGEST_COMMISSION = Duration.ofMinutes(2);
 
     private final Database database;
@@ -54,13 +53,13 @@ public final class InstanceRecovery {
         this.time = time;
     }
 
-    /// The same when the daemon has just started: nobody makes what is not finished.
+    /// Recovers at daemon startup, without a grace period since no build is in progress.
     void begin() throws InterruptedException {
         run(Duration.ZERO);
     }
 
-    /// Looks at all instances, also at those that nobody makes: the member that has placed them
-    /// here has died before it could say so.
+    /// Recovers all local instances. Also removes incomplete ones that are not being built, because
+    /// the member that placed them died before it requested the build.
     void run() throws InterruptedException {
         run(LONGEST_COMMISSION);
     }
@@ -92,8 +91,7 @@ public final class InstanceRecovery {
                 || !strayFolders(instance, volume).isEmpty();
     }
 
-    /// What lies among the snapshots and is none: it is being renamed, or the database has never
-    /// heard of it.
+    /// Returns the snapshot directories without a matching row: being renamed, or never stored.
     private List<Path> strayFolders(StoredInstance instance, InstanceVolume volume) {
         var found = folders.list(volume.snapshots());
         if (found.isEmpty()) {
@@ -116,7 +114,7 @@ public final class InstanceRecovery {
         return database.read(reader -> SnapshotsRepository.all(reader, instance));
     }
 
-    /// The database may have changed since the list was made.
+    /// Recovers one instance, reloading it first because it may have changed since it was listed.
     private void recover(Held held, Map<String, Path> pools) {
         var found =
                 database.readLatest(reader -> Instances.find(reader, held.row()))
@@ -152,7 +150,7 @@ public final class InstanceRecovery {
         }
         if (folders.exists(volume.aside(instance.id()))) {
             if (!folders.exists(volume.folder())) {
-                // its snapshot was about to take its place
+                // a snapshot restore stopped between its two renames: put the original back
                 folders.move(volume.aside(instance.id()), volume.folder());
             }
             folders.delete(volume.aside(instance.id()));

@@ -17,12 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// What instances are to profiles, pools, networks, projects and groups.
+/// Reports which instances use a profile, pool, network, project or cluster group.
 public final class InstanceReferences implements PoolUse, NetworkUse, ProjectContents {
     private static final String NAMES =
             "SELECT o.name AS project, i.name FROM instances i JOIN projects o ON o.id = i.project_id ";
 
-    /// Changes whenever the instances of a project may use something else than before.
+    /// An SQL expression whose value changes whenever a project's instances or any profile change.
     private static final String VERSION =
             """
             (SELECT (SELECT count(*) || ' ' || total(id) || ' ' || total(revision)
@@ -70,7 +70,7 @@ public final class InstanceReferences implements PoolUse, NetworkUse, ProjectCon
 
     @Override
     public Batch checkLimits(Reader reader, StoredProject project, Map<String, String> config) {
-        // first: whatever changes meanwhile is noticed by it
+        // read first, so that the guard below detects any concurrent change
         var version =
                 reader.select("SELECT " + VERSION + " AS version", project.id())
                         .list(row -> row.text("version"))
@@ -102,7 +102,7 @@ public final class InstanceReferences implements PoolUse, NetworkUse, ProjectCon
         return Instances.in(reader, project).stream().map(ProjectLimits.Share::of).toList();
     }
 
-    /// What instances are to a profile.
+    /// Returns the hooks that report a profile's instances and validate changes to the profile.
     public ProfileUse ofProfiles() {
         return new ProfileUse() {
             @Override
@@ -131,7 +131,8 @@ public final class InstanceReferences implements PoolUse, NetworkUse, ProjectCon
         };
     }
 
-    /// What instances are to a group: those that were asked to live on one of its members.
+    /// Returns the hooks that report and update the instances that were targeted at a cluster
+    /// group.
     public GroupUses ofGroups() {
         return new GroupUses() {
             @Override

@@ -6,8 +6,8 @@ import dev.pileus.domain.KeyedLocks.Held;
 import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.events.LifecycleEvent;
 
-/// Takes instances away that live on this member. The row goes last: whatever fails in between is
-/// taken away when the member starts again.
+/// Deletes instances on this member. The row is deleted last, so that an interrupted deletion is
+/// completed when the member restarts.
 public final class InstanceRemoval {
     private final Database database;
     private final Containers containers;
@@ -31,7 +31,7 @@ public final class InstanceRemoval {
         this.work = work;
     }
 
-    /// Removes an instance that is not up, and tells of it.
+    /// Deletes a stopped instance and publishes `instance-deleted`.
     void remove(Held held, StoredInstance instance) {
         database.change(reader -> InstanceStatements.whole(instance, false));
         undo(held, instance);
@@ -39,19 +39,19 @@ public final class InstanceRemoval {
                 LifecycleEvent.of("instance-deleted", instance.url()).in(instance.project()));
     }
 
-    /// Removes an instance that never became one.
+    /// Deletes an incomplete instance without publishing an event.
     void undo(Held held, StoredInstance instance) {
         if (database.readLatest(reader -> Instances.find(reader, instance.id())).isPresent()) {
             clear(instance);
         } else {
-            // somebody has given it up, and its name may belong to another one
+            // it was abandoned, so its name may belong to another instance
             clearUnfinished(instance, volumes.of(instance));
         }
         database.change(reader -> InstanceStatements.delete(instance));
         work.forget(held.row());
     }
 
-    /// Removes its files from this host, and nothing else.
+    /// Deletes the instance's files from this host, but not its row.
     private void clear(StoredInstance instance) {
         var volume = volumes.of(instance);
         clearUnfinished(instance, volume);
@@ -59,7 +59,7 @@ public final class InstanceRemoval {
         containers.forget(instance.handle());
     }
 
-    /// What is found by its id.
+    /// Deletes the temporary directories, which are named after the row ID.
     private void clearUnfinished(StoredInstance instance, InstanceVolume volume) {
         folders.delete(FolderMoves.asides(instance.id(), volume.folders()));
         folders.delete(

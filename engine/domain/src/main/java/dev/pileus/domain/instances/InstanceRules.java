@@ -16,17 +16,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// What has to be so before an instance is written down.
+/// Validates an instance before it is stored.
 final class InstanceRules {
     private InstanceRules() {}
 
-    /// The rows of profiles that an instance of a project names.
+    /// Resolves profile names to row IDs, in the project that provides this project's profiles.
     static List<Long> profiles(Reader reader, StoredProject project, List<String> names) {
         return Profiles.ids(
                 reader, Projects.owner(reader, project.name(), Feature.PROFILES), names);
     }
 
-    /// Checks an instance that is about to be made.
+    /// Validates a new instance.
     ///
     /// @throws ApiException 400, or 403 where the project does not allow it
     static CheckedInstance forNew(
@@ -41,9 +41,9 @@ final class InstanceRules {
         return checked;
     }
 
-    /// Gives an instance what somebody wants it to have.
+    /// Validates an update and returns the batch that stores it.
     ///
-    /// @param now the instance as it was
+    /// @param now the instance before the update
     /// @throws ApiException 400, or 403 where the project does not allow it
     static Batch forChange(
             Reader reader, DeviceChecks devices, StoredInstance now, InstanceUpdate own) {
@@ -52,22 +52,22 @@ final class InstanceRules {
         return checked.replace(reader, devices, now);
     }
 
-    /// Gives an instance back what a snapshot has. That a network is gone does not keep anybody
-    /// from the files.
+    /// Returns the batch that restores a snapshot's configuration. Skips some device checks, so
+    /// that a deleted network does not prevent restoring the files.
     ///
-    /// @param now the instance as it was
+    /// @param now the instance before the restore
     /// @throws ApiException 400, or 403 where the project does not allow it any more
     static Batch forRestore(
             Reader reader, DeviceChecks devices, StoredInstance now, InstanceUpdate snapshot) {
         var project = Projects.known(reader, now.project());
         var expansion = expand(reader, snapshot, profiles(reader, project, snapshot.profiles()));
-        // its files are where they are now, whatever it was on then
+        // keep the current pool, even if the snapshot was taken on another one
         var pool = InstanceVolumes.rootPool(now.expandedDevices());
         var own = InstanceVolumes.rootedOn(pool, snapshot, expansion.devices());
         return check(reader, project, own).replace(reader, devices, now);
     }
 
-    /// Refuses keys and devices that cannot be.
+    /// Expands the profiles and validates the resulting keys and devices.
     private static CheckedInstance check(Reader reader, StoredProject project, InstanceUpdate own) {
         var profiles = profiles(reader, project, own.profiles());
         var expansion = expand(reader, own, profiles);
@@ -76,7 +76,7 @@ final class InstanceRules {
         return new CheckedInstance(project, own, profiles, expansion);
     }
 
-    /// Refuses what no instance can have, or none of this project.
+    /// Rejects keys and devices that are invalid, unsupported or forbidden by the project.
     ///
     /// @throws ApiException 400, or 403 where the project does not allow it
     static void demandPossible(StoredProject project, Expansion expansion) {
@@ -95,7 +95,7 @@ final class InstanceRules {
         return Expansion.of(own, contents);
     }
 
-    /// Refuses an instance that the project has no room for.
+    /// Rejects a new instance that would exceed the project's limits.
     private static void checkNew(
             Reader reader, StoredProject project, String name, Expansion expansion) {
         var limits = ProjectLimits.of(project);
@@ -108,7 +108,7 @@ final class InstanceRules {
         }
     }
 
-    /// Refuses what makes an instance larger than the project has room for.
+    /// Rejects an update that would exceed the project's aggregate limits.
     private static void checkChanged(
             Reader reader, StoredProject project, String name, Expansion expansion) {
         try {
@@ -137,10 +137,10 @@ final class InstanceRules {
         limits.check(shares);
     }
 
-    /// An instance whose keys and devices can be.
+    /// An instance whose keys and devices have been validated.
     ///
-    /// @param profiles their rows, in order
-    /// @param expansion what it and its profiles come to
+    /// @param profiles the profiles' row IDs, in order
+    /// @param expansion its expanded configuration and devices
     record CheckedInstance(
             StoredProject project, InstanceUpdate own, List<Long> profiles, Expansion expansion) {
         private Batch replace(Reader reader, DeviceChecks devices, StoredInstance now) {
@@ -155,7 +155,7 @@ final class InstanceRules {
                     .build();
         }
 
-        /// Its files stay where they are.
+        /// Rejects a change of the root disk's pool, since an update does not move files.
         private void demandSameDisk(StoredInstance now) {
             if (!InstanceVolumes.rootPool(expansion.devices())
                     .equals(InstanceVolumes.rootPool(now.expandedDevices()))) {

@@ -22,8 +22,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
 
-/// Switches instances on and off that live on this member, and remembers it. Safe for use by many
-/// threads.
+/// Starts, stops and freezes instances on this member, and records their last power state. Methods
+/// that take a `Held` require the instance's lock. Thread-safe.
 public final class InstanceRunner {
     private static final String RUNNING = "RUNNING";
     private static final String STOPPED = "STOPPED";
@@ -38,11 +38,11 @@ public final class InstanceRunner {
     private final InstanceVolumes volumes;
     private final ImageTemplates templates;
 
-    /// Instances that are up as far as is known, by handle: whoever of them is found down has ended
-    /// by itself.
+    /// The handles of the instances believed to be running. One that is found stopped has exited on
+    /// its own.
     private final Set<String> up = ConcurrentHashMap.newKeySet();
 
-    /// Those that were stopped only to be started again, by row.
+    /// The row IDs of the instances that were stopped in order to be restarted.
     private final Set<Long> restarting = ConcurrentHashMap.newKeySet();
 
     public InstanceRunner(
@@ -70,7 +70,10 @@ public final class InstanceRunner {
         return containers.power(instance.handle());
     }
 
-    /// Starts it, or lets it go on where it is frozen.
+    /// Starts the instance, or resumes it if it is frozen.
+    ///
+    /// @throws ApiException 400 if it is already running, 403 if its project forbids its
+    ///   configuration
     public void start(Held held, StoredInstance instance) {
         switch (power(instance)) {
             case FROZEN -> {
@@ -86,18 +89,19 @@ public final class InstanceRunner {
         restarted(held);
     }
 
-    /// Remembers that it is stopped only to be started again: if whoever does that fails in
-    /// between, [InstanceSupervisor#tidy] starts it.
+    /// Marks the instance as restarting. If the caller fails before starting it again,
+    /// [InstanceSupervisor#tidy] starts it.
     void restarting(Held held) {
         restarting.add(held.row());
     }
 
-    /// Those that have not been started again yet, by row.
+    /// Returns the row IDs of the instances whose restart is pending.
     Set<Long> restarting() {
         return Set.copyOf(restarting);
     }
 
-    /// It is up again, or cannot or shall not be.
+    /// Clears the restarting mark, because the instance has started, failed to, or should stay
+    /// stopped.
     void restarted(Held held) {
         restarting.remove(held.row());
     }
@@ -124,13 +128,13 @@ public final class InstanceRunner {
                         .build());
     }
 
-    /// Profiles, or the project itself, may have been changed since it was written down.
+    /// Checks the project's restrictions again, since the project or a profile may have changed.
     private void demandAllowed(StoredInstance instance) {
         var project = database.read(reader -> Projects.known(reader, instance.project()));
         Restrictions.of(project).check(instance.expandedConfig(), instance.expandedDevices());
     }
 
-    /// What its image wants written now, and what has been due since it was made.
+    /// Renders the image templates for the pending trigger, if any, and for the start trigger.
     private void write(StoredInstance instance) {
         var volume = volumes.of(instance);
         var due = instance.ownSetting(ImageTemplates.DUE);
@@ -140,9 +144,9 @@ public final class InstanceRunner {
         templates.apply(volume, instance, ImageTemplates.START);
     }
 
-    /// Gives interfaces names that have none.
+    /// Generates and stores missing NIC names and MAC addresses, and returns the updated instance.
     ///
-    /// @param fresh those that need a new end on the host
+    /// @param fresh the NICs that need a new host-side interface name
     private StoredInstance named(StoredInstance instance, List<String> fresh) {
         var given = new HashMap<>(names.ends(fresh, instance.expandedDevices()));
         given.putAll(NicNames.names(instance.own().config(), instance.expandedDevices()));
@@ -150,7 +154,7 @@ public final class InstanceRunner {
         return given.isEmpty() ? instance : note(instance, given);
     }
 
-    /// Asks it to end; false when it has not ended in time, and still runs.
+    /// Requests a clean shutdown and returns whether the instance stopped within the timeout.
     public boolean shutDown(Held held, StoredInstance instance, Duration timeout)
             throws InterruptedException {
         up.remove(instance.handle());
@@ -161,18 +165,19 @@ public final class InstanceRunner {
         return ended;
     }
 
-    /// Ends it at once.
+    /// Kills the instance.
     public void kill(Held held, StoredInstance instance) {
         up.remove(instance.handle());
         containers.kill(instance.handle());
     }
 
-    /// Ends one at once that is being shut down: whoever holds it waits for that.
+    /// Kills an instance that is shutting down, without its lock: the lock holder is waiting for it
+    /// to stop.
     void hurry(StoredInstance instance) {
         containers.kill(instance.handle());
     }
 
-    /// Asks it to end, and ends it when it does not: for who cannot wait any longer.
+    /// Requests a clean shutdown, and kills the instance if it is still running after the timeout.
     public void end(Held held, StoredInstance instance, Duration timeout)
             throws InterruptedException {
         if (power(instance).isUp() && !shutDown(held, instance, timeout)) {
@@ -180,6 +185,9 @@ public final class InstanceRunner {
         }
     }
 
+    /// Freezes the instance.
+    ///
+    /// @throws ApiException 400 if it is stopped or already frozen
     public void freeze(Held held, StoredInstance instance) {
         if (power(instance) != PowerState.RUNNING) {
             throw new ApiException(400, "The instance is not running");
@@ -188,6 +196,9 @@ public final class InstanceRunner {
         publish("instance-paused", instance);
     }
 
+    /// Resumes a frozen instance.
+    ///
+    /// @throws ApiException 400 if it is not frozen
     public void unfreeze(Held held, StoredInstance instance) {
         if (power(instance) != PowerState.FROZEN) {
             throw new ApiException(400, "The instance is not frozen");
@@ -196,47 +207,48 @@ public final class InstanceRunner {
         publish("instance-resumed", instance);
     }
 
-    /// Remembers that it is meant to be down.
+    /// Records that the instance should stay stopped, and publishes the lifecycle event.
     ///
-    /// @param asked whether its init was asked, rather than killed
+    /// @param asked whether it was shut down cleanly rather than killed
     void stopped(Held held, StoredInstance instance, boolean asked) {
         note(instance, Map.of(Instance.LAST_POWER, STOPPED));
         restarted(held);
         publish(asked ? "instance-shutdown" : "instance-stopped", instance);
     }
 
-    /// Remembers that it was up and shall be again: for who stops it for a while.
+    /// Publishes a temporary shutdown. The last power state stays RUNNING, so that the instance is
+    /// started again later.
     public void stoppedForAWhile(Held held, StoredInstance instance) {
         note(instance, Map.of(Instance.LAST_POWER, RUNNING));
         publish("instance-shutdown", instance);
     }
 
-    /// Whether it is up, or has been stopped for a while only: whoever carries it away has it
-    /// started where it comes to.
+    /// Returns whether the instance is running, frozen or only temporarily stopped, and so must be
+    /// started after a move.
     public boolean shallBeUp(StoredInstance instance) {
         return power(instance).isUp() || wasUp(instance);
     }
 
-    /// Whether it was up, as far as is remembered.
+    /// Returns whether the recorded last power state is RUNNING.
     static boolean wasUp(StoredInstance instance) {
         return instance.ownSetting(Instance.LAST_POWER).equals(RUNNING);
     }
 
-    /// The handles of those that were up when last looked at and are not now.
+    /// Returns the handles that are tracked as running but missing from the given set.
     Set<String> ended(Set<String> upNow) {
         var ended = new HashSet<>(up);
         ended.removeAll(upNow);
         return ended;
     }
 
-    /// The handles of those that are up, and were not when last looked at.
+    /// Returns the given handles that are not tracked as running.
     Set<String> unknown(Set<String> upNow) {
         var unknown = new HashSet<>(upNow);
         unknown.removeAll(up);
         return unknown;
     }
 
-    /// Looks after one that is up although nobody here has started it.
+    /// Tracks a running instance that this daemon may not have started, or forgets a stopped one.
     void adopt(Held held, StoredInstance instance) {
         if (power(instance).isUp()) {
             up.add(instance.handle());
@@ -246,15 +258,15 @@ public final class InstanceRunner {
         }
     }
 
-    /// It is not up, or not here any more.
+    /// Stops tracking an instance that has stopped or left this member.
     void forget(String handle) {
         up.remove(handle);
         plugs.forget(handle);
     }
 
-    /// Lets limits and devices that were changed hold for one that is up.
+    /// Applies changed limits and devices to the instance if it is running or frozen.
     ///
-    /// @throws ApiException where it cannot have them; its devices are as before then
+    /// @throws ApiException if they cannot be applied; device changes are then rolled back
     void follow(Held held, StoredInstance instance) {
         if (power(instance).isUp()) {
             demandAllowed(instance);
@@ -272,7 +284,8 @@ public final class InstanceRunner {
                 .orElse(instance);
     }
 
-    /// Nothing where all is so already: who moves remembers that it was up.
+    /// Returns the batch that sets local keys; empty if they already have these values, as for a
+    /// moved instance that is still recorded as running.
     private static Batch set(Reader reader, StoredInstance instance, Map<String, String> keys) {
         return InstancesRepository.find(reader, instance.id())
                 .filter(now ->

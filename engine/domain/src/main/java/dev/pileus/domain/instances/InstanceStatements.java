@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Changes instances and their snapshots.
+/// Builds the SQL batches that change instances and their snapshots.
 final class InstanceStatements {
     private static final String INSTANCE =
             "(SELECT id FROM instances WHERE project_id = ? AND name = ?)";
@@ -20,11 +20,11 @@ final class InstanceStatements {
 
     private InstanceStatements() {}
 
-    /// A new instance.
+    /// Inserts a new instance.
     ///
-    /// @param member where it will live; nothing is written when that is no longer a member at work
-    /// @param project its row
-    /// @param profiles their rows, in order
+    /// @param member the ID of its member; the batch fails if that no longer accepts instances
+    /// @param project the project's row ID
+    /// @param profiles the profiles' row IDs, in order
     static Batch insert(
             long member,
             long project,
@@ -52,10 +52,10 @@ final class InstanceStatements {
         return batch.build();
     }
 
-    /// Replaces what can be edited.
+    /// Replaces the description, ephemeral flag, configuration, devices and profiles.
     ///
-    /// @param project the instance's row in `projects`
-    /// @param profiles their rows, in order
+    /// @param project the row ID of the instance's project
+    /// @param profiles the profiles' row IDs, in order
     static Batch update(
             StoredInstance instance, long project, InstanceUpdate own, List<Long> profiles) {
         var batch =
@@ -98,7 +98,7 @@ final class InstanceStatements {
     }
 
     /// @param table `instances` or `instances_snapshots`
-    /// @param owner the same in the singular, as columns refer to it
+    /// @param owner the table name in the singular, as used in foreign key columns
     private static void devices(
             Batch.Builder batch,
             String table,
@@ -134,7 +134,7 @@ final class InstanceStatements {
                 });
     }
 
-    /// Sets keys of its own; an empty value removes one.
+    /// Sets local configuration keys; an empty value removes the key.
     static Batch set(StoredInstance instance, Map<String, String> keys) {
         var batch = Batch.builder().add(touch(instance));
         new TreeMap<>(keys)
@@ -170,7 +170,7 @@ final class InstanceStatements {
                 .build();
     }
 
-    /// Has templates written at the next start, unless more are due already.
+    /// Schedules the rename templates for the next start, unless another trigger is pending.
     static Batch renamed(StoredInstance instance) {
         return Batch.builder()
                 .run(
@@ -187,7 +187,7 @@ final class InstanceStatements {
                 .build();
     }
 
-    /// Whether all of it is there.
+    /// Marks the instance as complete or incomplete.
     static Batch whole(StoredInstance instance, boolean whole) {
         return Batch.builder()
                 .one(
@@ -197,7 +197,7 @@ final class InstanceStatements {
                 .build();
     }
 
-    /// Another home.
+    /// Assigns the instance to another member, sets the given keys and marks it as complete.
     static Batch changeMember(StoredInstance instance, long member, Map<String, String> keys) {
         return Batch.builder()
                 .add(set(instance, keys))
@@ -208,7 +208,7 @@ final class InstanceStatements {
                 .build();
     }
 
-    /// Nothing happens where it lives elsewhere by now.
+    /// Deletes the instance's row, unless it has moved to another member.
     static Batch delete(StoredInstance instance) {
         return Batch.builder()
                 .run(
@@ -296,6 +296,6 @@ final class InstanceStatements {
         return expiresAt.equals(InstanceSnapshot.NEVER) ? "" : expiresAt.toString();
     }
 
-    /// Finds a row whose id is not known yet.
+    /// A subquery and its two arguments, which select a row whose ID is not known yet.
     private record Key(String select, long first, String second) {}
 }

@@ -26,17 +26,17 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Looks after the instances of this member without being asked: starts those that shall be up when
-/// the member starts, notices those that end by themselves, stops them when the host goes down.
+/// Supervises this member's instances: autostarts them when the member starts, detects those that
+/// exit on their own, and stops them when the host shuts down.
 public final class InstanceSupervisor {
-    /// Tables whose changes may bring other limits and devices.
+    /// The tables whose changes can affect the limits and devices of running instances.
     public static final Set<String> TABLES =
             Set.of("profiles_config", "profiles_devices", "profiles_devices_config");
 
     private static final Logger LOG = LoggerFactory.getLogger(InstanceSupervisor.class);
     private static final int USUAL_TIMEOUT = 30;
 
-    /// Instances that have ended, to be looked after at the same time.
+    /// The maximum number of exited instances that are handled in parallel.
     private static final int MOST_AT_ONCE = 32;
 
     private final Database database;
@@ -48,10 +48,10 @@ public final class InstanceSupervisor {
     private final SnapshotsService snapshots;
     private final InstanceRecovery recovery;
 
-    /// Instances whose limits and devices may have changed since they got them, by row.
+    /// The row IDs of the instances whose limits and devices may need to be applied again.
     private final Set<Long> outdated = ConcurrentHashMap.newKeySet();
 
-    /// So many start at once when the host comes back.
+    /// Limits the number of concurrent autostarts.
     private final Semaphore starting = new Semaphore(2, true);
 
     public InstanceSupervisor(
@@ -73,9 +73,9 @@ public final class InstanceSupervisor {
         this.recovery = recovery;
     }
 
-    /// Takes away what an earlier daemon did not finish.
+    /// Cleans up the previous daemon's unfinished work and adopts the running instances.
     ///
-    /// @return what shall be up and is not, by project: the most important ones first
+    /// @return the instances to autostart, grouped by project, highest priority first
     public Collection<List<StoredInstance>> begin() throws InterruptedException {
         recover();
         var own = database.read(reader -> Instances.on(reader, here.id()));
@@ -96,7 +96,8 @@ public final class InstanceSupervisor {
                 .values();
     }
 
-    /// What cannot be taken away keeps nobody from starting; [#tidy] tries again.
+    /// Runs the startup recovery. Only database errors abort the autostart; [#tidy] retries the
+    /// rest.
     private void recover() throws InterruptedException {
         try {
             recovery.begin();
@@ -107,8 +108,8 @@ public final class InstanceSupervisor {
         }
     }
 
-    /// Starts instances of a project in their order. How long each makes the next one wait is the
-    /// project's own affair.
+    /// Starts one project's instances in order, waiting `boot.autostart.delay` seconds after each.
+    /// Projects are started separately, so that their delays do not affect each other.
     public void start(List<StoredInstance> instances) throws InterruptedException {
         for (var instance : instances) {
             starting.acquire();
@@ -121,8 +122,8 @@ public final class InstanceSupervisor {
         }
     }
 
-    /// Lets limits and devices hold for what is up here: a profile may have been changed. Waits for
-    /// nobody: what is busy, perhaps for long, gets them once [#reconcile] finds it free.
+    /// Applies limits and devices to the running instances after a profile may have changed. Does
+    /// not wait for locked instances; [#reconcile] updates them once they are free.
     public void follow() throws InterruptedException {
         var up = containers.powers().keySet();
         database.read(reader -> Instances.on(reader, here.id())).stream()
@@ -138,7 +139,7 @@ public final class InstanceSupervisor {
     }
 
     private void follow(Held held) {
-        // before it is read: what changes from now on is for another time
+        // before the read, so that a later change marks it as outdated again
         outdated.remove(held.row());
         var instance = database.read(reader -> InstancesRepository.find(reader, held.row()));
         try {
@@ -158,7 +159,7 @@ public final class InstanceSupervisor {
         return database.readLatest(reader -> MembersReader.isAtWork(reader, here.id()));
     }
 
-    /// What nobody has decided is as it was.
+    /// Returns `boot.autostart` or, if it is unset, whether the instance was last running.
     private static boolean shallStart(StoredInstance instance) {
         return instance.setting("boot.autostart").isEmpty()
                 ? InstanceRunner.wasUp(instance)
@@ -169,13 +170,13 @@ public final class InstanceSupervisor {
         work.alone(instance.id(), held -> start(held, instance, () -> wanted(instance)));
     }
 
-    /// An instance that still waits to be started: others have been started before it, and it may
-    /// be elsewhere by now, or its member in maintenance.
+    /// Reloads an instance that still needs its autostart. While others were starting, it may have
+    /// moved or its member may have entered maintenance.
     private Optional<StoredInstance> wanted(StoredInstance instance) {
         return startable(instance.id()).filter(InstanceSupervisor::shallStart);
     }
 
-    /// An instance that is down here, on a member that is at work.
+    /// Returns the instance if it is stopped on this member and the member accepts instances.
     private Optional<StoredInstance> startable(long row) {
         return database.readLatest(reader ->
                         MembersReader.isAtWork(reader, here.id())
@@ -184,8 +185,8 @@ public final class InstanceSupervisor {
                 .filter(now -> now.member() == here.id() && !power.power(now).isUp());
     }
 
-    /// Looks who has ended by itself. Whom somebody has in hand is left alone: it may just be going
-    /// down, or leave.
+    /// Handles instances that exited on their own, and applies pending profile changes. Skips
+    /// locked instances, which may be in the middle of a stop or move.
     public void reconcile() throws InterruptedException {
         try {
             reconcile(containers.powers().keySet());
@@ -202,7 +203,7 @@ public final class InstanceSupervisor {
             return;
         }
         var own = byHandle(database.read(reader -> Instances.on(reader, here.id())));
-        // starting one again may take long, and must not keep the others
+        // in parallel, so that a slow restart does not delay the others
         Parallel.each(
                 ended,
                 MOST_AT_ONCE,
@@ -229,7 +230,7 @@ public final class InstanceSupervisor {
                 .collect(Collectors.toMap(StoredInstance::handle, Function.identity()));
     }
 
-    /// Looks after those that are up although nobody here has started them: an earlier daemon did.
+    /// Tracks running instances that were started by a previous daemon.
     private void adopt(Map<String, StoredInstance> own, Set<String> up)
             throws InterruptedException {
         for (var handle : up) {
@@ -249,7 +250,7 @@ public final class InstanceSupervisor {
             return;
         }
         power.stopped(held, now.get(), true);
-        // only now: as long as that cannot be written down, the next look finds it again
+        // only after the write, so that the next pass retries if it fails
         power.forget(instance.handle());
         if (containers.takeReboot(instance.handle())) {
             power.restarting(held);
@@ -262,7 +263,7 @@ public final class InstanceSupervisor {
         }
     }
 
-    /// Starts it as it is now, if it is still to be started.
+    /// Starts the reloaded instance, if the supplier returns one. Failures are only logged.
     private void start(Held held, StoredInstance instance, Supplier<Optional<StoredInstance>> now) {
         try {
             now.get().ifPresent(found -> power.start(held, found));
@@ -271,12 +272,12 @@ public final class InstanceSupervisor {
         }
     }
 
-    /// Deletes snapshots whose time is over, and finishes or clears up what was cut short.
+    /// Deletes expired snapshots, recovers interrupted work and completes pending restarts.
     public void tidy() throws InterruptedException {
         try {
             snapshots.deleteExpired(here.id());
             recovery.run();
-            // their files are in their place by now
+            // after the recovery, which has put their files back in place
             for (var row : power.restarting()) {
                 work.unlessBusy(row, this::restart);
             }
@@ -285,7 +286,7 @@ public final class InstanceSupervisor {
         }
     }
 
-    /// Starts one again that was stopped for a while only. Without a majority it is tried again.
+    /// Completes an interrupted restart. If the cluster has no quorum, it stays pending.
     private void restart(Held held) {
         var instance = startable(held.row());
         try {
@@ -299,8 +300,8 @@ public final class InstanceSupervisor {
         power.restarted(held);
     }
 
-    /// Ends all instances because the host goes down; they are started again when it comes back.
-    /// Those with a higher `boot.stop.priority` first, equals at once.
+    /// Stops all instances for a host shutdown; they are started again after the next boot. Higher
+    /// `boot.stop.priority` values stop first, equal ones in parallel.
     public void end() throws InterruptedException {
         var up = containers.powers().keySet();
         var byPriority = new TreeMap<Integer, List<StoredInstance>>(Comparator.reverseOrder());
@@ -334,7 +335,8 @@ public final class InstanceSupervisor {
         power.stoppedForAWhile(held, instance);
     }
 
-    /// How long the instance may take to end when it is not its user who wants that.
+    /// Returns the time allowed for a shutdown that the server initiates:
+    /// `boot.host_shutdown_timeout`, 30 seconds by default.
     public static Duration timeout(StoredInstance instance) {
         return Duration.ofSeconds(number(instance, "boot.host_shutdown_timeout", USUAL_TIMEOUT));
     }

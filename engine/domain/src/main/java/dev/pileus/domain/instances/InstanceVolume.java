@@ -3,19 +3,20 @@ package dev.pileus.domain.instances;
 import java.nio.file.Path;
 import java.util.List;
 
-/// Where the files of an instance are on a member, as the stock servers lay them out.
+/// The paths of an instance's files on a member, in the same layout as LXD and Incus.
 ///
-/// @param pool the pool's place
-/// @param handle the instance's
+/// @param pool the storage pool's directory
+/// @param handle the instance's name on the host
 public record InstanceVolume(Path pool, String handle) {
     static final String ROOTFS = "rootfs";
 
-    /// All of it: `rootfs`, and what its image has beside it.
+    /// Returns the instance's directory, which holds `rootfs` and the image's metadata and
+    /// templates.
     public Path folder() {
         return pool.resolve("containers").resolve(handle);
     }
 
-    /// What the instance sees as `/`.
+    /// Returns the directory that is the instance's `/`.
     public Path rootfs() {
         return folder().resolve(ROOTFS);
     }
@@ -28,29 +29,30 @@ public record InstanceVolume(Path pool, String handle) {
         return snapshots().resolve(name);
     }
 
-    /// Where it is while a snapshot takes its place. This and what follows is found by the id of
-    /// the instance, whichever name that has when somebody looks for it.
+    /// Returns the temporary path of the instance's directory during a snapshot restore. Temporary
+    /// paths use the row ID, so that they are still found after a rename.
     Path aside(long instance) {
         return folder().resolveSibling(".aside." + instance);
     }
 
-    /// Where what is to take its place is laid out: the files of a new instance, or a snapshot.
+    /// Returns the staging directory for the files of a new instance or of a snapshot being
+    /// restored.
     Path incoming(long instance) {
         return folder().resolveSibling(".incoming." + instance);
     }
 
-    /// Where a snapshot is while it is being copied, and nowhere else: its instance is frozen as
-    /// long as this is there.
+    /// Returns the staging directory of a snapshot being taken. It serves no other purpose, so its
+    /// presence shows that the instance may be frozen for the copy.
     Path unfinishedSnapshot(long instance) {
         return folder().resolveSibling(".snapshot." + instance);
     }
 
-    /// Everything that moves with the instance, for [FolderMoves].
+    /// Returns the directories that move with the instance, for [FolderMoves].
     public List<Path> folders() {
         return List.of(folder(), snapshots());
     }
 
-    /// The same of one snapshot.
+    /// Returns the directories that move with one snapshot.
     List<Path> folders(String snapshot) {
         return List.of(snapshot(snapshot));
     }

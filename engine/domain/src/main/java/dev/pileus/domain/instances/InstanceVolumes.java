@@ -20,23 +20,23 @@ public final class InstanceVolumes {
         this.pools = pools;
     }
 
-    /// Where an instance's files are.
+    /// Returns the paths of an instance's files in the pool of its root disk.
     public InstanceVolume of(StoredInstance instance) {
         return new InstanceVolume(
                 pools.place(rootPool(instance.expandedDevices())), instance.handle());
     }
 
-    /// Where its files would be on another pool.
+    /// Returns the paths that the instance would have in another pool.
     InstanceVolume of(StoredInstance instance, String pool) {
         return new InstanceVolume(pools.place(pool), instance.handle());
     }
 
-    /// Where pools are.
+    /// Returns the directories of the named pools, by name.
     Map<String, Path> pools(List<String> names) {
         return names.stream().collect(Collectors.toMap(Function.identity(), pools::place));
     }
 
-    /// Where a custom volume is.
+    /// Returns the directory of a custom volume.
     ///
     /// @param owner the project that it belongs to
     Path custom(String pool, String owner, String volume) {
@@ -45,7 +45,7 @@ public final class InstanceVolumes {
                 .resolve((owner.isEmpty() ? Project.DEFAULT : owner) + "_" + volume);
     }
 
-    /// The name of the device that is `/`.
+    /// Returns the name of the root disk device.
     static Optional<String> rootDevice(Map<String, Map<String, String>> devices) {
         return devices.entrySet().stream()
                 .filter(device -> isRoot(device.getValue()))
@@ -54,9 +54,9 @@ public final class InstanceVolumes {
                 .findFirst();
     }
 
-    /// The pool that an instance with these devices lies on.
+    /// Returns the name of the root disk's storage pool.
     ///
-    /// @throws ApiException 400
+    /// @throws ApiException 400 if there is no root disk with a pool
     public static String rootPool(Map<String, Map<String, String>> devices) {
         return rootDevice(devices)
                 .map(name -> devices.getOrDefault(name, Map.of()).getOrDefault("pool", ""))
@@ -67,9 +67,10 @@ public final class InstanceVolumes {
                                 "Failed creating instance record: Failed initializing instance: Failed getting root disk: No root device could be found"));
     }
 
-    /// What an instance has of its own, so that it lies on a pool.
+    /// Returns the local configuration with the root disk in the given pool, overriding a profile's
+    /// root disk if necessary.
     ///
-    /// @param expanded its devices with those of its profiles
+    /// @param expanded the instance's devices, including those of its profiles
     static InstanceUpdate rootedOn(
             String pool, InstanceUpdate own, Map<String, Map<String, String>> expanded) {
         if (rootPool(expanded).equals(pool)) {

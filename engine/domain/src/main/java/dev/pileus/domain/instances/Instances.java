@@ -9,21 +9,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Finds instances for other features, inside of their own reads and decisions.
+/// Provides instance queries that other features can run within their own transactions.
 public final class Instances {
     private Instances() {}
 
-    /// By project and name.
+    /// Returns all instances, sorted by project and name.
     public static List<StoredInstance> all(Reader reader) {
         return InstancesRepository.all(reader);
     }
 
-    /// By name.
+    /// Returns a project's instances, sorted by name.
     public static List<StoredInstance> in(Reader reader, String project) {
         return InstancesRepository.in(reader, project);
     }
 
-    /// Those that live on a member.
+    /// Returns the instances on the member with this ID.
     public static List<StoredInstance> on(Reader reader, long member) {
         return InstancesRepository.on(reader, member);
     }
@@ -32,14 +32,14 @@ public final class Instances {
         return InstancesRepository.find(reader, project, name);
     }
 
-    /// By its row.
+    /// Finds an instance by its row ID.
     public static Optional<StoredInstance> find(Reader reader, long id) {
         return InstancesRepository.find(reader, id);
     }
 
-    /// An instance as it is now; refuses unless it is still there, on the same member.
+    /// Reloads the instance.
     ///
-    /// @throws ApiException 404
+    /// @throws ApiException 404 if it was deleted or has moved to another member
     static StoredInstance latest(Reader reader, StoredInstance instance) {
         var now =
                 find(reader, instance.id())
@@ -51,15 +51,15 @@ public final class Instances {
         return now;
     }
 
-    /// Refuses unless there is such an instance.
+    /// Returns the named instance.
     ///
-    /// @throws ApiException 404
+    /// @throws ApiException 404 if it does not exist
     public static StoredInstance known(Reader reader, String project, String name) {
         return find(reader, project, name)
                 .orElseThrow(() -> new ApiException(404, "Instance not found"));
     }
 
-    /// How many a project has, those being made included.
+    /// Counts a project's instances, including incomplete ones.
     static int count(Reader reader, StoredProject project) {
         return Math.toIntExact(
                 reader.select(
@@ -69,7 +69,7 @@ public final class Instances {
                         .number("number"));
     }
 
-    /// How many live on each member, those being made included; members without any are left out.
+    /// Counts the instances by member ID, including incomplete ones. Omits members without any.
     public static Map<Long, Integer> counts(Reader reader) {
         var counts = new HashMap<Long, Integer>();
         reader.select("SELECT node_id, count(*) AS number FROM instances GROUP BY node_id")
@@ -78,7 +78,7 @@ public final class Instances {
         return counts;
     }
 
-    /// The pools of a member that instances and volumes can lie on.
+    /// Returns the names of the storage pools that are ready for use on a member.
     public static List<String> pools(Reader reader, long member) {
         return reader.select(
                         """
@@ -90,16 +90,16 @@ public final class Instances {
                 .list(row -> row.text("name"));
     }
 
-    /// Refuses to let people choose a member where the project does not allow it.
+    /// Checks that the project allows the current caller to target a cluster member.
     ///
-    /// @throws ApiException 403
+    /// @throws ApiException 403 if it does not
     public static void demandTargets(StoredProject project) {
         Restrictions.of(project).checkTarget();
     }
 
-    /// Gives an instance another home.
+    /// Returns the batch that assigns an instance to another member and marks it as complete.
     ///
-    /// @param keys of its own that change with it; an empty value removes one
+    /// @param keys local keys to set in the same write; an empty value removes the key
     public static Batch changeMember(
             StoredInstance instance, long member, Map<String, String> keys) {
         return InstanceStatements.changeMember(instance, member, keys);

@@ -41,7 +41,7 @@ final class InstancesRepository {
         return load(reader, "node_id = ?", member);
     }
 
-    /// @param project empty: of all
+    /// @param project empty for all projects
     static List<String> urls(Reader reader, String project) {
         return reader.select(
                         """
@@ -67,7 +67,7 @@ final class InstancesRepository {
         return load(reader, "id = ?", id).stream().findFirst();
     }
 
-    /// By project and name.
+    /// Loads the matching instances, sorted by project and name.
     ///
     /// @param where a condition on the table `instances` alone
     private static List<StoredInstance> load(

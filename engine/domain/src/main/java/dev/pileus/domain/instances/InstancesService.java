@@ -22,9 +22,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/// Finds instances, changes what is written about them, renames and deletes them. What touches the
-/// host is for instances that live on this member. Refusals are [ApiException]s. Safe for use by
-/// many threads.
+/// Finds, updates, renames and deletes instances. Methods that touch the host must be called on the
+/// instance's member. Errors are thrown as [ApiException]. Thread-safe.
 public final class InstancesService {
     private final Database database;
     private final ThisMember here;
@@ -63,15 +62,17 @@ public final class InstancesService {
         this.removal = removal;
     }
 
-    /// As stored; 404 where there is none.
+    /// Returns the stored instance.
+    ///
+    /// @throws ApiException 404 if it does not exist
     public StoredInstance find(String project, String name) {
-        // it may be so new that only others know it yet
+        // the local replica may not have a newly created instance yet
         return database.read(reader -> Instances.find(reader, project, name))
                 .orElseGet(() ->
                         database.readLatest(reader -> Instances.known(reader, project, name)));
     }
 
-    /// The hardware addresses of a project's interfaces.
+    /// Returns the MAC addresses of the NICs of a project's instances.
     public Set<String> hardwareAddresses(String project) {
         var addresses = new HashSet<String>();
         for (var instance : database.read(reader -> Instances.in(reader, project))) {
@@ -89,14 +90,16 @@ public final class InstancesService {
         return addresses;
     }
 
-    /// Whether this member has to do its work.
+    /// Returns whether the instance is located on this member.
     public boolean isHere(StoredInstance instance) {
         return instance.member() == here.id();
     }
 
-    /// Changes description, config, devices and profiles at once.
+    /// Updates description, configuration, devices and profiles, and applies them to a running
+    /// instance. Reverts the update if it cannot be applied.
     ///
-    /// @param edit may throw to refuse, and is repeated when somebody else was faster
+    /// @param edit may throw to reject the update; runs again after a conflicting write
+    /// @throws ApiException 400 if the result is invalid, 403 if the project forbids it
     public void update(StoredInstance instance, UnaryOperator<InstanceUpdate> edit) {
         try {
             work.alone(instance.id(), held -> change(held, instance, edit));
@@ -113,17 +116,17 @@ public final class InstancesService {
         try {
             power.follow(held, database.read(reader -> Instances.latest(reader, instance)));
         } catch (ApiException e) {
-            // one that is up cannot have it: then nothing is changed
+            // the running instance cannot apply the change, so revert it
             write(instance, ignored -> before, false);
             power.follow(held, database.read(reader -> Instances.latest(reader, instance)));
             throw e;
         }
     }
 
-    /// Writes it down.
+    /// Validates and stores the edited instance.
     ///
-    /// @param limited whether the project must have room for it: not for what was there before
-    /// @return what was there
+    /// @param limited whether the project's database quota applies; false when reverting
+    /// @return the previous local configuration
     private InstanceUpdate write(
             StoredInstance instance, UnaryOperator<InstanceUpdate> edit, boolean limited) {
         return database.decide(reader -> {
@@ -142,9 +145,9 @@ public final class InstancesService {
         });
     }
 
-    /// The same in the background.
+    /// Starts an operation that runs [#update].
     public Operation updating(StoredInstance instance, UnaryOperator<InstanceUpdate> edit) {
-        // refused at once rather than later, as far as that can be known
+        // trial run, so that a failing edit rejects the request instead of the operation
         var _ = edit.apply(instance.own());
         return operations.start(
                 BackgroundTask.of("Updating instance", progress -> update(instance, edit))
@@ -176,12 +179,14 @@ public final class InstancesService {
                 "");
     }
 
-    /// Sets keys of its own; an empty value removes one.
+    /// Sets local configuration keys without validation; an empty value removes the key.
     public void set(StoredInstance instance, Map<String, String> keys) {
         database.change(reader -> InstanceStatements.set(Instances.latest(reader, instance), keys));
     }
 
-    /// Gives it another name, in the background.
+    /// Starts an operation that renames the instance.
+    ///
+    /// @throws ApiException 400 if the name is invalid, 409 if it is taken
     public Operation renaming(StoredInstance instance, String name) {
         InstanceNames.check(name);
         database.read(reader -> {
@@ -199,7 +204,9 @@ public final class InstancesService {
                         .about("instances", instance.url()));
     }
 
-    /// Gives it another name at once; it is down.
+    /// Renames a stopped instance and its directories synchronously.
+    ///
+    /// @throws ApiException 400 if it is running, 409 if the name is taken
     public void rename(Held held, StoredInstance which, String name) {
         var instance = latest(which);
         if (power.power(instance).isUp()) {
@@ -222,7 +229,7 @@ public final class InstancesService {
                         .with("old_name", instance.name()));
     }
 
-    /// As it is now: whoever has waited for its turn may find another name.
+    /// Reloads the instance, which may have been renamed while the caller waited for its lock.
     ///
     /// @throws ApiException 404 if it is gone, or on another member
     public StoredInstance latest(StoredInstance instance) {
@@ -244,7 +251,9 @@ public final class InstancesService {
         }
     }
 
-    /// Deletes it, in the background.
+    /// Starts an operation that deletes the instance.
+    ///
+    /// @throws ApiException 400 if it is running or `security.protection.delete` is set
     public Operation deleting(StoredInstance instance) {
         demandDeletable(instance);
         return operations.start(

@@ -11,11 +11,11 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 
-/// What interfaces are called that have not been called anything: their names and addresses, which
-/// stay, and their ends on the host, which are new each time. Kept with the instance as long as it
-/// has them.
+/// Generates the `volatile.NIC.*` keys for values that a NIC does not set. Interface names and MAC
+/// addresses are stable, while host-side names change at every start. The keys are stored with the
+/// instance as long as it has the NIC.
 final class NicNames {
-    /// The beginning of the addresses.
+    /// The prefix (OUI) of generated MAC addresses.
     private static final String HARDWARE = "10:66:6a";
 
     private static final Pattern KEPT =
@@ -31,7 +31,7 @@ final class NicNames {
         this.random = random;
     }
 
-    /// Addresses for the interfaces that have none.
+    /// Generates MAC address keys for the NICs that have none.
     Map<String, String> addresses(
             Map<String, String> config, Map<String, Map<String, String>> devices) {
         var addresses = new TreeMap<String, String>();
@@ -45,7 +45,7 @@ final class NicNames {
         return addresses;
     }
 
-    /// Names inside, such as `eth0`, for the interfaces that have none.
+    /// Generates keys with interface names, such as `eth0`, for the NICs that have none.
     static Map<String, String> names(
             Map<String, String> config, Map<String, Map<String, String>> devices) {
         var names = new TreeMap<String, String>();
@@ -71,7 +71,7 @@ final class NicNames {
         return names;
     }
 
-    /// New names for the ends of interfaces on the host, where they have one and no name for it.
+    /// Generates new host-side name keys for the veth NICs that do not set `host_name`.
     Map<String, String> ends(Collection<String> nics, Map<String, Map<String, String>> devices) {
         var names = new TreeMap<String, String>();
         for (var nic : nics) {
@@ -94,8 +94,8 @@ final class NicNames {
         return "volatile." + device + "." + key;
     }
 
-    /// The keys as a client wants them, with the ends of interfaces on the host called as they are:
-    /// by these names the host removes them.
+    /// Returns the requested keys with the current `volatile.NIC.host_name` values. Clients must
+    /// not change these, because the host deletes interfaces by those names.
     static Map<String, String> withEnds(Map<String, String> wanted, Map<String, String> present) {
         var kept = new TreeMap<>(wanted);
         kept.keySet().removeIf(END.asMatchPredicate());
@@ -107,7 +107,7 @@ final class NicNames {
         return kept;
     }
 
-    /// The keys without those of interfaces that are no more.
+    /// Returns the configuration without the volatile keys of removed NICs.
     static Map<String, String> withoutGone(
             Map<String, String> config, Map<String, Map<String, String>> devices) {
         var kept = new TreeMap<>(config);

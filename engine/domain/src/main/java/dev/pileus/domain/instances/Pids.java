@@ -3,24 +3,24 @@ package dev.pileus.domain.instances;
 import dev.pileus.api.ApiException;
 import java.util.OptionalLong;
 
-/// Tells which containers of this member's host are up.
+/// Reports which containers on this member's host are running.
 public interface Pids {
-    /// The host's number of a container's first process; absent while it is down.
+    /// Returns the host PID of a container's init process, or empty if the container is stopped.
     ///
-    /// @param handle of the [HostedInstance]
+    /// @param handle the handle of the [HostedInstance]
     OptionalLong pid(String handle);
 
-    /// Refuses to reach into an instance that has ended since: another one may have its name by
-    /// now.
+    /// Checks that the container has not stopped since its PID was read, since another instance may
+    /// have taken its name.
     ///
-    /// @param first its first process then
-    /// @throws ApiException 400
+    /// @param first the init PID that was read earlier
+    /// @throws ApiException 400 if the PID has changed
     default void demandSame(String handle, OptionalLong first) {
         if (!pid(handle).equals(first)) {
             throw new ApiException(400, "Instance is not running");
         }
     }
 
-    /// Whether it is up, and rests.
+    /// Returns whether the container is frozen.
     boolean isFrozen(String handle);
 }

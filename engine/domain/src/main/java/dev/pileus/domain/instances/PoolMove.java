@@ -8,8 +8,7 @@ import dev.pileus.database.Reader;
 import dev.pileus.domain.KeyedLocks.Held;
 import dev.pileus.domain.projects.Projects;
 
-/// Moves the files of instances that are down to other pools of this member. Safe for use by many
-/// threads.
+/// Moves the files of stopped instances to another storage pool on this member. Thread-safe.
 public final class PoolMove {
     private final Database database;
     private final InstanceVolumes volumes;
@@ -21,7 +20,8 @@ public final class PoolMove {
         this.moves = new FolderMoves(database, folders);
     }
 
-    /// Copies everything, changes over with one write, and only then deletes what was there.
+    /// Copies the instance and its snapshots, switches the root disk's pool in one write, and only
+    /// then deletes the originals.
     ///
     /// @throws ApiException 400 if the pool is not ready on this member
     public void move(Held held, StoredInstance instance, String pool) throws InterruptedException {

@@ -17,11 +17,11 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Starts, stops and freezes instances that live on this member, when people ask for it (contract
-/// 15.3). Refusals are [ApiException]s. Safe for use by many threads.
+/// Handles client requests to start, stop, restart and freeze instances on this member (contract
+/// 15.3). Errors are thrown as [ApiException]. Thread-safe.
 public final class PowerService {
-    /// How long an init may take to end, at most: nobody else can do anything with the instance
-    /// meanwhile. One that takes longer ends all the same.
+    /// The maximum wait for a clean shutdown, since the instance is locked meanwhile. A slower
+    /// shutdown continues after the operation has failed.
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     private final Database database;
@@ -47,7 +47,10 @@ public final class PowerService {
         this.removal = removal;
     }
 
-    /// `PUT /1.0/instances/NAME/state`.
+    /// Starts the operation for `PUT /1.0/instances/NAME/state`.
+    ///
+    /// @throws ApiException 400 for an unknown action or a stateful change, 403 for a start on an
+    ///   evacuated member
     public Operation change(StoredInstance wanted, InstanceStateChange change) {
         var instance = wanted.reference();
         if (change.stateful()) {
@@ -60,7 +63,7 @@ public final class PowerService {
                         "Starting instance",
                         instance,
                         held -> {
-                            // an evacuation may have had it in hand
+                            // check again: an evacuation may have held the lock meanwhile
                             demandAtWork(instance);
                             start(held, instance);
                         });
@@ -96,7 +99,7 @@ public final class PowerService {
                         .about("instances", instance.url()));
     }
 
-    /// Starts it at once: after its creation, for instance.
+    /// Starts the instance synchronously, for example after its creation; 400 if it is incomplete.
     void start(Held held, StoredInstance instance) {
         var now = latest(instance);
         if (!now.whole()) {
@@ -105,7 +108,8 @@ public final class PowerService {
         power.start(held, now);
     }
 
-    /// Ends an instance whose init is taking its time, so that whoever waits for it goes on.
+    /// Kills the instance if a clean shutdown is in progress, so that the waiting operation can
+    /// finish. Returns whether it did.
     private boolean hurry(StoredInstance instance) {
         if (!shuttingDown.contains(instance.id())) {
             return false;
@@ -114,7 +118,7 @@ public final class PowerService {
         return true;
     }
 
-    /// @param hurried whether it has been ended in spite of who has it in hand
+    /// @param hurried whether it was already killed while another operation held its lock
     private void stop(
             Held held, StoredInstance instance, InstanceStateChange change, boolean hurried)
             throws InterruptedException {

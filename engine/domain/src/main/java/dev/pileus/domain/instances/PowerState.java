@@ -2,12 +2,12 @@ package dev.pileus.domain.instances;
 
 import dev.pileus.api.StatusCode;
 
-/// Whether an instance is up.
+/// The power state of an instance.
 public enum PowerState {
     STOPPED("Stopped", StatusCode.STOPPED),
     RUNNING("Running", StatusCode.RUNNING),
     FROZEN("Frozen", StatusCode.FROZEN),
-    /// Nobody can tell: its member does not answer.
+    /// The state is unknown because the instance's member is unreachable.
     UNKNOWN("Error", StatusCode.ERROR);
 
     private final String status;
@@ -18,17 +18,17 @@ public enum PowerState {
         this.code = code;
     }
 
-    /// As the REST API words it.
+    /// Returns the status text of the REST API.
     public String status() {
         return status;
     }
 
-    /// A number of [StatusCode].
+    /// Returns the numeric [StatusCode].
     public int code() {
         return code;
     }
 
-    /// Whether there is anything to stop.
+    /// Returns whether the instance is running or frozen.
     public boolean isUp() {
         return this == RUNNING || this == FROZEN;
     }

@@ -14,8 +14,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Whether instances can have what a profile is about to give them, and their projects allow it and
-/// have room for it.
+/// Validates a profile update against the instances that use the profile, and against their
+/// projects' restrictions and limits.
 final class ProfileChange {
     private static final ProfileUpdate NOTHING = new ProfileUpdate("", Map.of(), Map.of());
 
@@ -29,12 +29,13 @@ final class ProfileChange {
         this.wanted = wanted;
     }
 
-    /// Refuses where they have not.
+    /// Validates the update for all projects.
     ///
-    /// @param profile its row
-    /// @return goes with the change: an instance that is created with the profile meanwhile is
-    ///   counted again
-    /// @throws ApiException 400
+    /// @param profile the profile's row ID
+    /// @return guards to write with the update, so that an instance created concurrently with the
+    ///   profile is counted against the limits
+    /// @throws ApiException 400 if an instance would be invalid or a limit exceeded, 403 if a
+    ///   project forbids the result
     static Batch check(Reader reader, long profile, ProfileUpdate wanted) {
         var change = new ProfileChange(reader, profile, wanted);
         var claims = Batch.builder();

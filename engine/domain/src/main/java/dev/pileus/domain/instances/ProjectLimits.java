@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
-/// How much the instances of a project may have together (`limits.*` of projects). The words are
-/// the stock servers'.
+/// Enforces a project's `limits.*` keys across its instances. Error messages match those of LXD and
+/// Incus.
 final class ProjectLimits {
     private static final String LIMITS = "limits.";
     private static final List<String> SUMMED =
@@ -31,19 +31,19 @@ final class ProjectLimits {
         return of(project, project.config());
     }
 
-    /// What it would be with another config.
+    /// Returns the limits that the project would have with another configuration.
     static ProjectLimits of(StoredProject project, Map<String, String> config) {
         return new ProjectLimits(project.name(), config);
     }
 
-    /// Whether sums have limits: else nobody needs to be asked.
+    /// Returns whether any aggregate limit is set; otherwise the instances need not be loaded.
     boolean limitsSums() {
         return SUMMED.stream().anyMatch(limits::containsKey);
     }
 
-    /// Refuses one instance more than there may be.
+    /// Checks that the project's instance count allows one more instance.
     ///
-    /// @param present how many there are
+    /// @param present the current number of instances
     /// @throws ApiException 400
     void checkOneMore(int present) {
         for (var key : COUNTED) {
@@ -56,7 +56,7 @@ final class ProjectLimits {
         }
     }
 
-    /// Refuses instances that have more together than they may.
+    /// Checks that the instances' totals stay within the aggregate limits.
     ///
     /// @throws ApiException 400
     void check(Collection<Share> shares) {
@@ -71,7 +71,7 @@ final class ProjectLimits {
         }
     }
 
-    /// Refuses limits below what there is already; those that are as before are not looked at.
+    /// Checks that no changed limit is below the current usage. Unchanged limits are skipped.
     ///
     /// @throws ApiException 400
     void checkAgainst(Collection<Share> shares, Map<String, String> before) {
@@ -102,7 +102,7 @@ final class ProjectLimits {
         }
     }
 
-    /// How much they have together, by resource; what cannot be counted counts nothing.
+    /// Returns the total usage by resource. Unset and unparsable values count as 0.
     static Map<String, Long> usage(Collection<Share> shares) {
         var usage = new HashMap<String, Long>();
         usage.put("instances", (long) shares.size());
@@ -149,9 +149,9 @@ final class ProjectLimits {
                 : OptionalLong.empty();
     }
 
-    /// An instance, as far as it counts.
+    /// An instance as counted against the project's limits.
     ///
-    /// @param config with what its profiles give it
+    /// @param config its expanded configuration
     record Share(String name, Map<String, String> config) {
         Share {
             config = Map.copyOf(config);

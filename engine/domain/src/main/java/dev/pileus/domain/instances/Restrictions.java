@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/// What instances of a restricted project may not do. What its keys do not allow is forbidden:
-/// whoever uses such a project is not to get at the host. Refusals are 403, in the stock servers'
-/// words.
+/// Enforces a project's `restricted.*` keys on its instances. Anything that the keys do not allow
+/// is forbidden, so that the project's users cannot gain access to the host. Violations fail with
+/// 403 and the messages of LXD and Incus.
 public final class Restrictions {
     private static final String ALLOW = "allow";
     private static final String BLOCK = "block";
@@ -28,7 +28,7 @@ public final class Restrictions {
                     "security.idmap.base",
                     "security.idmap.size");
 
-    /// What the server itself notes: where an instance comes from, and whether it was up.
+    /// Matches the keys that the server maintains: cluster group, evacuation origin and last state.
     private static final Pattern SERVER_KEYS =
             Pattern.compile("volatile\\.(cluster|evacuate|last_state)\\..+");
 
@@ -44,11 +44,10 @@ public final class Restrictions {
         return new Restrictions(project);
     }
 
-    /// The keys as a client wants them. Where it may do everything only in its projects, the
-    /// server's own keys stay as they are: they decide where an instance returns to, and whether it
-    /// starts.
+    /// Returns the requested keys. For a restricted client, the server-maintained keys keep their
+    /// current values, since they decide which member an instance returns to and whether it starts.
     ///
-    /// @param present the keys as they are
+    /// @param present the current keys
     static Map<String, String> withServerKeys(
             Map<String, String> wanted, Map<String, String> present) {
         if (Caller.current().map(Caller::isUnrestricted).orElse(true)) {
@@ -64,7 +63,7 @@ public final class Restrictions {
         return kept;
     }
 
-    /// Refuses keys and devices, those of profiles included.
+    /// Checks the expanded configuration and devices against the restrictions.
     ///
     /// @throws ApiException 403
     void check(Map<String, String> config, Map<String, Map<String, String>> devices) {
@@ -119,18 +118,19 @@ public final class Restrictions {
         }
     }
 
-    /// Where paths are named, nothing else of the host may be shown.
+    /// Checks a host path disk: no ID shifting, and only sources in `restricted.devices.disk.paths`
+    /// if that is set.
     private void checkPath(String name, Map<String, String> keys) {
         if (keys.getOrDefault("pool", "").isEmpty()) {
             if (Flags.isOn(keys.getOrDefault("shift", ""))) {
-                // programs with setuid would then belong to the host's root
+                // setuid programs would then belong to the host's root
                 throw refused(name, "Shifting the owners of the host's files is forbidden");
             }
             within(name, Path.of(keys.getOrDefault("source", "")));
         }
     }
 
-    /// The directory of the host that the source of a disk has to stay in, links included.
+    /// Returns the host directory that a disk's source must stay in, also after resolving links.
     ///
     /// @throws ApiException 403 if the source lies elsewhere
     Path within(String disk, Path source) {
@@ -141,7 +141,7 @@ public final class Restrictions {
         return Arrays.stream(paths.split(",", -1))
                 .map(path -> Path.of(path.strip()))
                 .filter(path -> path.isAbsolute() && source.normalize().startsWith(path))
-                // the outermost: within it, anybody may put links
+                // the outermost match, since users can plant symbolic links inside it
                 .min(Comparator.comparingInt(Path::getNameCount))
                 .orElseThrow(() ->
                         refused(disk, "Disk source path \"%s\" is forbidden".formatted(source)));
@@ -166,7 +166,7 @@ public final class Restrictions {
         }
     }
 
-    /// Refuses to let people choose a member; whoever may do everything may do that, too.
+    /// Checks that the project allows member targeting. Unrestricted callers may always target.
     ///
     /// @throws ApiException 403
     void checkTarget() {

@@ -35,7 +35,7 @@ final class SnapshotsRepository {
                 .findFirst();
     }
 
-    /// Those of all instances that live on a member and whose time is over.
+    /// Returns the expired snapshots of the instances on a member.
     static List<StoredInstanceSnapshot> expired(Reader reader, long member, Instant now) {
         return load(
                         reader,
@@ -46,9 +46,9 @@ final class SnapshotsRepository {
                 .toList();
     }
 
-    /// As clients see them, by instance.
+    /// Returns the API representations of the snapshots, by instance ID.
     ///
-    /// @param project empty: of all
+    /// @param project empty for all projects
     static Map<Long, List<InstanceSnapshot>> byInstance(Reader reader, String project) {
         var found = new HashMap<Long, List<InstanceSnapshot>>();
         var where =
@@ -141,18 +141,18 @@ final class SnapshotsRepository {
         return devices;
     }
 
-    /// Chooses names for snapshots that come without one. A name is taken from then on, before the
-    /// snapshot is stored. Thread-safe.
+    /// Generates names for unnamed snapshots, and reserves each until the snapshot is stored.
+    /// Thread-safe.
     static final class SnapshotNames {
         private static final String NUMBERED = "snap%d";
 
-        /// With the id of the instance.
+        /// The reserved names, as `INSTANCE_ID/NAME`.
         private final Set<String> chosen = new HashSet<>();
 
-        /// A name as `snapshots.pattern` wants it.
+        /// Reserves and returns an unused name that follows `snapshots.pattern`.
         ///
-        /// @param present reads the snapshots that are stored; asked while no other name becomes
-        ///   free
+        /// @param present reads the stored snapshots; called under the lock, so that no reservation
+        ///   is released meanwhile
         synchronized String choose(
                 StoredInstance instance, Supplier<List<InstanceSnapshot>> present) {
             var taken = new HashSet<String>();
@@ -176,7 +176,7 @@ final class SnapshotsRepository {
             return name;
         }
 
-        /// The snapshot is stored, or will not be.
+        /// Releases a reserved name after the snapshot was stored or has failed.
         synchronized void free(StoredInstance instance, String name) {
             chosen.remove(key(instance, name));
         }

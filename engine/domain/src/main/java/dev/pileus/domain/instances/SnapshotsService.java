@@ -24,10 +24,10 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/// Snapshots of instances that live on this member. Refusals are [ApiException]s. Safe for use by
-/// many threads.
+/// Manages the snapshots of instances on this member. Errors are thrown as [ApiException].
+/// Thread-safe.
 public final class SnapshotsService {
-    /// How long an instance may take to end before it goes back to a snapshot.
+    /// The time allowed for a clean shutdown before a restore kills the instance.
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Database database;
@@ -68,18 +68,24 @@ public final class SnapshotsService {
         this.time = time;
     }
 
-    /// Oldest first.
+    /// Returns the instance's snapshots, oldest first.
     public List<InstanceSnapshot> list(StoredInstance instance) {
         return database.read(reader -> SnapshotsRepository.all(reader, instance)).stream()
                 .map(StoredInstanceSnapshot::shown)
                 .toList();
     }
 
+    /// Returns the named snapshot.
+    ///
+    /// @throws ApiException 404 if it does not exist
     public InstanceSnapshot get(StoredInstance instance, String name) {
         return database.read(reader -> known(reader, instance, name)).shown();
     }
 
-    /// Keeps what the instance is now, in the background.
+    /// Starts an operation that takes a snapshot. A running instance is frozen during the copy.
+    ///
+    /// @throws ApiException 400 for an invalid name or a stateful snapshot, 403 if the project
+    ///   forbids snapshots, 409 if the name is taken
     public Operation taking(StoredInstance instance, NewSnapshot wanted) {
         if (wanted.stateful()) {
             throw new ApiException(400, "Stateful snapshots are not supported by this server");
@@ -120,7 +126,7 @@ public final class SnapshotsService {
 
     private void take(StoredInstance instance, String name, NewSnapshot wanted)
             throws InterruptedException {
-        // another one may have got the name while this one waited
+        // another snapshot may have taken the name while this one waited for the lock
         database.read(reader -> {
             demandFree(reader, instance, name);
             return name;
@@ -131,7 +137,7 @@ public final class SnapshotsService {
         var copy = unfinished.resolve("copy");
         var runs = containers.power(instance.handle()) == PowerState.RUNNING;
         if (runs) {
-            // so that its files belong together
+            // so that the copied files are consistent
             containers.freeze(instance.handle());
         }
         try {
@@ -158,9 +164,9 @@ public final class SnapshotsService {
         publish("instance-snapshot-created", instance, name);
     }
 
-    /// Changes until when it is kept.
+    /// Changes a snapshot's expiry date.
     ///
-    /// @param edit may throw to refuse, and is repeated when somebody else was faster
+    /// @param edit may throw to reject the update; runs again after a conflicting write
     public void expire(StoredInstance instance, String name, UnaryOperator<Instant> edit) {
         database.change(reader -> {
             var snapshot = known(reader, instance, name);
@@ -169,7 +175,10 @@ public final class SnapshotsService {
         publish("instance-snapshot-updated", instance, name);
     }
 
-    /// Gives it another name, in the background.
+    /// Starts an operation that renames a snapshot.
+    ///
+    /// @throws ApiException 400 if the new name is invalid, 409 if it is taken, 404 if the snapshot
+    ///   does not exist
     public Operation renaming(StoredInstance instance, String name, String newName) {
         InstanceNames.checkSnapshot(newName);
         database.read(reader -> {
@@ -212,7 +221,9 @@ public final class SnapshotsService {
                 .orElseThrow(() -> new ApiException(404, "Instance snapshot not found"));
     }
 
-    /// Deletes it, in the background.
+    /// Starts an operation that deletes a snapshot.
+    ///
+    /// @throws ApiException 404 if it does not exist
     public Operation deleting(StoredInstance instance, String name) {
         database.read(reader -> known(reader, instance, name));
         return run(
@@ -224,13 +235,15 @@ public final class SnapshotsService {
 
     private void delete(StoredInstance instance, StoredInstanceSnapshot snapshot) {
         database.change(reader -> InstanceStatements.deleteSnapshot(snapshot));
-        // files without a snapshot are taken away later, but nothing brings back lost files
+        // row first: orphaned files are cleaned up later, but lost files cannot be restored
         folders.delete(volumes.of(instance).snapshot(snapshot.name()));
         publish("instance-snapshot-deleted", instance, snapshot.name());
     }
 
-    /// Takes the instance back to what it was, in the background. One that is up is stopped for it,
-    /// and started again.
+    /// Starts an operation that restores a snapshot. A running instance is stopped and started
+    /// again.
+    ///
+    /// @throws ApiException 404 if the snapshot does not exist
     public Operation restoring(StoredInstance instance, String name) {
         database.read(reader -> known(reader, instance, name));
         return run("Restoring snapshot", instance, name, (held, now) -> restore(held, now, name));
@@ -239,7 +252,7 @@ public final class SnapshotsService {
     private void restore(Held held, StoredInstance instance, String name)
             throws InterruptedException {
         var snapshot = database.read(reader -> known(reader, instance, name));
-        // what cannot be is refused before anything is touched
+        // validate before any file is changed
         database.read(reader -> restored(reader, instance, snapshot));
         var volume = volumes.of(instance);
         folders.delete(volume.incoming(instance.id()));
@@ -276,7 +289,7 @@ public final class SnapshotsService {
                 reader, checks, Instances.latest(reader, instance), snapshot.content());
     }
 
-    /// Deletes those on this member whose time is over. What is busy gets its turn next time.
+    /// Deletes the member's expired snapshots. Locked instances are skipped until the next run.
     void deleteExpired(long member) throws InterruptedException {
         for (var snapshot : database.read(reader -> expired(reader, member))) {
             work.<RuntimeException>unlessBusy(
@@ -284,7 +297,7 @@ public final class SnapshotsService {
         }
     }
 
-    /// It may have got another name, or more time, since the list was made.
+    /// Reloads the snapshot first, since it may have been renamed or extended after it was listed.
     private void deleteIfExpired(long member, long id) {
         database.readLatest(reader -> expired(reader, member)).stream()
                 .filter(snapshot -> snapshot.id() == id)
@@ -314,7 +327,7 @@ public final class SnapshotsService {
         return database.read(reader -> Instances.latest(reader, instance));
     }
 
-    /// Work on an instance, as it is when its turn has come.
+    /// Work that receives the instance as reloaded after its lock was acquired.
     @FunctionalInterface
     private interface Job {
         void run(Held held, StoredInstance now) throws InterruptedException;

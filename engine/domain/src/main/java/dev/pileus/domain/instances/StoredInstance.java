@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
 
 /// An instance as it is in the database.
 ///
-/// @param member where it lives: a row of `nodes`
+/// @param member the row ID of its member in `nodes`
 /// @param location the name of that member
-/// @param own what can be edited
-/// @param expandedConfig own keys over those of the profiles
-/// @param expandedDevices own devices over those of the profiles
-/// @param whole false while it is being made
-/// @param revision grows with every change
+/// @param own the editable local configuration, without the profiles' values
+/// @param expandedConfig the profiles' keys, overridden by the local ones
+/// @param expandedDevices the profiles' devices, overridden by the local ones
+/// @param whole false while it is being created or deleted
+/// @param revision incremented by every change
 public record StoredInstance(
         long id,
         String project,
@@ -36,8 +36,8 @@ public record StoredInstance(
         boolean whole,
         long revision) {
 
-    /// What distinguishes it on its host: in paths, and as the name of its container. Names of
-    /// instances hold no underscore.
+    /// Returns the name used on the host for paths and the container: `PROJECT_NAME`, or just the
+    /// name in the default project. It is unique because instance names contain no underscore.
     public String handle() {
         return handle(project, name);
     }
@@ -54,7 +54,8 @@ public record StoredInstance(
         return Urls.in(project, "instances", name);
     }
 
-    /// Only who it is: what waits until the instance is free must not keep its configuration.
+    /// Returns a copy without configuration and devices, so that operations waiting for the
+    /// instance's lock do not keep them in memory.
     StoredInstance reference() {
         return new StoredInstance(
                 id,
@@ -73,25 +74,25 @@ public record StoredInstance(
                 revision);
     }
 
-    /// A key of the instance or its profiles, empty when not set.
+    /// Returns the value of a key in the expanded configuration, or an empty string if it is unset.
     public String setting(String key) {
         return expandedConfig.getOrDefault(key, "");
     }
 
-    /// A key of its own, empty when not set.
+    /// Returns the value of a key in the local configuration, or an empty string if it is unset.
     public String ownSetting(String key) {
         return own.config().getOrDefault(key, "");
     }
 
-    /// Whether a key says yes.
+    /// Returns whether a boolean key is true in the expanded configuration.
     public boolean flag(String key) {
         return Flags.isOn(setting(key));
     }
 
-    /// As clients see it.
+    /// Returns the API representation.
     ///
-    /// @param state null where nobody has asked for it
-    /// @param snapshots null where nobody has asked for them
+    /// @param state null if not requested
+    /// @param snapshots null if not requested
     Instance shown(
             PowerState power,
             @Nullable InstanceState state,

@@ -6,10 +6,10 @@ import java.time.Instant;
 
 /// A snapshot as it is in the database.
 ///
-/// @param instance a row of `instances`
-/// @param content what the instance was
-/// @param expiresAt [InstanceSnapshot#NEVER] when it stays
-/// @param revision grows with every change
+/// @param instance the row ID in `instances`
+/// @param content the instance's local configuration when the snapshot was taken
+/// @param expiresAt [InstanceSnapshot#NEVER] if it does not expire
+/// @param revision incremented by every change
 public record StoredInstanceSnapshot(
         long id,
         long instance,
@@ -18,7 +18,8 @@ public record StoredInstanceSnapshot(
         Instant createdAt,
         Instant expiresAt,
         long revision) {
-    /// As clients see it. What its profiles gave the instance is not kept.
+    /// Returns the API representation. Profile values are not stored, so the expanded configuration
+    /// and devices equal the local ones.
     InstanceSnapshot shown() {
         return new InstanceSnapshot(
                 name,

@@ -4,21 +4,21 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
 
-/// Whole folders of instances on this member's disks. What cannot be done is an
+/// Creates, copies, moves and deletes volume directories on this member. Failures are thrown as
 /// [dev.pileus.api.ApiException].
 public interface VolumeFolders {
-    /// Makes an empty folder that guests' users can go through; one that is there is emptied.
+    /// Creates an empty directory that container users can traverse, replacing an existing one.
     void make(Path folder);
 
-    /// Copies a folder with everything in it: owners, modes, links, attributes and devices.
+    /// Copies a directory recursively, preserving owners, modes, links, attributes and devices.
     ///
-    /// @param to does not exist; half of it is removed again when this fails
+    /// @param to must not exist; a partial copy is removed on failure
     void copy(Path from, Path to) throws InterruptedException;
 
-    /// Gives a folder another name in the same pool.
+    /// Renames a directory within its pool.
     void move(Path from, Path to);
 
-    /// The same if there is something, in the place of whatever is left there.
+    /// Renames a directory if it exists, replacing any existing target.
     default void moveIfThere(Path from, Path to) {
         if (exists(from)) {
             delete(to);
@@ -26,42 +26,43 @@ public interface VolumeFolders {
         }
     }
 
-    /// Removes folders with everything in them; none is fine. Their places are free at once: what
-    /// somebody else puts there meanwhile stays. What cannot be removed now is tried again later.
+    /// Deletes directories recursively, ignoring missing ones. Their paths are released at once, so
+    /// a directory created there meanwhile is not affected. Failed deletions are retried later.
     void delete(Path... gone);
 
-    /// Removes what an earlier daemon was removing from a pool when it ended.
+    /// Completes the deletions in a pool that a previous daemon left unfinished.
     void finishDeletions(Path pool);
 
     boolean exists(Path folder);
 
-    /// What is in a folder; nothing where there is none.
+    /// Returns the entries of a directory, or an empty list if it does not exist.
     List<Path> list(Path folder);
 
-    /// Whole folders as they travel between members: with owners, modes, links, attributes and
-    /// devices. A stream ends with its own checksum, so that one that was broken off, or damaged,
-    /// is noticed by whoever reads it. What cannot be done is an [dev.pileus.api.ApiException].
+    /// Streams directories between members, preserving owners, modes, links, attributes and
+    /// devices. A stream ends with a checksum, so that the receiver detects truncation and
+    /// corruption. Failures are thrown as [dev.pileus.api.ApiException].
     interface FolderStreams {
-        /// Reads a folder. The stream fails before its end if not all of the folder can be read; it
-        /// must be closed.
+        /// Opens a stream of the directory, which the caller must close. The stream fails before
+        /// its end if part of the directory is unreadable.
         InputStream read(Path folder);
 
-        /// Makes a folder from such a stream. When this returns, all of it has reached the disk;
-        /// when it throws, part of the folder may be there.
+        /// Creates a directory from such a stream and syncs it to disk. A failure may leave a
+        /// partial directory.
         ///
-        /// @param folder does not exist
+        /// @param folder must not exist
         void receive(InputStream stream, Path folder);
 
-        /// The bytes of all files in it that can be reached: good enough to show progress.
+        /// Returns the total size of the accessible files in bytes, as an estimate for progress
+        /// reports.
         long size(Path folder);
     }
 
-    /// Where pools are on this member.
+    /// Locates the storage pools on this member.
     @FunctionalInterface
     interface PoolFolders {
-        /// The folder of a pool.
+        /// Returns the directory of a pool.
         ///
-        /// @throws dev.pileus.api.ApiException when the pool is not there, or not usable
+        /// @throws dev.pileus.api.ApiException if the pool is missing or unusable
         Path place(String pool);
     }
 }

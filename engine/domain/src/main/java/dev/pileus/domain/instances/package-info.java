@@ -1,5 +1,4 @@
-/// Instances: what they are made of, where they live, and their life from creation to deletion
-/// (contract 15).
+/// Instances: their configuration, placement and lifecycle (contract 15).
 @NullMarked
 package dev.pileus.domain.instances;
 

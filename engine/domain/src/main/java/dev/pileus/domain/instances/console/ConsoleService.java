@@ -17,7 +17,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/// Lets clients sit in front of the consoles of instances, one at each. Thread-safe.
+/// Attaches clients to instance consoles, at most one client per instance. Thread-safe.
 public final class ConsoleService {
     private static final int COLUMNS = 80;
     private static final int ROWS = 25;
@@ -28,12 +28,12 @@ public final class ConsoleService {
     private final EventHub events;
     private final Supplier<String> secrets;
 
-    /// Who sits where: handle to session.
+    /// The attached sessions, by instance handle.
     private final Map<String, ExecSession> taken = new ConcurrentHashMap<>();
 
-    /// Puts the service together.
+    /// Creates the service.
     ///
-    /// @param secrets makes one nobody can guess, each time
+    /// @param secrets generates an unguessable secret on each call
     public ConsoleService(
             Pids pids,
             Consoles consoles,
@@ -47,7 +47,10 @@ public final class ConsoleService {
         this.secrets = secrets;
     }
 
-    /// Waits for a client to sit down.
+    /// Starts a WebSocket operation that attaches to the console once the client connects.
+    ///
+    /// @throws ApiException 400 if the console type is unsupported, the instance is stopped, or the
+    ///   console is in use and the request is not forced
     public Operation open(HostedInstance guest, InstanceConsole wanted) {
         check(wanted);
         var first = pids.pid(guest.handle());
@@ -98,11 +101,11 @@ public final class ConsoleService {
     }
 
     private void leave(HostedInstance guest, ExecSession session) {
-        // unless somebody else has taken it over
+        // unless another session has taken over the console
         taken.remove(guest.handle(), session);
     }
 
-    /// @param first the instance's first process
+    /// @param first the PID of the instance's init process at the time of the request
     private BackgroundTask task(
             HostedInstance guest,
             OptionalLong first,
@@ -127,10 +130,10 @@ public final class ConsoleService {
                 .about("instances", guest.url());
     }
 
-    /// The consoles of the instances of this member's host.
+    /// Opens the consoles of the instances on this member's host.
     @FunctionalInterface
     public interface Consoles {
-        /// Sits down in front of one, until its end or ours.
+        /// Attaches to a console until the instance stops or the returned execution is ended.
         Execution open(HostedInstance guest, Stdio.Terminal terminal);
     }
 }

@@ -1,4 +1,4 @@
-/// The consoles of instances, and what they have said.
+/// Interactive access to instance consoles.
 @NullMarked
 package dev.pileus.domain.instances.console;
 

@@ -7,27 +7,28 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// What clients ask to be run, checked and completed.
+/// Validates exec requests and fills in their defaults.
 final class CommandLine {
-    /// What every command gets unless the client says otherwise.
+    /// The default environment of every command.
     private static final Map<String, String> USUAL =
             Map.of(
                     "PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
                     "LANG", "C.UTF-8");
 
-    /// The same for root's.
+    /// The additional default environment for root.
     private static final Map<String, String> ROOTS = Map.of("HOME", "/root", "USER", "root");
 
-    /// Linux takes no longer argument either. Operations and events repeat the command.
+    /// The maximum total length of the arguments and environment values. It equals Linux's limit
+    /// for one argument, and bounds the operations and events that repeat the command.
     private static final int LONGEST = 1 << 17;
 
     private static final long LARGEST_ID = 0xffff_fffeL;
 
     private CommandLine() {}
 
-    /// Refuses what nobody can run.
+    /// Returns the command to run for a request.
     ///
-    /// @throws ApiException 400
+    /// @throws ApiException 400 if the command, environment, user or group is invalid
     static ExecCommand of(InstanceExec wanted) {
         if (wanted.command().isEmpty() || wanted.command().getFirst().isEmpty()) {
             throw new ApiException(400, "No command given");
@@ -62,7 +63,7 @@ final class CommandLine {
         }
     }
 
-    /// The kernel's texts end there.
+    /// Rejects NUL bytes, which terminate C strings.
     private static void checkText(String text) {
         if (text.indexOf('\0') >= 0) {
             throw new ApiException(400, "Invalid request: a text holds a zero byte");

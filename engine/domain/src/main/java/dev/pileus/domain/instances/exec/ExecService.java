@@ -41,9 +41,9 @@ public final class ExecService {
     private final Supplier<UUID> ids;
     private final Supplier<String> secrets;
 
-    /// Puts the service together.
+    /// Creates the service.
     ///
-    /// @param secrets makes one nobody can guess, each time
+    /// @param secrets generates an unguessable secret on each call
     public ExecService(
             Pids pids,
             Commands commands,
@@ -61,7 +61,10 @@ public final class ExecService {
         this.secrets = secrets;
     }
 
-    /// Starts a command, or waits for a client to talk to it.
+    /// Starts an operation that runs a command. With `wait-for-websocket`, the command starts once
+    /// the client has connected.
+    ///
+    /// @throws ApiException 400 if the request is invalid, or the instance is stopped or frozen
     public Operation start(HostedInstance guest, InstanceExec wanted) {
         var first = pids.pid(guest.handle());
         if (first.isEmpty()) {
@@ -84,7 +87,7 @@ public final class ExecService {
         return operation;
     }
 
-    /// @param first the instance's first process
+    /// @param first the PID of the instance's init process at the time of the request
     private BackgroundTask talking(
             HostedInstance guest, OptionalLong first, ExecCommand command, InstanceExec wanted) {
         var session =
@@ -174,24 +177,26 @@ public final class ExecService {
         Execution start(HostedInstance guest, ExecCommand command, Stdio stdio);
     }
 
-    /// Where the output of commands is kept.
+    /// Provides the directory for recorded command output.
     @FunctionalInterface
     public interface RecordedOutput {
-        /// A folder of the instance's logs, with room for two more files: the oldest go.
+        /// Returns the instance's output directory, deleting the oldest files to make room for two
+        /// more.
         Path folder(HostedInstance guest);
     }
 
-    /// Keeps what a command writes in two files. What is longer than the limit is read and dropped,
-    /// so that no instance can fill its host's disk.
+    /// Records a command's stdout and stderr in two files. Output beyond 16 MiB per file is read
+    /// and discarded, so that an instance cannot fill the host's disk.
     private static final class OutputRecording {
         static final long LARGEST = 16L << 20;
 
-        /// How long a program that the command left behind may hold its output open.
+        /// How long to wait for output that a background process keeps open after the command
+        /// exits.
         private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(2);
 
         private OutputRecording() {}
 
-        /// Waits for the command's end.
+        /// Records the output until the command exits.
         ///
         /// @return its exit code
         static int run(Execution execution, Path output, Path errors) throws InterruptedException {
@@ -239,13 +244,13 @@ public final class ExecService {
         }
     }
 
-    /// What runs in an instance, and as whom.
+    /// A validated command to run in an instance.
     ///
     /// @param words the program and its arguments
-    /// @param environment all of it
-    /// @param user as the instance numbers them
-    /// @param group as the instance numbers them
-    /// @param directory where it begins, absolute
+    /// @param environment the complete environment, including defaults
+    /// @param user the UID inside the instance
+    /// @param group the GID inside the instance
+    /// @param directory the absolute working directory
     public record ExecCommand(
             List<String> words,
             Map<String, String> environment,

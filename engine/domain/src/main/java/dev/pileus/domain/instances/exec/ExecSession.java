@@ -16,8 +16,8 @@ import java.util.function.Supplier;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
-/// A command that a client talks to by lines. It begins when the client has taken those that carry
-/// data; a client that never comes, or goes away, leaves nothing behind.
+/// Connects a command to a client's WebSocket channels. The command starts once all data channels
+/// are connected, and is cleaned up if the client never connects or disconnects.
 public final class ExecSession {
     private static final String INPUT = "0";
     private static final String OUTPUT = "1";
@@ -27,7 +27,7 @@ public final class ExecSession {
     /// How long a client may take to connect.
     private static final Duration CONNECTING = Duration.ofSeconds(10);
 
-    /// How long it may take to hear the last of a command that has ended.
+    /// How long a client may take to read the remaining output after the command exits.
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(30);
 
     private final OperationChannels lines;
@@ -45,15 +45,15 @@ public final class ExecSession {
         this.needed = outputs.contains(INPUT) ? outputs : Set.of(INPUT, OUTPUT, ERRORS);
     }
 
-    /// What a line and a command have to do with each other.
+    /// Transfers data between one channel and the command.
     @FunctionalInterface
     private interface Exchange {
         void talk(OperationChannel line, Execution execution) throws InterruptedException;
     }
 
-    /// With a terminal: one line for both ways.
+    /// Creates a terminal session, with one bidirectional data channel.
     ///
-    /// @param secrets makes one nobody can guess, each time
+    /// @param secrets generates an unguessable secret on each call
     public static ExecSession interactive(Supplier<String> secrets) {
         return new ExecSession(
                 Map.of(INPUT, ExecStreams::terminal, CONTROL, ExecControl::obey),
@@ -61,9 +61,10 @@ public final class ExecSession {
                 secrets);
     }
 
-    /// The same, but for looking on: whoever hangs up on the control line has seen enough.
+    /// Creates a console session: a terminal session that also ends when the control channel
+    /// closes.
     ///
-    /// @param secrets makes one nobody can guess, each time
+    /// @param secrets generates an unguessable secret on each call
     public static ExecSession looking(Supplier<String> secrets) {
         return new ExecSession(
                 Map.of(INPUT, ExecStreams::terminal, CONTROL, ExecSession::obeyToTheEnd),
@@ -80,9 +81,9 @@ public final class ExecSession {
         }
     }
 
-    /// With a line for each stream.
+    /// Creates a session with separate channels for stdin, stdout and stderr.
     ///
-    /// @param secrets makes one nobody can guess, each time
+    /// @param secrets generates an unguessable secret on each call
     public static ExecSession piped(Supplier<String> secrets) {
         return new ExecSession(
                 Map.of(
@@ -98,10 +99,10 @@ public final class ExecSession {
         return lines;
     }
 
-    /// Runs the command once the client is there, to its end.
+    /// Waits for the client to connect, then runs the command until it exits.
     ///
     /// @return its exit code
-    /// @throws ApiException when the client does not come in time
+    /// @throws ApiException 400 if the client does not connect or read the output in time
     public int run(Supplier<Execution> start) throws InterruptedException {
         try {
             if (!lines.awaitTaken(needed, CONNECTING)) {
@@ -129,8 +130,7 @@ public final class ExecSession {
         }
     }
 
-    /// What a client asks of a running command beside what it types: another size of the window, a
-    /// signal.
+    /// Handles the control channel's messages, which resize the terminal or send a signal.
     private static final class ExecControl {
         private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
         private static final int LARGEST_SIGNAL = 64;
@@ -138,7 +138,7 @@ public final class ExecSession {
 
         private ExecControl() {}
 
-        /// Obeys until the line ends; what is not understood is left alone.
+        /// Handles messages until the channel closes, ignoring invalid and unknown ones.
         static void obey(OperationChannel line, Execution execution) throws InterruptedException {
             while (line.isOpen()) {
                 var message = line.receive(POLL_INTERVAL);
@@ -181,7 +181,7 @@ public final class ExecSession {
             return size > 0 && size <= LARGEST_WINDOW;
         }
 
-        /// Clients write numbers as texts, too; -1 for what is none.
+        /// Parses an integer, which clients may also send as a string; returns -1 if it is invalid.
         private static int number(JsonNode node) {
             try {
                 return node.isInt() ? node.intValue() : Integer.parseInt(node.stringValue(""));

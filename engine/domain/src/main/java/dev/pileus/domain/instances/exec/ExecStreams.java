@@ -7,23 +7,24 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/// Carries data between lines and commands: bytes are bytes, an empty text is the end.
+/// Copies data between WebSocket channels and a command. Binary messages are passed on unchanged;
+/// an empty text message marks the end of a stream.
 final class ExecStreams {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
 
-    /// How long a client may take to hang up after it has heard the end of a terminal.
+    /// How long to wait for the client to disconnect after the end of a terminal's output.
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
     private ExecStreams() {}
 
-    /// Lets the command read what comes in.
+    /// Copies incoming messages to the command's stdin.
     static void input(OperationChannel line, Execution execution) throws InterruptedException {
         try {
             read(line, execution);
         } finally {
             execution.closeInput();
         }
-        // the client decides when to hang up
+        // keep the channel open until the client closes it
         while (line.isOpen()) {
             line.receive(POLL_INTERVAL);
         }
@@ -55,7 +56,7 @@ final class ExecStreams {
         carry(line, execution, execution::carryErrors);
     }
 
-    /// Both ways at once.
+    /// Copies a terminal's input and output concurrently.
     static void terminal(OperationChannel line, Execution execution) throws InterruptedException {
         var hungUp = new CountDownLatch(1);
         line.onClose(hungUp::countDown);
@@ -66,19 +67,19 @@ final class ExecStreams {
                             try {
                                 read(line, execution);
                             } catch (InterruptedException over) {
-                                // said by whoever ended it
+                                // expected: the enclosing method interrupts this thread
                             }
                         });
         try {
             carry(line, execution, execution::carryOutput);
-            // some clients never hang up
+            // bounded, because some clients never disconnect
             hungUp.await(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } finally {
             keyboard.interrupt();
         }
     }
 
-    /// A client that is gone does not need the command any more.
+    /// Sends one output stream to the client, and ends the command if the client disconnects.
     private static void carry(OperationChannel line, Execution execution, Carrying carrying)
             throws InterruptedException {
         var pulse = Thread.ofVirtual().name("pulse").start(() -> ping(line));
@@ -93,20 +94,20 @@ final class ExecStreams {
         }
     }
 
-    /// Whoever has vanished without a word is noticed by that.
+    /// Pings periodically to detect a client that vanished without closing the connection.
     private static void ping(OperationChannel line) {
         try {
             while (line.isOpen()) {
                 line.ping();
-                // each ping in its time: there is no event to wait for
+                // fixed interval: there is no event to wait for
                 Thread.sleep(POLL_INTERVAL);
             }
         } catch (InterruptedException over) {
-            // nothing more to find out
+            // the stream has ended or the client is gone
         }
     }
 
-    /// One of the ways out of a command.
+    /// One of the command's output streams.
     @FunctionalInterface
     private interface Carrying {
         void carry(Execution.Sink sink) throws InterruptedException;

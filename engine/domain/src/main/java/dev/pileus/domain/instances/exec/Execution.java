@@ -4,35 +4,35 @@ import java.nio.ByteBuffer;
 
 /// A command that runs in an instance. Thread-safe.
 public interface Execution extends AutoCloseable {
-    /// Takes what it writes.
+    /// Receives the command's output.
     @FunctionalInterface
     interface Sink {
-        /// Uses the bytes before it returns.
+        /// Consumes the bytes before returning.
         ///
-        /// @throws InterruptedException when nobody wants them any more
+        /// @throws InterruptedException if the output is no longer wanted
         void take(ByteBuffer bytes) throws InterruptedException;
     }
 
-    /// Carries what it writes until nothing more will come; a terminal's output and complaints are
-    /// one.
+    /// Copies stdout to the sink until the end of the stream. With a terminal, this includes
+    /// stderr.
     ///
     /// @throws InterruptedException when the sink does
     void carryOutput(Sink sink) throws InterruptedException;
 
-    /// Carries what it complains of.
+    /// Copies stderr to the sink until the end of the stream.
     ///
     /// @throws InterruptedException when the sink does
     void carryErrors(Sink sink) throws InterruptedException;
 
-    /// Gives it something to read; waits while it reads nothing, until it has ended.
+    /// Writes to the command's stdin, blocking until the command accepts the bytes or exits.
     void write(ByteBuffer bytes) throws InterruptedException;
 
-    /// Lets it read the end.
+    /// Closes the command's stdin.
     void closeInput();
 
-    /// Waits for its end.
+    /// Waits for the command to exit.
     ///
-    /// @return its exit code; 128 and the number of the signal that ended it; 126 and 127 where it
+    /// @return its exit code; 128 plus the signal number if a signal ended it; 126 or 127 if it
     ///   could not be started
     int await() throws InterruptedException;
 
@@ -40,22 +40,22 @@ public interface Execution extends AutoCloseable {
 
     void resize(int columns, int rows);
 
-    /// Ends it: cuts its terminal off, or kills it.
+    /// Ends the command by closing its terminal or, if it has none, by killing it.
     void end();
 
-    /// Leaves nothing behind, whether it has ended or not.
+    /// Ends the command if it is still running, and releases its resources.
     @Override
     void close();
 
-    /// What a command's standard streams are.
+    /// Selects what a command's standard streams are connected to.
     sealed interface Stdio {
         /// A terminal.
         record Terminal(int columns, int rows) implements Stdio {}
 
-        /// Three streams to whoever started it.
+        /// Separate pipes for stdin, stdout and stderr.
         record Piped() implements Stdio {}
 
-        /// Nothing to read, and all that it writes is lost.
+        /// Empty input and discarded output.
         record Nothing() implements Stdio {}
     }
 }

@@ -1,4 +1,4 @@
-/// Commands in instances, and how clients talk to them (contract 16.1).
+/// Command execution in instances, and its WebSocket protocol (contract 16.1).
 @NullMarked
 package dev.pileus.domain.instances.exec;
 

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
-/// What shall be different about a file; what is absent stays as it is.
+/// The file attributes to change; absent ones are left unchanged.
 ///
 /// @param mode permissions, the lowest 12 bits
 public record FileChange(
@@ -22,6 +22,6 @@ public record FileChange(
                     OptionalInt.empty(),
                     Optional.empty());
 
-    /// When it was used last.
+    /// A file's access and modification times.
     public record Times(Instant accessed, Instant modified) {}
 }

@@ -2,7 +2,7 @@ package dev.pileus.domain.instances.files;
 
 import java.time.Instant;
 
-/// What is known of a file, as the instance itself sees it.
+/// A file's attributes, as seen from inside the instance.
 ///
 /// @param mode permissions, the lowest 12 bits
 /// @param size bytes
@@ -15,7 +15,7 @@ public record FileEntry(
         Instant modified,
         Instant accessed) {
 
-    /// What can be found at a path.
+    /// The type of a file.
     public enum FileKind {
         FILE("file"),
         DIRECTORY("directory"),
@@ -29,7 +29,7 @@ public record FileEntry(
             this.word = word;
         }
 
-        /// As the REST API writes it.
+        /// Returns the name used in the REST API.
         public String word() {
             return word;
         }

@@ -1,28 +1,28 @@
 package dev.pileus.domain.instances.files;
 
-/// Why something cannot be done with a file.
+/// Signals that a file operation in an instance has failed.
 public final class FileProblem extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final Kind kind;
 
-    /// Tells of a problem.
+    /// Creates the exception.
     ///
-    /// @param words for people, such as `directory not empty`
+    /// @param words the message for users, such as `directory not empty`
     public FileProblem(Kind kind, String words) {
         super(words);
         this.kind = kind;
     }
 
-    /// What clients treat differently.
+    /// The categories of failure that clients distinguish.
     public enum Kind {
-        /// There is nothing, or no directory on the way.
+        /// The path does not exist, or one of its parents is not a directory.
         ABSENT,
-        /// There is something already, or something in it.
+        /// The path already exists, or the directory is not empty.
         PRESENT,
-        /// Nobody may do that.
+        /// The operation is not permitted.
         DENIED,
-        /// It cannot be done, whoever asks.
+        /// Any other failure, unrelated to permissions.
         IMPOSSIBLE
     }
 

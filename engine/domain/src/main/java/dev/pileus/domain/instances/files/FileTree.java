@@ -3,22 +3,22 @@ package dev.pileus.domain.instances.files;
 import java.nio.channels.FileChannel;
 import java.util.List;
 
-/// The files of one instance. Paths are the instance's own, from its `/`; a relative one begins
-/// there, too. None of them ever leads out of the instance, links and all. Owners are numbers as
-/// the instance sees them. What cannot be done is a [FileProblem]. Belongs to one thread.
+/// Accesses the files of one instance. Absolute and relative paths both start at the instance's `/`
+/// and never leave the instance, even through symbolic links. UIDs and GIDs are those seen inside
+/// the instance. Failures are thrown as [FileProblem]. Not thread-safe.
 public interface FileTree extends AutoCloseable {
-    /// What is there.
+    /// Returns a file's attributes.
     ///
-    /// @param follow whether a link at the end leads on
+    /// @param follow whether to follow a final symbolic link
     FileEntry entry(String path, boolean follow);
 
-    /// Names in a directory, sorted.
+    /// Returns the sorted names in a directory.
     List<String> names(String path);
 
-    /// Where a link leads.
+    /// Returns the target of a symbolic link.
     String target(String path);
 
-    /// Opens a regular file, and nothing else; links at the end lead on.
+    /// Opens a regular file, following a final symbolic link. Rejects other file types.
     OpenFile open(String path, FileOpenMode opening);
 
     /// Makes a directory, owned by root.
@@ -27,30 +27,30 @@ public interface FileTree extends AutoCloseable {
     /// Makes a symbolic link, owned by root.
     void makeLink(String path, String target);
 
-    /// Gives a file a second name.
+    /// Creates a hard link to an existing file.
     void makeName(String path, String existing);
 
-    /// Removes what is no directory.
+    /// Removes a file of any type except a directory.
     void removeFile(String path);
 
     /// Removes an empty directory.
     void removeDirectory(String path);
 
-    /// Moves it.
+    /// Renames a file or directory.
     ///
-    /// @param replace whether what is at the new place may vanish
+    /// @param replace whether an existing target may be overwritten
     void rename(String from, String to, boolean replace);
 
-    /// Changes it.
+    /// Changes a file's attributes.
     ///
-    /// @param follow whether a link at the end leads on
+    /// @param follow whether to follow a final symbolic link
     void change(String path, boolean follow, FileChange change);
 
     @Override
     void close();
 
-    /// A regular file whose content is read or written. What is told and changed is this file,
-    /// whatever has its name by now.
+    /// An open regular file. Its methods keep referring to this file even if it is renamed or
+    /// replaced.
     interface OpenFile extends AutoCloseable {
         FileChannel content();
 
@@ -58,7 +58,7 @@ public interface FileTree extends AutoCloseable {
 
         void change(FileChange change);
 
-        /// Lets the content outlive this: it is the caller's to close from now on.
+        /// Transfers ownership of the channel to the caller, which must close it.
         FileChannel release();
 
         @Override
@@ -67,11 +67,11 @@ public interface FileTree extends AutoCloseable {
 
     /// How a file is opened.
     ///
-    /// @param make a missing one is made
-    /// @param makeOnly one that is there already is refused
-    /// @param empty what is in it is thrown away
-    /// @param append whatever is written goes to the end
-    /// @param mode of a file that is made
+    /// @param make whether to create a missing file
+    /// @param makeOnly whether to fail if the file exists
+    /// @param empty whether to truncate the file
+    /// @param append whether all writes go to the end
+    /// @param mode the permissions of a newly created file
     record FileOpenMode(
             boolean read,
             boolean write,
@@ -80,7 +80,7 @@ public interface FileTree extends AutoCloseable {
             boolean empty,
             boolean append,
             int mode) {
-        /// Permissions of a file that nobody said anything about.
+        /// The default permissions of a new file.
         public static final int USUAL = 0644;
 
         public static final FileOpenMode READ =
@@ -90,7 +90,7 @@ public interface FileTree extends AutoCloseable {
         public static final FileOpenMode OVERWRITE =
                 new FileOpenMode(false, true, true, false, true, false, USUAL);
 
-        /// Adds to a file that is there.
+        /// Appends to an existing file.
         public static final FileOpenMode APPEND =
                 new FileOpenMode(false, true, false, false, false, true, USUAL);
     }

@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 
-/// The files of the instances of this member. Thread-safe.
+/// Provides access to the files of the instances on this member. Thread-safe.
 public final class FilesService {
     private final Pids pids;
     private final FileTrees trees;
@@ -41,13 +41,13 @@ public final class FilesService {
         this.events = events;
     }
 
-    /// Opens all files of an instance.
+    /// Opens an instance's file tree, which the caller must close.
     public FileTree open(HostedInstance guest) {
         return trees.open(guest.rootfs(), () -> pids.pid(guest.handle()));
     }
 
-    /// Makes sure that what a client has just changed lies where the instance lives: it may be on
-    /// its way to another place, and its files copied already. Waits for that.
+    /// Verifies that a client's file change was made at the instance's current location. Waits for
+    /// the instance's lock, since a move in progress may have copied the files before the change.
     ///
     /// @throws ApiException 409 if the change may be lost
     public void confirm(HostedInstance guest) {
@@ -59,7 +59,8 @@ public final class FilesService {
         }
     }
 
-    /// Asks for little as long as nothing has changed: there may be thousands of files.
+    /// Throws 409 if the instance has moved. Loads it only if its row has changed, because this may
+    /// run for thousands of files.
     private void demandHere(HostedInstance guest) {
         var isUnchanged =
                 database.read(reader ->
@@ -83,13 +84,13 @@ public final class FilesService {
                 409, "The instance has moved, perhaps without this change: make it again");
     }
 
-    /// Tells that a client has done something with a file.
+    /// Publishes the lifecycle event for a file action.
     public void publish(Done done, HostedInstance guest, String path) {
         events.publish(
                 LifecycleEvent.of(done.action, guest.url()).in(guest.project()).with("path", path));
     }
 
-    /// What can be done with a file.
+    /// The file actions that have a lifecycle event.
     public enum Done {
         RETRIEVED("instance-file-retrieved"),
         PUSHED("instance-file-pushed"),
@@ -104,10 +105,10 @@ public final class FilesService {
 
     /// Opens the files of instances on this member's host.
     public interface FileTrees {
-        /// What the instance sees as `/`: with everything that is mounted there while it is up.
+        /// Opens the instance's `/`, including its mounts while it is running.
         ///
-        /// @param rootfs its files on the host
-        /// @param pid of its first process at the moment; absent while it is down
+        /// @param rootfs the host path of its root file system
+        /// @param pid supplies the current PID of its init process; empty while it is stopped
         FileTree open(Path rootfs, Supplier<OptionalLong> pid);
     }
 }

@@ -1,4 +1,4 @@
-/// The files of instances, up or not (contract 16.2).
+/// File access for running and stopped instances (contract 16.2).
 @NullMarked
 package dev.pileus.domain.instances.files;
 

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// What the instances of this member have left in writing. Thread-safe.
+/// Provides the log files and recorded exec output of the instances on this member. Thread-safe.
 public final class LogsService {
     private static final String CONSOLE = "console.log";
 
-    /// Written as long as there is an instance.
+    /// The logs that cannot be deleted, because they are written as long as the instance exists.
     private static final Set<String> KEPT = Set.of("lxc.log");
 
     private static final Pattern LOG = Pattern.compile("(lxc|console)\\.log(\\.old)?");
@@ -28,7 +28,7 @@ public final class LogsService {
         this.events = events;
     }
 
-    /// The logs' URLs.
+    /// Returns the URLs of the instance's log files.
     public List<String> logs(HostedInstance guest) {
         return folders.names(folders.logs(guest)).stream()
                 .filter(file -> LOG.matcher(file).matches())
@@ -36,7 +36,7 @@ public final class LogsService {
                 .toList();
     }
 
-    /// The URLs of what commands have written.
+    /// Returns the URLs of the recorded exec output files.
     public List<String> output(HostedInstance guest) {
         return folders.names(folders.output(guest)).stream()
                 .filter(file -> OUTPUT.matcher(file).matches())
@@ -51,11 +51,16 @@ public final class LogsService {
                 .toList();
     }
 
-    /// One of the logs.
+    /// Returns the path of a log file.
+    ///
+    /// @throws ApiException 400 if the name is invalid, 404 if the file does not exist
     public Path log(HostedInstance guest, String file) {
         return there(folders.logs(guest), checkLog(file));
     }
 
+    /// Deletes a log file.
+    ///
+    /// @throws ApiException 400 if the name is invalid or `lxc.log`, 404 if the file does not exist
     public void removeLog(HostedInstance guest, String file) {
         if (KEPT.contains(checkLog(file))) {
             throw new ApiException(
@@ -65,22 +70,30 @@ public final class LogsService {
         publish("instance-log-deleted", guest);
     }
 
-    /// What one command has written.
+    /// Returns the path of a recorded exec output file.
+    ///
+    /// @throws ApiException 400 if the name is invalid, 404 if the file does not exist
     public Path outputFile(HostedInstance guest, String file) {
         return there(folders.output(guest), checkOutput(file));
     }
 
+    /// Deletes a recorded exec output file.
+    ///
+    /// @throws ApiException 400 if the name is invalid, 404 if the file does not exist
     public void removeOutput(HostedInstance guest, String file) {
         folders.remove(there(folders.output(guest), checkOutput(file)));
         publish("instance-log-deleted", guest);
     }
 
-    /// What its console has said; a file that need not be there.
+    /// Returns the path of the console log, which may not exist, and publishes the retrieval event.
     public Path console(HostedInstance guest) {
         publish("instance-console-retrieved", guest);
         return folders.logs(guest).resolve(CONSOLE);
     }
 
+    /// Truncates the console log.
+    ///
+    /// @throws ApiException 404 if it does not exist
     public void emptyConsole(HostedInstance guest) {
         folders.empty(there(folders.logs(guest), CONSOLE));
         publish("instance-console-reset", guest);
@@ -98,7 +111,7 @@ public final class LogsService {
         return check(OUTPUT, file, "Exec record-output file name \"%s\" not valid");
     }
 
-    /// Nothing else becomes a path.
+    /// Rejects a file name that does not match the pattern, before it is used in a path.
     private static String check(Pattern shape, String file, String complaint) {
         if (!shape.matcher(file).matches()) {
             throw new ApiException(400, complaint.formatted(file.replaceAll("\\p{C}", "?")));
@@ -113,21 +126,21 @@ public final class LogsService {
         return folder.resolve(file);
     }
 
-    /// The folders in which instances of this member leave what they write down.
+    /// Accesses the log directories of the instances on this member.
     public interface LogFolders {
-        /// Names of the files in it, sorted; none when nothing was ever written.
+        /// Returns the sorted file names in a directory; empty if nothing was ever written.
         List<String> names(Path folder);
 
-        /// Removes one.
+        /// Deletes a file.
         void remove(Path file);
 
-        /// Empties one, which somebody may still be writing.
+        /// Truncates a file that may still be open for writing.
         void empty(Path file);
 
-        /// Its logs.
+        /// Returns the instance's log directory.
         Path logs(HostedInstance guest);
 
-        /// The output of commands.
+        /// Returns the instance's directory for recorded exec output.
         Path output(HostedInstance guest);
     }
 }

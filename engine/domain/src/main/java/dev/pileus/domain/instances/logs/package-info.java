@@ -1,4 +1,4 @@
-/// What instances leave in writing: their logs, the console's record, the output of commands.
+/// Instance log files, the console log and recorded exec output.
 @NullMarked
 package dev.pileus.domain.instances.logs;
 
