@@ -7,7 +7,7 @@ import dev.pileus.database.Reader;
 import java.util.List;
 import java.util.Optional;
 
-/// The aliases' SQL. A project is named by its name: only an owner of images has aliases.
+/// Reads and writes image aliases. Project arguments must name the project that owns the images.
 final class AliasesRepository {
     private static final String ALIASES =
             """
@@ -23,7 +23,7 @@ final class AliasesRepository {
     /// An alias as it is in the database.
     record Stored(long id, ImageAlias alias, long revision) {}
 
-    /// By name.
+    /// Returns a project's aliases, sorted by name.
     static List<Stored> all(Reader reader, String project) {
         return reader.select(ALIASES, project)
                 .list(row ->
@@ -43,7 +43,7 @@ final class AliasesRepository {
                 .findFirst();
     }
 
-    /// The image may be inserted by the same batch.
+    /// Inserts an alias. Finds its image by fingerprint, so the same batch may insert the image.
     static Batch insert(String project, String fingerprint, String name, String description) {
         return Batch.builder()
                 .one(

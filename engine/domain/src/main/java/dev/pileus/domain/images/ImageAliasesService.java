@@ -12,8 +12,8 @@ import dev.pileus.domain.events.LifecycleEvent;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/// Names for images (contract 17). Each call names the project somebody works in; which project
-/// owns its images is found here. Refusals are [ApiException]s. Safe for use by many threads.
+/// Manages image aliases (contract 17). Methods take the request's project and resolve the project
+/// that owns its images. Errors are thrown as [ApiException]. Thread-safe.
 public final class ImageAliasesService {
     private static final int LONGEST = 200;
 
@@ -25,7 +25,7 @@ public final class ImageAliasesService {
         this.events = events;
     }
 
-    /// By name.
+    /// Returns the aliases visible in a project, sorted by name.
     public List<ImageAlias> list(String project) {
         return database.read(reader ->
                 AliasesRepository.all(reader, ImageSelection.owner(reader, project)).stream()
@@ -33,11 +33,18 @@ public final class ImageAliasesService {
                         .toList());
     }
 
+    /// Returns the named alias.
+    ///
+    /// @throws ApiException 404 if it does not exist
     public ImageAlias get(String project, String name) {
         return database.read(
                 reader -> known(reader, ImageSelection.owner(reader, project), name).alias());
     }
 
+    /// Creates an alias.
+    ///
+    /// @throws ApiException 400 if the name is invalid, 409 if it is taken, 404 if the target image
+    ///   does not exist
     public void create(String project, ImageAlias wanted) {
         checkName(wanted.name());
         var owner =
@@ -58,7 +65,8 @@ public final class ImageAliasesService {
 
     /// Changes target and description.
     ///
-    /// @param edit may throw to refuse, and is repeated when somebody else was faster
+    /// @param edit may throw to reject the update; runs again after a conflicting write
+    /// @throws ApiException 404 if the alias or the target image does not exist
     public void update(String project, String name, UnaryOperator<ImageAliasUpdate> edit) {
         var owner =
                 database.decide(reader -> {
@@ -72,6 +80,10 @@ public final class ImageAliasesService {
         events.publish(event("image-alias-updated", owner, name));
     }
 
+    /// Renames an alias.
+    ///
+    /// @throws ApiException 400 if the new name is invalid, 409 if it is taken, 404 if the alias
+    ///   does not exist
     public void rename(String project, String name, String newName) {
         checkName(newName);
         var owner =
@@ -84,6 +96,9 @@ public final class ImageAliasesService {
         events.publish(event("image-alias-renamed", owner, newName).with("old_name", name));
     }
 
+    /// Deletes an alias.
+    ///
+    /// @throws ApiException 404 if it does not exist
     public void delete(String project, String name) {
         var owner =
                 database.decide(reader -> {

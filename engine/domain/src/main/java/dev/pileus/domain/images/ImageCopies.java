@@ -32,8 +32,8 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Which members hold the files of which image: as many as `cluster.images_minimal_replica` says,
-/// all of them when it says -1, and whoever has needed it. Safe for use by many threads.
+/// Replicates image files to `cluster.images_minimal_replica` members (all if it is -1), and to any
+/// member that needs them. Thread-safe.
 public final class ImageCopies {
     private static final Logger LOG = LoggerFactory.getLogger(ImageCopies.class);
     private static final int EVERYWHERE = -1;
@@ -46,9 +46,9 @@ public final class ImageCopies {
     private final ImageLocks locks = new ImageLocks();
     private final AtomicBoolean repairing = new AtomicBoolean();
 
-    /// Keeps the copies of one cluster.
+    /// Creates the service for this member.
     ///
-    /// @param settings the cluster's
+    /// @param settings the cluster's configuration
     public ImageCopies(
             Database database,
             ThisMember here,
@@ -62,8 +62,8 @@ public final class ImageCopies {
         this.settings = settings;
     }
 
-    /// Puts what has come in among this member's files; the work notes it in the database. If it
-    /// fails, the files go again, unless somebody else has use for them.
+    /// Moves an upload into this member's image store and runs the callback that records it in the
+    /// database. If that fails, deletes the files unless another image uses them.
     void keep(ImageUpload upload, String fingerprint, Runnable noting) {
         locks.with(
                 fingerprint,
@@ -82,8 +82,8 @@ public final class ImageCopies {
                 });
     }
 
-    /// A fingerprint does not say where the first of two files ends: the same bytes, cut elsewhere,
-    /// are another image.
+    /// Rejects an upload that is split differently from the stored image. The fingerprint covers
+    /// only the concatenated files, so the same bytes split elsewhere are a different image.
     private void demandAlike(ImageUpload upload, String fingerprint) {
         var there = files.files(fingerprint);
         if (there.size() != (upload.split() ? 2 : 1)
@@ -93,10 +93,9 @@ public final class ImageCopies {
         }
     }
 
-    /// Sees to it that this member has the files of an image that the database knows; takes them
-    /// from another member where it has not.
+    /// Ensures that this member has an image's files, fetching them from another member if needed.
     ///
-    /// @throws ApiException 404 when no member that can be reached has it
+    /// @throws ApiException 404 if the image does not exist or no reachable member has it
     public void demandHere(String fingerprint) {
         locks.with(
                 fingerprint,
@@ -162,7 +161,7 @@ public final class ImageCopies {
         return peers.fetch(from, new Read(fingerprint, part), body -> Files.copy(body, into));
     }
 
-    /// Answers other members.
+    /// Registers the handlers for other members' requests to fetch, delete and read image files.
     public void answer(MessageHandlers handlers) {
         handlers.on(
                         Fetch.class,
@@ -190,7 +189,7 @@ public final class ImageCopies {
         return output -> Files.copy(file.path(), output);
     }
 
-    /// Asks a member to get the files of an image for itself.
+    /// Asks a member to fetch its own copy of an image.
     record Fetch(String fingerprint) implements Message<Done> {
         @Override
         public Class<Done> answer() {
@@ -203,7 +202,7 @@ public final class ImageCopies {
         }
     }
 
-    /// Asks a member to delete the files of an image that is there no more.
+    /// Asks a member to delete the files of a deleted image.
     record Forget(String fingerprint) implements Message<Done> {
         @Override
         public Class<Done> answer() {
@@ -224,10 +223,10 @@ public final class ImageCopies {
         }
     }
 
-    /// Gives a new image to as many members as shall have it. Whom it does not reach gets it later,
-    /// from [#repair].
+    /// Copies a new image to the required number of members. [#repair] later makes up for failed
+    /// copies.
     ///
-    /// @param progress takes a text for people from time to time
+    /// @param progress receives status messages for users
     void spread(String fingerprint, Consumer<String> progress) {
         copy(
                 fingerprint,
@@ -235,8 +234,8 @@ public final class ImageCopies {
                 progress);
     }
 
-    /// Gives every image that too few members have to more of them: after joins and removals, and
-    /// when somebody was away. The leader's work; returns at once.
+    /// Copies every under-replicated image to more members, as needed after joins, removals and
+    /// outages. Called on the leader; works in the background and returns at once.
     public void repair() {
         if (repairing.compareAndSet(false, true)) {
             Thread.ofVirtual()
@@ -254,7 +253,7 @@ public final class ImageCopies {
         }
     }
 
-    /// Gives away what only one member has that is about to leave.
+    /// Copies the images that only the leaving member has to another member.
     public void rescue(Member leaving) {
         var heirs = peers.online().stream().filter(member -> member.id() != leaving.id()).toList();
         database.readLatest(ImageCopies::holders)
@@ -299,9 +298,9 @@ public final class ImageCopies {
         }
     }
 
-    /// The members that shall get a copy, those with the fewest images first.
+    /// Returns the members that need a copy, by fingerprint. Prefers those with the fewest images.
     ///
-    /// @param only empty: of all images
+    /// @param only the fingerprints to consider; empty for all
     private Map<String, List<Member>> missing(Set<String> only) {
         var present = present();
         var wanted = settings.number("cluster.images_minimal_replica");
@@ -336,8 +335,8 @@ public final class ImageCopies {
         return present;
     }
 
-    /// The files of an image that is there no more; also those on other members. Who is away
-    /// forgets at its next start.
+    /// Deletes a deleted image's files on all online members. Offline members do so at their next
+    /// start.
     void forgetEverywhere(StoredImage image) {
         forget(image.fingerprint());
         var holders =
@@ -351,7 +350,7 @@ public final class ImageCopies {
                         LOG.warn("Image {} may stay on {}", image.fingerprint(), member.name()));
     }
 
-    /// Deletes this member's files of an image, unless there is still such an image.
+    /// Deletes this member's files of an image, unless the database still lists it as a holder.
     public void forget(String fingerprint) {
         locks.with(fingerprint, () -> deleteUnlessUsed(fingerprint));
     }
@@ -363,18 +362,18 @@ public final class ImageCopies {
         }
     }
 
-    /// Deletes the files of images that were deleted while this member was away; to be called once,
-    /// at the start.
+    /// Deletes the files of images that were deleted while this member was offline. Call once, at
+    /// startup.
     public void tidy() {
         files.fingerprints().forEach(this::forget);
     }
 
-    /// Deletes everything: this member leaves the cluster.
+    /// Deletes all local image files, because this member is leaving the cluster.
     void leave() {
         files.fingerprints().forEach(files::delete);
     }
 
-    /// Fingerprint to the rows of the members that hold it.
+    /// Returns the IDs of the members that hold each image, by fingerprint.
     static Map<String, Set<Long>> holders(Reader reader) {
         var holders = new HashMap<String, Set<Long>>();
         ImagesRepository.all(reader)

@@ -7,92 +7,92 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/// Where this member's host keeps the files of images. Refusals are [dev.pileus.api.ApiException]s.
+/// Stores image files on this member's host. Errors are thrown as [dev.pileus.api.ApiException].
 public interface ImageFiles {
-    /// A place for what comes in.
+    /// Creates an empty staging directory for an upload.
     ImageUpload expect();
 
-    /// Gives the place up, with whatever is still in it.
+    /// Deletes an upload's staging directory and any files left in it.
     void giveUp(ImageUpload upload);
 
-    /// Reads all of it: refuses what is damaged, what is no image, and what would reach out of the
-    /// folder into which it is unpacked.
+    /// Reads and validates the whole upload. Rejects it if it is corrupt, is not an image, or has
+    /// entries that would escape the directory that it is unpacked into.
     ///
-    /// @param progress takes a text for people from time to time
+    /// @param progress receives status messages for users
     InspectedImage inspect(ImageUpload upload, Consumer<String> progress);
 
-    /// SHA-256 of its files, one after the other.
+    /// Returns the SHA-256 of the upload's concatenated files.
     String fingerprint(ImageUpload upload);
 
-    /// Makes it an image of this host; from now on the place is empty.
+    /// Moves the upload's files from the staging directory into the image store.
     void keep(ImageUpload upload, String fingerprint);
 
     boolean has(String fingerprint);
 
-    /// One, or of a split image two: the metadata first.
+    /// Returns the image's single file or, for a split image, its metadata and root file system
+    /// files in that order.
     List<ImageFile> files(String fingerprint);
 
     /// Unpacks an image into an empty folder: `metadata.yaml`, `templates` if there are any, and
     /// `rootfs` with owners, modes, device nodes and extended attributes as they are in the image.
     void unpack(String fingerprint, Path folder);
 
-    /// Makes an image of a folder, the other way round.
+    /// Packs a directory into an image; the inverse of [#unpack].
     ///
-    /// @param folder with `rootfs`, perhaps with `templates`
-    /// @param algorithm as `images.compression_algorithm` names it
-    /// @param upload empty
+    /// @param folder contains `rootfs` and optionally `templates`
+    /// @param algorithm a value of `images.compression_algorithm`
+    /// @param upload an empty upload that receives the image
     void pack(Path folder, ImageManifest manifest, String algorithm, ImageUpload upload);
 
-    /// Whether or not it is there.
+    /// Deletes an image's files, if they exist.
     void delete(String fingerprint);
 
-    /// Those whose files are here, whole or in part.
+    /// Returns the fingerprints of the images that are stored here, completely or in part.
     Set<String> fingerprints();
 
-    /// One of the files of an image, as somebody gets it who takes the image away.
+    /// One of an image's files, as it is exported to clients.
     ///
     /// @param part `metadata` or `rootfs`
-    /// @param name with a suffix that tells how it is compressed
+    /// @param name the file name, whose suffix indicates the compression
     /// @param size in bytes
     record ImageFile(String part, String name, Path path, long size) {
-        /// All of an image, or of a split one what it says of itself.
+        /// The part that holds a unified image, or the metadata of a split one.
         public static final String METADATA = "metadata";
 
         public static final String ROOTFS = "rootfs";
     }
 
-    /// What an image is, after it has been read from beginning to end.
+    /// The result of reading and validating an upload.
     ///
     /// @param fingerprint SHA-256 in hexadecimal
     /// @param size of its files in bytes
     /// @param suffix such as `.tar.gz`, of the file that names the image
     record InspectedImage(String fingerprint, long size, String suffix, ImageManifest manifest) {}
 
-    /// Files that have come in and are no image yet. They lie in a folder of their own, and vanish
-    /// with it when they are refused.
+    /// Received files that are not yet an image. They have their own staging directory, which is
+    /// deleted if they are rejected.
     ///
-    /// @param folder nobody else uses it
+    /// @param folder the staging directory, used by this upload only
     /// @param split whether the root file system is in a file of its own, apart from the metadata
     record ImageUpload(Path folder, boolean split) {
-        /// The metadata, or all of it.
+        /// Returns the path of the metadata file, or of the whole unified image.
         public Path metadata() {
             return folder.resolve("metadata");
         }
 
-        /// Only of a split image.
+        /// Returns the path of the root file system, which only a split image has.
         public Path rootfs() {
             return folder.resolve("rootfs");
         }
 
-        /// The same files, now that it is known how many there are.
+        /// Returns this upload marked as split or unified, once the number of files is known.
         public ImageUpload with(boolean isSplit) {
             return new ImageUpload(folder, isSplit);
         }
     }
 
-    /// One at a time for each image: whoever puts its files in place, or takes them away, looks
-    /// into the database and touches the files as one. Images may share a lock, so nobody holds
-    /// two.
+    /// Striped locks that make the database check and the file change for an image atomic. Images
+    /// may share a lock, so a thread must never hold two.
     static final class ImageLocks {
         private static final int COUNT = 64;
 

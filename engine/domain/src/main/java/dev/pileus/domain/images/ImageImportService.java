@@ -25,8 +25,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// How images come in: from a client, from another server, from an instance. The files arrive in a
-/// [ImageUpload]; what is refused leaves nothing behind. Safe for use by many threads.
+/// Imports images from a client, a remote server or an instance. The files are staged in an
+/// [ImageUpload], which is deleted if the image is rejected. Thread-safe.
 public final class ImageImportService {
     private final Database database;
     private final ThisMember here;
@@ -53,41 +53,42 @@ public final class ImageImportService {
         this.time = time;
     }
 
-    /// Fills a parcel; what it throws is the operation's failure.
+    /// Supplies the files of an image. An exception fails the operation.
     @FunctionalInterface
     public interface Source {
-        /// Fetches what is to become an image.
+        /// Writes the image's files into the upload.
         ///
-        /// @param upload empty
-        /// @return the parcel, filled, and what the source knows about it
+        /// @param upload an empty upload
+        /// @return the filled upload and the settings for the new image
         Delivery fetch(ImageUpload upload, Progress progress) throws InterruptedException;
     }
 
-    /// What a source has brought.
+    /// The files and settings that a source has delivered.
     ///
-    /// @param cached whether the image goes again when nobody uses it
-    /// @param origin whom to ask for newer ones, if they are wanted
+    /// @param cached whether the image is deleted after a period without use
+    /// @param origin the remote source to check for updates, if any
     public record Delivery(
             ImageUpload upload,
             ImageRequest wish,
             boolean cached,
             Optional<NewImage.Source> origin) {
-        /// What is there once and for all.
+        /// Creates a delivery without an update source.
         Delivery(ImageUpload upload, ImageRequest wish, boolean cached) {
             this(upload, wish, cached, Optional.empty());
         }
     }
 
-    /// A place for what a client sends; to be passed on to [#begin], or given up.
+    /// Creates an empty upload for a client's files. Pass it to [#begin] or [#giveUp].
     public ImageUpload expect() {
         return files.expect();
     }
 
+    /// Deletes an upload that will not be imported.
     public void giveUp(ImageUpload upload) {
         files.giveUp(upload);
     }
 
-    /// Makes an image of what a client has sent.
+    /// Starts an operation that imports a client's upload. The upload is cleaned up in every case.
     public Operation begin(String project, ImageUpload upload, ImageRequest wish) {
         try {
             return begin(
@@ -101,14 +102,15 @@ public final class ImageImportService {
         }
     }
 
-    /// Fetches an image.
+    /// Starts an operation that imports an image from a source.
     ///
     /// @param description of the operation
     public Operation begin(String project, String description, Source source) {
         return begin(project, files.expect(), description, source);
     }
 
-    /// Fetches an image from another server. That can be cancelled until all of it has arrived.
+    /// Starts an operation that imports a remote image. It can be cancelled until the download
+    /// ends.
     Operation beginDownload(String project, Source source) {
         Source cancellable =
                 (upload, progress) -> {
@@ -134,7 +136,7 @@ public final class ImageImportService {
                 .in(owner);
     }
 
-    /// Fetches an image, as part of other work.
+    /// Imports an image synchronously, as part of another operation.
     void bring(String project, Source source, Progress progress) throws InterruptedException {
         bring(project, files.expect(), source, progress);
     }
@@ -238,7 +240,8 @@ public final class ImageImportService {
         return batch.build();
     }
 
-    /// What was only fetched for instances gives way to the same image that somebody wants to keep.
+    /// Returns whether the image is only cached and has no aliases, so that an explicit import of
+    /// the same image may replace it.
     private static boolean isSpare(Image image) {
         return image.cached() && image.aliases().isEmpty();
     }

@@ -3,10 +3,10 @@ package dev.pileus.domain.images;
 import java.time.Instant;
 import java.util.Map;
 
-/// What `metadata.yaml` in an image says.
+/// The contents of an image's `metadata.yaml`.
 ///
 /// @param architecture as the API names it
-/// @param expiresAt [dev.pileus.api.Image#NEVER] when it does not say
+/// @param expiresAt [dev.pileus.api.Image#NEVER] if not specified
 public record ImageManifest(
         String architecture, Instant createdAt, Instant expiresAt, Map<String, String> properties) {
     public ImageManifest {

@@ -7,7 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// A member's copies of the images. A newcomer gets its own from [ImageCopies#repair].
+/// Handles a member's image copies when it leaves. A joining member gets its copies from
+/// [ImageCopies#repair].
 public final class ImageMemberHooks implements MemberHooks {
     private final ImageCopies copies;
 

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What instances are made from.
+/// Provides local and remote images for instance creation.
 public final class ImageProvider implements ImageSource {
     private final ImagesService images;
     private final RemoteImages remote;
@@ -52,7 +52,7 @@ public final class ImageProvider implements ImageSource {
                     400, "Must specify one of alias, fingerprint or properties for an image");
         }
         return seen.stream()
-                // whoever makes an instance can have one fetched, with any properties
+                // any client that creates instances can cache an image with arbitrary properties
                 .filter(image -> !image.image().cached())
                 .filter(image ->
                         image.image().properties().entrySet().containsAll(properties.entrySet()))

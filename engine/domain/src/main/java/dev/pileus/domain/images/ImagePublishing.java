@@ -15,8 +15,7 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Makes images of stopped instances and of snapshots, on the member where they live. Safe for use
-/// by many threads.
+/// Creates images from stopped instances and from snapshots, on the instance's member. Thread-safe.
 public final class ImagePublishing {
     private static final String OF_IMAGE = "image.";
 
@@ -30,9 +29,9 @@ public final class ImagePublishing {
     private final ConfigValues settings;
     private final InstantSource time;
 
-    /// Publishes instances.
+    /// Creates the service.
     ///
-    /// @param settings the cluster's
+    /// @param settings the cluster's configuration
     public ImagePublishing(
             InstancesService instances,
             Containers containers,
@@ -54,9 +53,9 @@ public final class ImagePublishing {
         this.time = time;
     }
 
-    /// The instance that is to become an image, or whose snapshot is.
+    /// Returns the instance that the request names, directly or through one of its snapshots.
     ///
-    /// @throws ApiException 404
+    /// @throws ApiException 404 if it does not exist
     public StoredInstance source(String project, NewImage wanted) {
         return instances.find(project, wanted.source().name().split("/", 2)[0]);
     }
@@ -65,7 +64,10 @@ public final class ImagePublishing {
         return instances.isHere(instance);
     }
 
-    /// Begins to make an image of an instance of this member.
+    /// Starts an operation that publishes a local instance or one of its snapshots as an image.
+    ///
+    /// @throws ApiException 400 if the source is a running instance, 404 if it is a missing
+    ///   snapshot
     public Operation publish(StoredInstance instance, NewImage wanted) {
         var source = wanted.source().name();
         folder(instance, source);
@@ -96,7 +98,8 @@ public final class ImagePublishing {
                 });
     }
 
-    /// A snapshot stays as it is; an instance must not change while it is packed.
+    /// Returns the directory to pack. An instance must be stopped so that its files do not change;
+    /// a snapshot never changes.
     private Path folder(StoredInstance instance, String name) {
         var slash = name.indexOf('/');
         if (slash < 0) {
@@ -107,7 +110,7 @@ public final class ImagePublishing {
         }
         var snapshot = name.substring(slash + 1);
         var place = volumes.of(instance).snapshot(snapshot);
-        // a name that leads elsewhere is the name of no snapshot
+        // prevents path traversal: such names are never valid snapshot names
         if (snapshot.isEmpty()
                 || snapshot.startsWith(".")
                 || snapshot.contains("/")
@@ -117,7 +120,7 @@ public final class ImagePublishing {
         return place;
     }
 
-    /// What the instance has from its own image, then what is asked for.
+    /// Returns the properties from the instance's `image.*` keys, overridden by the requested ones.
     private static Map<String, String> properties(StoredInstance instance, NewImage wanted) {
         var properties = new TreeMap<String, String>();
         instance.own()

@@ -7,13 +7,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-/// What somebody who brings an image wants it to be.
+/// The settings that a client requests for an imported image.
 ///
-/// @param fingerprint it must have, empty: whatever it has
-/// @param filename empty: made up from the fingerprint
-/// @param properties over those of the image's own metadata
-/// @param expiresAt [Image#NEVER]: as the metadata says
-/// @param profiles of instances made from it
+/// @param fingerprint the expected fingerprint; empty to accept any
+/// @param filename empty to derive it from the fingerprint
+/// @param properties override those in the image's metadata
+/// @param expiresAt [Image#NEVER] to use the date in the image's metadata
+/// @param profiles the default profiles of instances created from the image
 public record ImageRequest(
         String fingerprint,
         String filename,
@@ -30,13 +30,13 @@ public record ImageRequest(
         profiles = List.copyOf(profiles);
     }
 
-    /// Nothing in particular.
+    /// Returns the default settings: a private image without aliases, with the default profile.
     public static ImageRequest plain() {
         return new ImageRequest(
                 "", "", false, false, Map.of(), List.of(), Image.NEVER, List.of("default"));
     }
 
-    /// What a document says of the image that it wants.
+    /// Returns the settings given in a request body.
     static ImageRequest of(NewImage wanted) {
         return new ImageRequest(
                 "",
@@ -49,6 +49,7 @@ public record ImageRequest(
                 wanted.profiles().isEmpty() ? plain().profiles() : wanted.profiles());
     }
 
+    /// Returns a copy that requires the image to have this fingerprint.
     public ImageRequest expecting(String newFingerprint) {
         return new ImageRequest(
                 newFingerprint,

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Lets strangers fetch an image that is not public: whoever knows the secret may look at it, and
-/// take it away once. Safe for use by many threads.
+/// Issues secrets that let untrusted clients access a private image. A secret allows reading the
+/// image's information and downloading it once. Thread-safe.
 public final class ImageSecrets {
     private static final int BYTES = 32;
     private static final String SECRET = "secret";
@@ -31,7 +31,7 @@ public final class ImageSecrets {
         this.random = random;
     }
 
-    /// A new secret, in the metadata of the operation.
+    /// Issues a secret and returns the token operation that has it in its metadata.
     public Operation issue(Image image) {
         var bytes = new byte[BYTES];
         random.nextBytes(bytes);
@@ -45,15 +45,15 @@ public final class ImageSecrets {
         return token.running();
     }
 
-    /// Whether the secret opens the image.
+    /// Returns whether the secret is valid for the image, without consuming it.
     public boolean opens(Image image, String secret) {
         return !secret.isEmpty()
                 && database.readLatest(reader -> find(reader, image, secret)).isPresent();
     }
 
-    /// Uses the secret up.
+    /// Consumes the secret.
     ///
-    /// @return whether it opened the image, and nobody else was faster
+    /// @return whether it was valid for the image and no concurrent request consumed it first
     public boolean use(Image image, String secret) {
         if (secret.isEmpty()) {
             return false;
@@ -76,7 +76,7 @@ public final class ImageSecrets {
                 .findFirst();
     }
 
-    /// Takes the same time whatever is wrong.
+    /// Compares in constant time, to prevent timing attacks.
     private static boolean same(String one, String other) {
         return MessageDigest.isEqual(
                 one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));

@@ -7,13 +7,13 @@ import dev.pileus.domain.projects.Projects;
 import java.util.List;
 import java.util.Optional;
 
-/// Finds the images that are meant, inside of reads and decisions.
+/// Looks up images by project and fingerprint within the caller's transaction.
 final class ImageSelection {
     private ImageSelection() {}
 
-    /// Those that are seen in a project.
+    /// Returns the images visible in a project.
     ///
-    /// @param project in which somebody works; perhaps it uses the default project's images
+    /// @param project the request's project, which may use the default project's images
     static List<StoredImage> in(Reader reader, String project) {
         var owner = owner(reader, project);
         return ImagesRepository.all(reader).stream()
@@ -21,12 +21,12 @@ final class ImageSelection {
                 .toList();
     }
 
-    /// The project that owns the images seen in a project.
+    /// Returns the name of the project that owns the images visible in a project.
     static String owner(Reader reader, String project) {
         return Projects.owner(reader, project, Feature.IMAGES).name();
     }
 
-    /// The only one whose fingerprint begins so; absent when there is none.
+    /// Returns the only image whose fingerprint has the prefix, or empty if there is none.
     ///
     /// @throws ApiException 400 when there are several
     static Optional<StoredImage> find(List<StoredImage> images, String prefix) {

@@ -22,9 +22,9 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Replaces images with `auto_update` when the servers that they came from have newer ones, or when
-/// somebody asks for it. What is only fetched for instances needs none of this: each creation asks
-/// for the newest.
+/// Replaces images with newer versions from their source servers, periodically if `auto_update` is
+/// set, or on request. Cached images need no updates, since each instance creation asks the server
+/// for the newest one.
 public final class ImageUpdates {
     private static final Logger LOG = LoggerFactory.getLogger(ImageUpdates.class);
 
@@ -36,15 +36,17 @@ public final class ImageUpdates {
     private final ConfigValues settings;
     private final InstantSource time;
 
-    /// When servers were last asked, by the id of the image; else when this member began to ask.
+    /// The time of the last check by image ID. Unchecked images count from this service's start.
     private final Map<Long, Instant> asked = new HashMap<>();
 
     private final Instant start;
 
-    /// An image, and where newer ones come from.
+    /// An image with its row ID and its update source.
     record Followed(Image image, long id, NewImage.Source source) {}
 
-    /// @param settings the cluster's
+    /// Creates the service.
+    ///
+    /// @param settings the cluster's configuration
     public ImageUpdates(
             Database database,
             RemoteImages remote,
@@ -63,8 +65,8 @@ public final class ImageUpdates {
         this.start = time.instant();
     }
 
-    /// Asks for newer images once the hours have passed that a project or the cluster has set. The
-    /// leader's work, on one thread.
+    /// Starts an update of the images whose `images.auto_update_interval` (in hours, set by the
+    /// project or the cluster) has elapsed. Must be called on the leader, from a single thread.
     public void updateAll() {
         var now = time.instant();
         var due =
@@ -95,7 +97,7 @@ public final class ImageUpdates {
             try {
                 update(followed, progress);
             } catch (RuntimeException e) {
-                // what one server answers must not keep the others' images from being updated
+                // one failing server must not block the updates from other servers
                 LOG.warn(
                         "Image {} stays as it is: {}",
                         followed.image().fingerprint(),
@@ -104,10 +106,10 @@ public final class ImageUpdates {
         }
     }
 
-    /// Asks for a newer image now, in the background.
+    /// Starts an operation that updates one image immediately.
     ///
-    /// @param fingerprint in full
-    /// @throws ApiException 400 when it came from no server that could have one
+    /// @param fingerprint the full fingerprint
+    /// @throws ApiException 400 if the image has no update source
     public Operation refresh(String project, String fingerprint) {
         var wanted =
                 database.readLatest(ImagesRepository::followed).stream()
@@ -123,7 +125,7 @@ public final class ImageUpdates {
                         .about("images", ImagesService.url(wanted.image())));
     }
 
-    /// Whether there was a newer one.
+    /// Replaces the image if its source has a newer one, and returns whether it did.
     private boolean update(Followed followed, Progress progress) throws InterruptedException {
         var image = followed.image();
         var offer = remote.find(image.project(), followed.source(), image.architecture());
@@ -132,8 +134,7 @@ public final class ImageUpdates {
             return false;
         }
         if (!images.has(image.project(), fingerprint)) {
-            // nobody sees more of it than of one that is only kept for instances, until it takes
-            // the place of the old one
+            // imported as a private cached image until it replaces the old one
             imports.bring(
                     image.project(),
                     (upload, telling) ->

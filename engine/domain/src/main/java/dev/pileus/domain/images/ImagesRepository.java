@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The images' SQL.
+/// Reads and writes images in the database.
 final class ImagesRepository {
     private static final String IMAGES =
             """
@@ -32,14 +32,14 @@ final class ImagesRepository {
 
     private ImagesRepository() {}
 
-    /// Of all projects, by project, in the order in which they came.
+    /// Returns the images of all projects, sorted by project and then by insertion order.
     static List<StoredImage> all(Reader reader) {
-        // first: whatever changes meanwhile is noticed by the revision
+        // read before the details, so that a concurrent change leaves the revision outdated
         var images = reader.select(IMAGES);
         return images.list(new ImageDetails(reader)::image);
     }
 
-    /// What hangs on images, read once for all of them.
+    /// The properties, aliases, profiles and holders of all images, loaded with one query each.
     private static final class ImageDetails {
         private final Map<Long, Map<String, String>> properties = new HashMap<>();
         private final Map<Long, List<Image.Alias>> aliases = new HashMap<>();
@@ -109,10 +109,10 @@ final class ImagesRepository {
         }
     }
 
-    /// A new image, with its properties and profiles; it lies on one member.
+    /// Inserts an image with its properties and profiles, held by one member.
     ///
-    /// @param project row of its project
-    /// @param profiles the project whose profiles it names
+    /// @param project the row ID of its project
+    /// @param profiles the row ID of the project that owns its profiles
     static Batch insert(long project, Image image, long profiles, long member) {
         var batch =
                 Batch.builder()
@@ -159,9 +159,9 @@ final class ImagesRepository {
         return batch.add(arrived(image.fingerprint(), member)).build();
     }
 
-    /// Replaces what can be changed.
+    /// Replaces the image's editable fields.
     ///
-    /// @param profiles the project whose profiles it names
+    /// @param profiles the row ID of the project that owns its profiles
     static Batch update(StoredImage image, ImageUpdate wanted, long profiles) {
         var batch =
                 Batch.builder()
@@ -198,7 +198,7 @@ final class ImagesRepository {
         return batch.build();
     }
 
-    /// Whom to ask for newer images.
+    /// Records the image's update source.
     static Batch follow(long project, String fingerprint, NewImage.Source source) {
         return Batch.builder()
                 .one(
@@ -215,7 +215,7 @@ final class ImagesRepository {
                 .build();
     }
 
-    /// Images of which somebody may have newer ones.
+    /// Returns the images that have an update source.
     static List<ImageUpdates.Followed> followed(Reader reader) {
         var sources = new HashMap<Long, NewImage.Source>();
         reader.select("SELECT image_id, server, protocol, certificate, alias FROM images_source")
@@ -243,7 +243,7 @@ final class ImagesRepository {
                 .isEmpty();
     }
 
-    /// Keeps an image that was only fetched for instances, and follows it as the one before it.
+    /// Clears an image's cached flag and gives it the update source of the image that it replaces.
     static Batch succeed(StoredImage before, StoredImage image) {
         return Batch.builder()
                 .one("UPDATE images SET cached = 0 WHERE id = ?", image.id())
@@ -276,7 +276,7 @@ final class ImagesRepository {
                 .build();
     }
 
-    /// A member holds the files now, for every project that has such an image.
+    /// Records that a member holds the files, for the images with this fingerprint in all projects.
     static Batch arrived(String fingerprint, long member) {
         return Batch.builder()
                 .run(

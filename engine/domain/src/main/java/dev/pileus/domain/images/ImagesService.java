@@ -26,11 +26,11 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/// Images (contract 17). Each call names the project somebody works in; which project owns its
-/// images is found here. Refusals are [ApiException]s. Safe for use by many threads.
+/// Manages images (contract 17). Methods take the request's project and resolve the project that
+/// owns its images. Errors are thrown as [ApiException]. Thread-safe.
 ///
-/// Whoever makes an instance calls [#resolve] in its decision's project to learn what the image is,
-/// and [#unpack] on the member where the instance will live.
+/// To create an instance from an image, [#resolve] the image in the instance's project, then
+/// [#unpack] it on the instance's member.
 public final class ImagesService {
     private final Database database;
     private final ImageFiles files;
@@ -54,13 +54,13 @@ public final class ImagesService {
         this.time = time;
     }
 
-    /// Those that are seen in a project, in the order in which they came.
+    /// Returns the images visible in a project, in insertion order.
     public List<Image> list(String project) {
         return database.read(reader ->
                 ImageSelection.in(reader, project).stream().map(StoredImage::image).toList());
     }
 
-    /// Those of all projects.
+    /// Returns the images of all projects.
     public List<Image> listAll() {
         return database.read(
                 reader -> ImagesRepository.all(reader).stream().map(StoredImage::image).toList());
@@ -70,31 +70,31 @@ public final class ImagesService {
         return database.read(reader -> Projects.find(reader, name).isPresent());
     }
 
-    /// The project whose images are meant when somebody works in a project.
+    /// Returns the name of the project that owns the images visible in a project.
     public String owner(String project) {
         return database.read(reader -> ImageSelection.owner(reader, project));
     }
 
-    /// One image.
+    /// Returns an image by fingerprint.
     ///
-    /// @param prefix its fingerprint, or a beginning that no other one has
-    /// @throws ApiException 404, 400 when several begin so
+    /// @param prefix the fingerprint or a unique prefix of it
+    /// @throws ApiException 404 if no image matches, 400 if several do
     public Image get(String project, String prefix) {
         return database.read(reader -> ImageSelection.known(reader, project, prefix).image());
     }
 
-    /// Whether an image is seen in a project.
+    /// Returns whether an image is visible in a project.
     ///
-    /// @param fingerprint in full
+    /// @param fingerprint the full fingerprint
     boolean has(String project, String fingerprint) {
         return database.readLatest(reader ->
                 ImageSelection.find(ImageSelection.in(reader, project), fingerprint).isPresent());
     }
 
-    /// One image by any of its names.
+    /// Returns an image by alias or fingerprint.
     ///
-    /// @param reference an alias, a fingerprint, or a beginning of one that no other one has
-    /// @throws ApiException 404, 400 when several begin so
+    /// @param reference an alias, a fingerprint or a unique fingerprint prefix
+    /// @throws ApiException 404 if no image matches, 400 if several do
     public Image resolve(String project, String reference) {
         return database.read(reader -> {
             var alias =
@@ -110,29 +110,31 @@ public final class ImagesService {
     /// image fetches it from another one first. What is in the folder after a failure is for the
     /// caller to remove.
     ///
-    /// @param fingerprint in full, as [#resolve] tells it
+    /// @param fingerprint the full fingerprint, as returned by [#resolve]
     public void unpack(String fingerprint, Path folder) {
         copies.demandHere(fingerprint);
         files.unpack(fingerprint, folder);
         database.change(reader -> ImagesRepository.used(fingerprint, time.instant()));
     }
 
-    /// The files of an image, on this host: fetched from another member where they are not here.
+    /// Returns an image's local files, fetching them from another member if needed.
     ///
-    /// @param fingerprint in full
+    /// @param fingerprint the full fingerprint
     public List<ImageFile> files(String fingerprint) {
         copies.demandHere(fingerprint);
         return files.files(fingerprint);
     }
 
-    /// The image has been given away.
+    /// Publishes the `image-retrieved` event after an export.
     public void tellRetrieved(Image image) {
         events.publish(event("image-retrieved", image));
     }
 
-    /// Changes properties, profiles, expiry and whom it is for.
+    /// Updates an image's properties, profiles, expiry date, and public and auto-update flags.
     ///
-    /// @param edit may throw to refuse, and is repeated when somebody else was faster
+    /// @param edit may throw to reject the update; runs again after a conflicting write
+    /// @throws ApiException 404 if the image or a profile does not exist, 400 if auto-update is
+    ///   enabled for an image without an update source
     public void update(String project, String prefix, UnaryOperator<ImageUpdate> edit) {
         var changed =
                 database.decide(reader -> {
@@ -159,10 +161,10 @@ public final class ImagesService {
                 "Only public images that were copied by an alias can be updated automatically");
     }
 
-    /// Puts a newer image in the place of another one, as that is now: with its names, and for the
-    /// same people.
+    /// Replaces an image with a newer one, which takes over its current aliases and, if it was only
+    /// cached, its settings such as the public flag.
     ///
-    /// @param newer the fingerprint, in full
+    /// @param newer the full fingerprint of the newer image
     void replace(Image before, String newer) {
         var gone =
                 database.decide(reader -> {
@@ -189,7 +191,8 @@ public final class ImagesService {
         events.publish(event("image-deleted", gone.image()));
     }
 
-    /// What the image itself says of the newer one comes before what was said of the old one.
+    /// Merges the old image's settings with the new one's properties and expiry, which take
+    /// precedence.
     private static ImageUpdate heir(Image old, Image next) {
         var properties = new TreeMap<>(old.properties());
         properties.putAll(next.properties());
@@ -210,7 +213,9 @@ public final class ImagesService {
                 List.copyOf(new LinkedHashSet<>(wanted.profiles())));
     }
 
-    /// Deletes an image everywhere.
+    /// Starts an operation that deletes an image and its files on all members.
+    ///
+    /// @throws ApiException 404 if no image matches, 400 if several do
     public Operation delete(String project, String prefix) {
         var image =
                 database.readLatest(reader ->
@@ -233,7 +238,7 @@ public final class ImagesService {
         events.publish(event("image-deleted", gone.image()));
     }
 
-    /// @param owner row of the project that owns them
+    /// @param owner the row ID of the project that owns the profiles
     static void demandProfiles(Reader reader, long owner, List<String> names) {
         for (var name : names) {
             if (reader.select(
@@ -254,7 +259,7 @@ public final class ImagesService {
         return LifecycleEvent.of(action, url(image)).in(image.project());
     }
 
-    /// The images of a project.
+    /// Reports the images that a project owns.
     public static final class ProjectImages implements ProjectContents {
         @Override
         public List<String> urls(Reader reader, StoredProject project) {

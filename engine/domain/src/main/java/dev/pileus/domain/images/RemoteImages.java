@@ -23,10 +23,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/// Images of other servers: copied when somebody wants them, and fetched when an instance is to be
-/// made from one. Safe for use by many threads.
+/// Downloads images from remote servers, for an explicit copy or as a cached image for instance
+/// creation. Thread-safe.
 public final class RemoteImages {
-    /// How many a project fetches at a time; others wait.
+    /// The maximum number of concurrent downloads per project; further ones wait.
     private static final int DOWNLOADS = 8;
 
     private final Servers servers;
@@ -37,29 +37,31 @@ public final class RemoteImages {
     private final InstantSource time;
     private final Map<String, Semaphore> downloads = new ConcurrentHashMap<>();
 
-    /// Who asks other servers.
+    /// Queries remote image servers.
     @FunctionalInterface
     public interface Servers {
-        /// The image that is meant.
+        /// Looks up the image that the source names.
         ///
-        /// @param architecture empty: this host's
-        /// @throws ApiException when the server has none, or does not answer
+        /// @param architecture empty for this host's
+        /// @throws ApiException if the server has no such image or is unreachable
         Offer find(NewImage.Source source, String architecture);
     }
 
     /// An image that another server has.
     public interface Offer {
-        /// In full.
+        /// Returns the full fingerprint.
         String fingerprint();
 
-        /// Fills an upload with its files.
+        /// Downloads the image's files into an upload.
         ///
-        /// @return the same upload, now that it is known how many files there are
-        /// @throws ApiException when they do not arrive
+        /// @return the upload, marked as split or unified
+        /// @throws ApiException if the download fails
         ImageUpload fetch(ImageUpload upload, Progress progress);
     }
 
-    /// @param settings the cluster's
+    /// Creates the service.
+    ///
+    /// @param settings the cluster's configuration
     public RemoteImages(
             Servers servers,
             Database database,
@@ -75,7 +77,7 @@ public final class RemoteImages {
         this.time = time;
     }
 
-    /// Copies an image into a project, in the background.
+    /// Starts an operation that copies a remote image into a project.
     public Operation copy(String project, NewImage wanted) {
         var plain = ImageRequest.of(wanted);
         return imports.beginDownload(
@@ -93,7 +95,7 @@ public final class RemoteImages {
         var source = wanted.source();
         var offer = find(project, source);
         var request = plain.expecting(offer.fingerprint());
-        // the stock client puts names of public images in the place of the fingerprint
+        // the lxc and incus clients send a public image's alias in the fingerprint field
         var name = source.alias().isEmpty() ? source.fingerprint() : source.alias();
         var isFollowed = !offer.fingerprint().equals(name);
         if (wanted.autoUpdate() && !isFollowed) {
@@ -117,10 +119,10 @@ public final class RemoteImages {
         return find(project, source, "");
     }
 
-    /// Asks a server that a project may have images of.
+    /// Looks up a remote image, if the project may use its server.
     ///
-    /// @param architecture empty: what the project or the cluster has set, or this host's
-    /// @throws ApiException also when the project may not
+    /// @param architecture empty for `images.default_architecture` or, if unset, this host's
+    /// @throws ApiException if the lookup fails or the project forbids the server
     Offer find(String project, NewImage.Source source, String architecture) {
         var owner = database.read(reader -> Projects.known(reader, project));
         owner.demandImageServer(source.server());
@@ -131,7 +133,7 @@ public final class RemoteImages {
                         : architecture);
     }
 
-    /// Waits until the project fetches few enough others.
+    /// Runs a download once the project is below its limit of concurrent downloads.
     <T> T inTurn(String project, Supplier<T> download) throws InterruptedException {
         var turn = downloads.computeIfAbsent(project, _ -> new Semaphore(DOWNLOADS, true));
         turn.acquire();
@@ -142,7 +144,7 @@ public final class RemoteImages {
         }
     }
 
-    /// Fetches an image unless the project has it already.
+    /// Downloads and caches an image unless the project already has it.
     ///
     /// @return its fingerprint
     String provide(String project, InstanceSource source, Progress progress)
@@ -162,7 +164,7 @@ public final class RemoteImages {
                                     true),
                     progress);
         } catch (ApiException e) {
-            // somebody else may have fetched it meanwhile
+            // a concurrent request may have imported it first
             if (e.status() != HttpURLConnection.HTTP_CONFLICT) {
                 throw e;
             }
@@ -170,8 +172,8 @@ public final class RemoteImages {
         return fingerprint;
     }
 
-    /// Deletes what was only fetched for instances, once none has been made from it for as many
-    /// days as `images.remote_cache_expiry` says; 0 keeps everything. The leader's work.
+    /// Deletes the cached images that were unused for `images.remote_cache_expiry` days; 0 keeps
+    /// them forever. Called on the leader.
     public void deleteUnused() {
         var projects =
                 database.read(Projects::all).stream()

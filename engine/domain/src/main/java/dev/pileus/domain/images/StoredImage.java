@@ -5,8 +5,8 @@ import java.util.Set;
 
 /// An image as it is in the database.
 ///
-/// @param members rows in `nodes` of those that hold its files
-/// @param revision grows with every change
+/// @param members the row IDs of the members that hold its files
+/// @param revision incremented by every change
 record StoredImage(long id, Image image, Set<Long> members, long revision) {
     StoredImage {
         members = Set.copyOf(members);

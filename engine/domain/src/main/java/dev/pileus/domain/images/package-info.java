@@ -1,5 +1,4 @@
-/// Images: what instances are made from, their names, and their copies on the members (contract
-/// 17).
+/// Images, their aliases and their replication across the members (contract 17).
 @NullMarked
 package dev.pileus.domain.images;
 
