@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Work to be done in the background.
+/// Describes the work of a background operation.
 ///
-/// @param description what people read, such as `Evacuating cluster member`
-/// @param project empty for what belongs to no project
-/// @param resources kind to URLs, such as `instances` to `/1.0/instances/c1`
-/// @param metadata what is known from the start
+/// @param description the text shown to users, such as `Evacuating cluster member`
+/// @param project empty if the operation belongs to no project
+/// @param resources the affected URLs by resource type, such as `instances` to `/1.0/instances/c1`
+/// @param metadata the operation's initial metadata
 /// @param cancellable whether [TaskBody] stops when its thread is interrupted
-/// @param lines by which clients talk to it
+/// @param lines the WebSocket channels that clients connect to, if any
 public record BackgroundTask(
         OperationClass kind,
         String description,
@@ -28,6 +28,7 @@ public record BackgroundTask(
         metadata = Map.copyOf(metadata);
     }
 
+    /// Creates a task without project, resources or metadata that cannot be cancelled.
     public static BackgroundTask of(String description, TaskBody work) {
         return new BackgroundTask(
                 OperationClass.TASK,
@@ -40,7 +41,7 @@ public record BackgroundTask(
                 work);
     }
 
-    /// The same when the work has been done: what it worked with is no longer kept.
+    /// Returns a copy without body and metadata, so that a finished task releases their memory.
     BackgroundTask over() {
         return new BackgroundTask(
                 kind,
@@ -55,12 +56,13 @@ public record BackgroundTask(
                 });
     }
 
+    /// Returns a copy that belongs to the given project.
     public BackgroundTask in(String newProject) {
         return new BackgroundTask(
                 kind, description, newProject, resources, metadata, cancellable, lines, work);
     }
 
-    /// Names what the work is about.
+    /// Returns a copy that lists these URLs as its affected resources of the given type.
     public BackgroundTask about(String resource, String... urls) {
         var more = new LinkedHashMap<>(resources);
         more.put(resource, List.of(urls));
@@ -68,17 +70,19 @@ public record BackgroundTask(
                 kind, description, project, more, metadata, cancellable, lines, work);
     }
 
+    /// Returns a copy with the given initial metadata.
     public BackgroundTask telling(Map<String, ?> newMetadata) {
         return new BackgroundTask(
                 kind, description, project, resources, newMetadata, cancellable, lines, work);
     }
 
+    /// Returns a copy that clients may cancel, which interrupts its thread.
     public BackgroundTask canBeCancelled() {
         return new BackgroundTask(
                 kind, description, project, resources, metadata, true, lines, work);
     }
 
-    /// Work that talks to clients by websockets.
+    /// Returns a copy that is a WebSocket operation with the given channels.
     public BackgroundTask talking(OperationChannels newLines) {
         return new BackgroundTask(
                 OperationClass.WEBSOCKET,
@@ -94,13 +98,13 @@ public record BackgroundTask(
     /// What an operation does, on a thread of its own.
     @FunctionalInterface
     public interface TaskBody {
-        /// Does it; what it throws is the operation's failure.
+        /// Performs the work. An unchecked exception fails the operation.
         ///
-        /// @throws InterruptedException when it has been cancelled
+        /// @throws InterruptedException if the operation was cancelled
         void run(Progress progress) throws InterruptedException;
     }
 
-    /// The kinds of operations, with their numbers in the table.
+    /// The operation classes, with their values in the `operations.class` column.
     public enum OperationClass {
         TASK(1, "task"),
         WEBSOCKET(2, "websocket"),
@@ -118,7 +122,7 @@ public record BackgroundTask(
             return number;
         }
 
-        /// As the API writes it.
+        /// Returns the name used in the REST API.
         public String title() {
             return title;
         }

@@ -18,11 +18,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/// Tells this member's clients of the end of what other members worked on, where those cannot any
-/// more: a member that is gone, or was started anew, will never tell. Clients wait for nothing but
-/// that word. Safe for use by many threads.
+/// Sends this member's clients a failure event for each operation whose member went offline, left
+/// or restarted. That member never reports the end, so clients waiting for the event would hang.
+/// Thread-safe.
 public final class LostOperations implements AutoCloseable {
-    /// Ends that were heard and are remembered.
+    /// The maximum number of operation IDs kept in each set.
     private static final int REMEMBERED = 10_000;
 
     private final Database database;
@@ -32,20 +32,21 @@ public final class LostOperations implements AutoCloseable {
     private final InstantSource time;
     private final ChangeSubscription subscription;
 
-    /// What others worked on when last looked at, by id.
+    /// The other members' operations as of the previous check, by ID.
     private final Map<String, StoredOperation> noted = new HashMap<>();
 
-    /// Those whose end clients have been told.
+    /// The IDs of the operations whose final event clients have been sent.
     private final Set<String> ended =
             Collections.synchronizedSet(Collections.newSetFromMap(memory()));
 
-    /// Those of this member, whatever it was called when they began: a join changes its name.
+    /// The IDs of this member's operations. Its name does not identify them, since a join changes
+    /// it.
     private final Set<String> own =
             Collections.synchronizedSet(Collections.newSetFromMap(memory()));
 
-    /// Begins to listen.
+    /// Subscribes to the operation events.
     ///
-    /// @param isOnline whether the member of that name is
+    /// @param isOnline tests whether the named member is online
     public LostOperations(
             Database database,
             ThisMember here,
@@ -79,9 +80,10 @@ public final class LostOperations implements AutoCloseable {
         operation.filter(Operation::isFinished).map(Operation::id).ifPresent(ended::add);
     }
 
-    /// Looks what is lost.
+    /// Publishes a failure for each operation that vanished without a final event or whose member
+    /// is offline.
     ///
-    /// @return whether others work on something: then it is worth looking again
+    /// @return whether other members still have operations, so that another check is needed
     public synchronized boolean publishLost() {
         var now = new HashMap<String, StoredOperation>();
         for (var task : database.read(OperationsRepository::tasks)) {

@@ -16,27 +16,27 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The lines by which clients talk to one operation. Each has a name, such as `0` or `control`, and
-/// a secret that opens it once. Thread-safe.
+/// The WebSocket channels of one operation. Each has a name, such as `0` or `control`, and a secret
+/// that allows one connection. Thread-safe.
 public final class OperationChannels implements AutoCloseable {
     private final Map<String, Door> doors = new HashMap<>();
 
-    /// Puts them up.
+    /// Creates a channel with a new secret for each handler.
     ///
-    /// @param talks by name
-    /// @param secrets makes one nobody can guess, each time
+    /// @param talks the handlers, by channel name
+    /// @param secrets generates an unguessable secret on each call
     public OperationChannels(Map<String, ChannelHandler> talks, Supplier<String> secrets) {
         talks.forEach((name, talk) -> doors.put(name, new Door(secrets.get(), talk)));
     }
 
-    /// By name. Never log them.
+    /// Returns the secrets by channel name. Never log them.
     public Map<String, String> secrets() {
         var secrets = new TreeMap<String, String>();
         doors.forEach((name, door) -> secrets.put(name, door.secret));
         return secrets;
     }
 
-    /// Whether a line waits behind that secret.
+    /// Returns whether the secret belongs to a channel that still accepts a connection.
     public boolean isOpenFor(String secret) {
         return door(secret).filter(door -> !door.taken.isDone()).isPresent();
     }
@@ -45,7 +45,8 @@ public final class OperationChannels implements AutoCloseable {
         return doors.values().stream().filter(door -> door.opensWith(secret)).findFirst();
     }
 
-    /// Lets a client talk; returns at once when the secret opens nothing any more.
+    /// Runs the handler of the secret's channel on a client's connection. Returns at once if the
+    /// secret is invalid or already used.
     public void talk(String secret, OperationChannel line) throws InterruptedException {
         var door = door(secret);
         if (door.isPresent()) {
@@ -53,16 +54,16 @@ public final class OperationChannels implements AutoCloseable {
         }
     }
 
-    /// Waits until clients have taken these lines.
+    /// Waits until clients have connected to the named channels.
     ///
-    /// @return whether they have, in time
+    /// @return false on timeout, or if a channel was closed before a client connected
     public boolean awaitTaken(Set<String> names, Duration timeout) throws InterruptedException {
         return await(names, timeout, door -> door.taken);
     }
 
-    /// Waits until all has been said on these lines.
+    /// Waits until the handlers of the named channels have finished.
     ///
-    /// @return whether it has, in time
+    /// @return false on timeout
     public boolean awaitDone(Set<String> names, Duration timeout) throws InterruptedException {
         return await(names, timeout, door -> door.done);
     }
@@ -85,13 +86,13 @@ public final class OperationChannels implements AutoCloseable {
         }
     }
 
-    /// A moment in the life of a door.
+    /// Selects the future of a channel to wait for: connected or finished.
     @FunctionalInterface
     private interface Moment {
         CompletableFuture<Boolean> of(Door door);
     }
 
-    /// Ends what is still being said; nobody gets in any more.
+    /// Interrupts the running handlers and rejects further connections.
     @Override
     public void close() {
         doors.values().forEach(Door::close);
@@ -109,7 +110,7 @@ public final class OperationChannels implements AutoCloseable {
             this.talk = talk;
         }
 
-        /// In constant time: it is a password.
+        /// Compares the secret in constant time, to prevent timing attacks.
         boolean opensWith(String offered) {
             return MessageDigest.isEqual(
                     secret.getBytes(StandardCharsets.UTF_8),
@@ -142,45 +143,45 @@ public final class OperationChannels implements AutoCloseable {
         }
     }
 
-    /// What an operation does with one of its lines, on a thread of its own; the line is closed
-    /// when it returns.
+    /// Serves one channel of an operation on its own thread. The connection is closed when it
+    /// returns.
     @FunctionalInterface
     public interface ChannelHandler {
-        /// Has the whole conversation.
+        /// Exchanges messages with the client until the channel is no longer needed.
         ///
         /// @throws InterruptedException when the client is gone, or the operation is over
         void talk(OperationChannel line) throws InterruptedException;
     }
 
-    /// A client's connection to an operation: messages both ways. Calls block; sending may be done
-    /// by several threads at once.
+    /// A client's bidirectional connection to an operation. Calls block; several threads may send
+    /// concurrently.
     public interface OperationChannel {
-        /// Something that came in.
+        /// A received message.
         sealed interface Message {
             record Bytes(ByteBuffer content) implements Message {}
 
             record Text(String content) implements Message {}
         }
 
-        /// Sends bytes; they may be used again when it returns.
+        /// Sends a binary message. The buffer may be reused after this returns.
         ///
         /// @throws InterruptedException when the client is gone
         void send(ByteBuffer bytes) throws InterruptedException;
 
-        /// Says that no more bytes follow.
+        /// Sends the end-of-stream marker.
         ///
         /// @throws InterruptedException when the client is gone
         void sendEnd() throws InterruptedException;
 
-        /// Asks whether the client is still there; its answer is nobody's business.
+        /// Sends a ping to detect a dead connection. The reply is ignored.
         void ping() throws InterruptedException;
 
-        /// The next message; absent when none came in time, or the client is gone.
+        /// Returns the next message, or empty on timeout or if the client has disconnected.
         Optional<Message> receive(Duration timeout) throws InterruptedException;
 
         boolean isOpen();
 
-        /// Calls once when the client is gone, at once if it is already.
+        /// Runs the action once when the client disconnects, or immediately if it already has.
         void onClose(Runnable action);
     }
 }

@@ -12,7 +12,7 @@ import java.util.Optional;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JsonNode;
 
-/// The operations' SQL.
+/// Reads and writes operations in the database.
 final class OperationsRepository {
     private static final TypeReference<Map<String, List<String>>> RESOURCES =
             new TypeReference<>() {};
@@ -69,19 +69,19 @@ final class OperationsRepository {
                 .build();
     }
 
-    /// Whether or not it is still there.
+    /// Deletes an operation's row, if it exists.
     static Batch forget(String uuid) {
         return Batch.builder().run("DELETE FROM operations WHERE uuid = ?", uuid).build();
     }
 
-    /// Fails to touch its row when somebody else was faster.
+    /// Deletes a token. The batch fails if a concurrent write has deleted it first.
     static Batch use(String uuid) {
         return Batch.builder()
                 .one("DELETE FROM operations WHERE uuid = ? AND class = 3", uuid)
                 .build();
     }
 
-    /// Fails to touch its row when it has ended meanwhile.
+    /// Replaces a token's metadata. The batch fails if the token has been deleted.
     static Batch update(Token token) {
         return Batch.builder()
                 .one(
@@ -91,7 +91,7 @@ final class OperationsRepository {
                 .build();
     }
 
-    /// What an earlier daemon of this member was busy with.
+    /// Deletes a member's operations except tokens, to clear those of its previous daemon.
     static Batch forgetTasks(long member) {
         return Batch.builder()
                 .run("DELETE FROM operations WHERE node_id = ? AND class <> 3", member)
@@ -102,7 +102,7 @@ final class OperationsRepository {
         return reader.select(TOKENS).list(OperationsRepository::token);
     }
 
-    /// What members work on, or have just done.
+    /// Returns all members' running and recently finished operations, except tokens.
     static List<StoredOperation> tasks(Reader reader) {
         return reader.select(TASKS)
                 .list(row ->
@@ -118,7 +118,7 @@ final class OperationsRepository {
                                 Json.mapper().readValue(row.text("resources"), RESOURCES)));
     }
 
-    /// The member that works on it.
+    /// Returns the name of the member that owns the operation.
     static Optional<String> member(Reader reader, String uuid) {
         return reader.select(
                         """
@@ -130,7 +130,7 @@ final class OperationsRepository {
                 .map(row -> row.text("name"));
     }
 
-    /// Members that work on something.
+    /// Returns the names of the members that have operations other than tokens.
     static List<String> busyMembers(Reader reader) {
         return reader.select(
                         """
@@ -150,10 +150,10 @@ final class OperationsRepository {
                 Json.mapper().readValue(row.text("metadata"), METADATA));
     }
 
-    /// What the database says of something a member works on.
+    /// The database row of a task or WebSocket operation.
     ///
-    /// @param member its name
-    /// @param project empty: none
+    /// @param member the name of the member that runs it
+    /// @param project empty if it belongs to no project
     record StoredOperation(
             String id,
             String member,

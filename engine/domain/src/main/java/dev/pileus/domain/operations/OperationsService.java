@@ -29,14 +29,14 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Starts work in the background and tells of it (contract 5). Tasks live in the memory of their
-/// member and are forgotten when its daemon ends; tokens live in the database. Safe for use by many
-/// threads.
+/// Runs background operations and publishes their events (contract 5). A task's state is kept in
+/// its member's memory and lost when the daemon exits; tokens are stored in the database.
+/// Thread-safe.
 public final class OperationsService implements AutoCloseable {
-    /// How long an operation that has ended can still be asked for.
+    /// How long a finished operation can still be queried.
     public static final Duration RETENTION = Duration.ofSeconds(5);
 
-    /// How many a client limited to projects may have under way.
+    /// The maximum number of running operations per restricted client.
     private static final int GUESTS_TASKS = 64;
 
     private static final Logger LOG = LoggerFactory.getLogger(OperationsService.class);
@@ -67,13 +67,15 @@ public final class OperationsService implements AutoCloseable {
         this.tokens = tokens;
     }
 
-    /// Forgets what an earlier daemon of this member was busy with; to be called once, at the
-    /// start.
+    /// Deletes the task rows left by this member's previous daemon. Call once, at startup.
     public void forgetEarlier() {
         database.change(reader -> OperationsRepository.forgetTasks(here.id()));
     }
 
-    /// Starts a task; it runs in the name of the current caller.
+    /// Starts a task on a virtual thread, on behalf of the current caller. Only the returned
+    /// operation includes the WebSocket secrets.
+    ///
+    /// @throws ApiException 429 if a restricted caller has too many running operations
     public Operation start(BackgroundTask task) {
         var caller = Caller.current();
         caller.filter(one -> !one.isUnrestricted()).ifPresent(this::demandRoom);
@@ -93,7 +95,7 @@ public final class OperationsService implements AutoCloseable {
         return run.snapshot();
     }
 
-    /// What waits keeps the document that asked for it in memory.
+    /// Limits a caller's operations, since each waiting one keeps its request body in memory.
     private void demandRoom(Caller caller) {
         var running =
                 runs.all().stream().filter(run -> run.isRunning() && run.isBy(caller)).count();
@@ -122,7 +124,7 @@ public final class OperationsService implements AutoCloseable {
         } catch (ApiException refused) {
             run.fail(refused.text());
         } catch (RuntimeException | Error fault) {
-            // whoever waits for it has to be told in any case
+            // even after an Error, waiting clients must see the operation fail
             LOG.error("Operation {} ({}) failed", run.id(), run.task().description(), fault);
             run.fail(reason(fault));
         } finally {
@@ -130,7 +132,7 @@ public final class OperationsService implements AutoCloseable {
         }
     }
 
-    /// What the clients of a project are told: nothing of the host, such as the paths of files.
+    /// Returns the error message for clients, without host details such as file paths.
     private String reason(Throwable fault) {
         var words =
                 switch (fault instanceof UncheckedIOException ? fault.getCause() : fault) {
@@ -144,7 +146,7 @@ public final class OperationsService implements AutoCloseable {
                 : words;
     }
 
-    /// Others have to find it as long as this member can tell of it.
+    /// Deletes the row after the retention time; until then other members need it to find the task.
     private void forgetLater(RunningTask run) {
         try {
             var _ =
@@ -161,14 +163,14 @@ public final class OperationsService implements AutoCloseable {
         try {
             database.change(reader -> OperationsRepository.forget(run.id()));
         } catch (DatabaseException e) {
-            // the next start of this daemon forgets it
+            // the row is deleted at the next daemon start
             LOG.warn("Cannot forget operation {}: {}", run.id(), e.getMessage());
         }
     }
 
-    /// What this member works on, and every token, as far as the caller may know of it.
+    /// Returns this member's tasks and all tokens, as far as the caller may see them, oldest first.
     ///
-    /// @param project empty: of all projects; what belongs to none is always there
+    /// @param project empty for all projects; operations without a project are always included
     public List<Operation> list(String project) {
         forgetOld();
         var operations = new ArrayList<Operation>();
@@ -186,7 +188,7 @@ public final class OperationsService implements AutoCloseable {
         return Caller.current().map(run::isFor).orElse(true);
     }
 
-    /// Whoever knows a token can become anybody: they are for those who may do everything.
+    /// Returns the tokens for unrestricted callers only, since a token can grant full access.
     private List<Operation> tokens() {
         if (!Caller.current().map(Caller::isUnrestricted).orElse(true)) {
             return List.of();
@@ -200,14 +202,14 @@ public final class OperationsService implements AutoCloseable {
         return run.project().isEmpty() || run.project().equals(project);
     }
 
-    /// What this member knows of it.
+    /// Returns the operation that [#find] finds.
     ///
-    /// @throws ApiException 404 if that is nothing
+    /// @throws ApiException 404 if there is none
     public Operation get(String id) {
         return find(id).orElseThrow(OperationsService::notFound);
     }
 
-    /// What this member knows and the caller may know: its own tasks, and every token.
+    /// Finds a task of this member or any token, if the caller may see it.
     public Optional<Operation> find(String id) {
         forgetOld();
         return runs.find(id)
@@ -216,9 +218,9 @@ public final class OperationsService implements AutoCloseable {
                 .or(() -> tokens().stream().filter(token -> token.id().equals(id)).findFirst());
     }
 
-    /// The lines by which clients talk to something this member works on.
+    /// Returns the WebSocket channels of an operation on this member.
     ///
-    /// @throws ApiException 404 when it does not, 400 when that takes no lines
+    /// @throws ApiException 404 if this member has no such task, 400 if it has no channels
     public OperationChannels lines(String id) {
         return runs.find(id)
                 .orElseThrow(OperationsService::notFound)
@@ -227,25 +229,27 @@ public final class OperationsService implements AutoCloseable {
                 .orElseThrow(() -> new ApiException(400, "This operation can't be connected to"));
     }
 
-    /// The member that works on it, or has just done so; absent when nobody does.
+    /// Returns the name of the member that runs or recently ran the operation, or empty if unknown.
     public Optional<String> memberOf(String id) {
-        // it may have begun a moment ago, on a member whose writes are not here yet
+        // the local replica may not have an operation that another member just started
         return database.read(reader -> OperationsRepository.member(reader, id))
                 .or(() -> database.readLatest(reader -> OperationsRepository.member(reader, id)));
     }
 
-    /// The same, unless it is this one.
+    /// Returns the result of [#memberOf], or empty if that is this member.
     public Optional<String> otherMember(String id) {
         return memberOf(id).filter(member -> !member.equals(here.name()));
     }
 
-    /// Members that work on something.
+    /// Returns the names of the members that have running or recently finished tasks.
     public List<String> busyMembers() {
         return database.read(OperationsRepository::busyMembers);
     }
 
-    /// Waits for the end, or for as long as the caller wants; a token ends only by being used or
-    /// revoked, and is not waited for.
+    /// Waits until the operation ends or the timeout expires, and returns its state. Returns at
+    /// once for a token, which ends only when it is used or revoked.
+    ///
+    /// @throws ApiException 404 if the operation is unknown
     public Operation await(String id, Duration timeout) {
         var run = runs.find(id);
         if (run.isEmpty()) {
@@ -260,7 +264,9 @@ public final class OperationsService implements AutoCloseable {
         return run.get().shown();
     }
 
-    /// Asks work to stop, or revokes a token.
+    /// Requests the cancellation of a task, or revokes a token.
+    ///
+    /// @throws ApiException 404 if the operation is unknown, 400 if it cannot be cancelled
     public void cancel(String id) {
         if (find(id).isEmpty()) {
             throw notFound();
@@ -295,7 +301,7 @@ public final class OperationsService implements AutoCloseable {
         return new ApiException(404, "Operation not found");
     }
 
-    /// Interrupts what still runs.
+    /// Interrupts all running tasks.
     @Override
     public void close() {
         clock.shutdownNow();

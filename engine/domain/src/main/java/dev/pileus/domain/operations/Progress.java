@@ -2,9 +2,9 @@ package dev.pileus.domain.operations;
 
 import java.util.Map;
 
-/// How running work tells how far it is.
+/// Lets a running operation report its progress.
 public interface Progress {
-    /// Nobody wants to know.
+    /// Discards all reports.
     Progress NONE =
             new Progress() {
                 @Override
@@ -14,12 +14,12 @@ public interface Progress {
                 public void putAll(Map<String, ?> values) {}
             };
 
-    /// Puts something into the operation's metadata, and tells everybody who listens.
+    /// Sets a key in the operation's metadata and publishes an operation event.
     ///
     /// @param value anything that JSON can hold
     void put(String key, Object value);
 
-    /// The same for several keys at once.
+    /// Sets several keys and publishes one event.
     void putAll(Map<String, ?> values);
 
     /// Refuses cancellation from now on: the rest of the work must not be interrupted.

@@ -15,9 +15,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/// A task on its way. Thread-safe.
+/// The state of a running or recently finished task on this member. Thread-safe.
 final class RunningTask implements Progress {
-    /// The secrets of its lines, and what a command is started with.
+    /// The metadata keys shown only to the initiating client: channel secrets and exec environment.
     private static final Set<String> PRIVATE = Set.of("fds", "environment");
 
     private final String id;
@@ -35,8 +35,8 @@ final class RunningTask implements Progress {
     private @Nullable Thread thread;
     private boolean cancellable;
 
-    /// @param starter who asked for it; absent when the server acts by itself
-    /// @param changed is told after each change, outside of any lock
+    /// @param starter the caller that requested it; empty if the server started it
+    /// @param changed called after each change, outside of any lock
     RunningTask(
             String id,
             BackgroundTask task,
@@ -68,7 +68,8 @@ final class RunningTask implements Progress {
         return task.project();
     }
 
-    /// Whether somebody may know of it: who may use its project, and who has started it.
+    /// Returns whether the caller may see the task: it has access to the project or started the
+    /// task.
     boolean isFor(Caller caller) {
         return caller.mayUse(project()) || isBy(caller);
     }
@@ -81,12 +82,12 @@ final class RunningTask implements Progress {
         return !phase.isFinal();
     }
 
-    /// With the secrets of its lines: for the answer to whoever starts it, and for nobody else.
+    /// Returns the operation including its channel secrets, only for the response that starts it.
     Operation snapshot() {
         return snapshot(Set.of());
     }
 
-    /// What everybody sees who may know of it.
+    /// Returns the operation without its secrets, for listings and events.
     Operation shown() {
         return snapshot(task.lines().isPresent() ? PRIVATE : Set.of());
     }
@@ -131,12 +132,12 @@ final class RunningTask implements Progress {
         thread = worker;
     }
 
-    /// Asks the work to stop; its thread decides when it has.
+    /// Interrupts a cancellable task. It stays in CANCELLING until its thread finishes.
     void cancel() {
         interrupt(false);
     }
 
-    /// Interrupts also work that cannot be cancelled: the daemon is ending.
+    /// Interrupts the task even if it is not cancellable, because the daemon is shutting down.
     void abort() {
         interrupt(true);
     }
@@ -176,7 +177,8 @@ final class RunningTask implements Progress {
         end(OperationPhase.CANCELLED, "");
     }
 
-    /// Work that was asked to stop and came to its end all the same has not been cancelled.
+    /// Records the final phase. A task that completes despite a cancellation request is not
+    /// reported as cancelled.
     private void end(OperationPhase last, String text) {
         synchronized (this) {
             phase = last;
@@ -197,7 +199,7 @@ final class RunningTask implements Progress {
         return phase.isFinal() && updatedAt.isBefore(moment);
     }
 
-    /// Where an operation stands (contract 5.3).
+    /// The status of an operation (contract 5.3).
     enum OperationPhase {
         RUNNING("Running", StatusCode.RUNNING),
         CANCELLING("Cancelling", StatusCode.CANCELLING),

@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.StringNode;
 
-/// An operation that only waits for somebody to redeem it. Kept in the database: any member can
-/// redeem it, also after a restart.
+/// An operation that does no work and waits to be redeemed. It is stored in the database, so any
+/// member can redeem it, also after a restart.
 ///
 /// @param location the member that issued it
 /// @param metadata holds the secret: never log it
@@ -27,19 +27,20 @@ public record Token(
         metadata = Map.copyOf(metadata);
     }
 
-    /// A text of the metadata, empty when missing.
+    /// Returns a string value of the metadata, or an empty string if there is none.
     public String text(String key) {
         var value = metadata.get(key);
         return value == null || !value.isString() ? "" : value.stringValue();
     }
 
-    /// The same with another text in its metadata.
+    /// Returns a copy with a string value set in its metadata.
     public Token with(String key, String text) {
         var values = new TreeMap<>(metadata);
         values.put(key, StringNode.valueOf(text));
         return new Token(id, description, createdAt, location, resources, values);
     }
 
+    /// Returns the token as a running operation, including its secret.
     public Operation running() {
         return operation(OperationPhase.RUNNING, createdAt);
     }

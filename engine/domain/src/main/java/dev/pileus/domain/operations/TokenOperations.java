@@ -16,9 +16,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
 
-/// Token operations. Storing and ending them are statements for the decision that they belong to,
-/// so that a token is used up in the same write in which it trusts somebody. Safe for use by many
-/// threads.
+/// Manages token operations. Changes are returned as batches for the caller's transaction, so that
+/// a token is consumed in the same write that grants access. Thread-safe.
 public final class TokenOperations {
     private record Ended(Token token, Instant at) {}
 
@@ -36,7 +35,7 @@ public final class TokenOperations {
         this.ids = ids;
     }
 
-    /// A token that is not stored yet.
+    /// Creates a token without storing it.
     public Token draft(
             String description, Map<String, List<String>> resources, Map<String, ?> metadata) {
         var values = new TreeMap<String, JsonNode>();
@@ -45,38 +44,40 @@ public final class TokenOperations {
                 ids.get().toString(), description, time.instant(), here.name(), resources, values);
     }
 
+    /// Returns the batch that stores a token as issued by this member.
     public Batch store(Token token) {
         return OperationsRepository.note(here.id(), token);
     }
 
-    /// Keeps its new metadata; the write is undone if it has ended meanwhile.
+    /// Returns the batch that stores a token's new metadata. It fails if the token has ended.
     public Batch update(Token token) {
         return OperationsRepository.update(token);
     }
 
-    /// All that wait, from all members, the oldest first.
+    /// Returns the pending tokens of all members, oldest first.
     public List<Token> open(Reader reader) {
         return OperationsRepository.tokens(reader);
     }
 
-    /// It is used, revoked or expired; the write is undone if somebody else was faster.
+    /// Returns the batch that deletes a used, revoked or expired token. It fails if a concurrent
+    /// write has deleted the token first.
     public Batch end(Token token) {
         return OperationsRepository.use(token.id());
     }
 
-    /// To be called when the write that stores it is done.
+    /// Publishes the token's start event. Call after the write that stores it has succeeded.
     public void tellStarted(Token token) {
         events.publish(token.running(), "");
     }
 
-    /// To be called when the write that ends it is done.
+    /// Publishes the token's end event. Call after the write that deletes it has succeeded.
     public void tellEnded(Token token) {
         var at = time.instant();
         ended.put(token.id(), new Ended(token, at));
         events.publish(token.cancelled(at), "");
     }
 
-    /// Those that have ended here since then.
+    /// Returns the tokens that ended on this member since the given time, and forgets older ones.
     List<Operation> endedSince(Instant moment) {
         ended.values().removeIf(end -> end.at.isBefore(moment));
         return ended.values().stream().map(end -> end.token.cancelled(end.at)).toList();

@@ -1,4 +1,4 @@
-/// Work that outlives its request, and tokens that wait to be redeemed (contract 5).
+/// Background operations, which outlive their request, and token operations (contract 5).
 @NullMarked
 package dev.pileus.domain.operations;
 
