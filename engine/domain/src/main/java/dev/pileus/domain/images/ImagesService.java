@@ -29,8 +29,8 @@ import java.util.function.UnaryOperator;
 /// Manages images (contract 17). Methods take the request's project and resolve the project that
 /// owns its images. Errors are thrown as [ApiException]. Thread-safe.
 ///
-/// To create an instance from an image, [#resolve] the image in the instance's project, then
-/// [#unpack] it on the instance's member.
+/// Instance creation finds its image through [ImageProvider], which then calls [#unpack] on the
+/// instance's member.
 public final class ImagesService {
     private final Database database;
     private final ImageFiles files;
