@@ -175,6 +175,7 @@ class FailedGesturesIT {
     private static void namesAnImage(ProjectUser user, Path folder) throws IOException {
         var window = user.window();
         var aliases = "image alias list -f csv";
+        window.awaitImage("images", TIMEOUT, read -> !read.definitions().images().isEmpty());
         var busybox = window.image().definitions().images().getFirst().fingerprint();
         var image = new Entity.Image("default", busybox);
         var file = GuestImage.write(folder);
@@ -320,7 +321,7 @@ class FailedGesturesIT {
         }
         user.client("storage create unused dir");
         user.client("storage volume create default lent" + target);
-        user.client("storage volume attach default lent runner /mnt");
+        user.client("storage volume attach default lent runner lent /mnt");
         user.window().awaitSaid("used by runner");
         user.window()
                 .awaitImage(

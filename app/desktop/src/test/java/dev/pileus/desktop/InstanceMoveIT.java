@@ -109,7 +109,7 @@ class InstanceMoveIT {
         cluster.tidy();
         cluster.client("storage", "volume", "create", "default", "data", "--target", "m1");
         cluster.launch("c1", "m1");
-        cluster.client("storage", "volume", "attach", "default", "data", "c1", "/mnt");
+        cluster.client("storage", "volume", "attach", "default", "data", "c1", "data", "/mnt");
         try (var window = open(cluster)) {
             window.awaitImage("c1", TIMEOUT, image -> !image.instances().isEmpty());
             // our engine refuses over the volume, Incus half-way over files that are in the way

@@ -221,7 +221,7 @@ class InstanceWindowIT {
     /// As the stock client prints it.
     private static String log(RealCluster cluster) {
         var told = cluster.client("info", "web", "--show-log");
-        var log = told.substring(told.indexOf("Log:") + "Log:".length()).strip();
+        var log = told.split("(?m)^Log( \\(lxc.log\\))?:", 2)[1].strip();
         return log.isEmpty() ? "This log is empty." : log;
     }
 

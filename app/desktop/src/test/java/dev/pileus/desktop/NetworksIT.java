@@ -20,6 +20,8 @@ import javafx.scene.control.TextField;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import dev.pileus.testkit.RealIncus6;
+import dev.pileus.testkit.Incus6Cluster;
 
 /// Networks come and go in the hands of a user.
 @RealIncus
@@ -27,12 +29,24 @@ import org.junit.jupiter.api.io.TempDir;
 @RealPileus
 @ExtendWith(Desktop.class)
 class NetworksIT {
+    private static final String UNUSED = "no instance uses it here";
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TempDir private Path settings;
 
+    /// Incus 7 reports the state of a macvlan network's parent interface.
     @Test
     void networksOnIncus(IncusCluster incus) throws Exception {
+        macvlanNetworks(incus, "Up · MTU 65536");
+    }
+
+    @Test
+    @RealIncus6
+    void networksOnIncus6(Incus6Cluster incus) throws Exception {
+        macvlanNetworks(incus, UNUSED);
+    }
+
+    private void macvlanNetworks(IncusCluster incus, String state) throws Exception {
         try (var window = open(incus)) {
             begin(window, "half", "macvlan");
             window.type("#parent-m1", "lo");
@@ -61,7 +75,7 @@ class NetworksIT {
                         addLink("eth77");
                         awaitNetwork(window, "shared", "Errored");
                     };
-            createsAndDeletes(window, "shared", way);
+            createsAndDeletes(window, "shared", way, state);
         } finally {
             deleteLink("eth77");
         }
@@ -73,7 +87,7 @@ class NetworksIT {
             begin(window, "shared", "macvlan");
             window.type("#parent-m1", "eth78");
             window.type("#parent-m2", "eth78");
-            createsAndDeletes(window, "shared", () -> addLink("eth78"));
+            createsAndDeletes(window, "shared", () -> addLink("eth78"), UNUSED);
         } finally {
             deleteLink("eth78");
         }
@@ -84,7 +98,7 @@ class NetworksIT {
         addLink("pileus-it0");
         try (var window = open(pileus)) {
             begin(window, "pileus-it0", "bridge");
-            createsAndDeletes(window, "pileus-it0", () -> deleteLink("pileus-it0"));
+            createsAndDeletes(window, "pileus-it0", () -> deleteLink("pileus-it0"), UNUSED);
         } finally {
             deleteLink("pileus-it0");
         }
@@ -114,7 +128,8 @@ class NetworksIT {
     /// Refused at first.
     ///
     /// @param way what has to be done on the host before it can be created
-    private static void createsAndDeletes(LiveConsole window, String name, Runnable way) {
+    /// @param state what the inspector says of the new network
+    private static void createsAndDeletes(LiveConsole window, String name, Runnable way, String state) {
         window.click("#wizard-next");
         window.click("#plan-run");
         window.awaitNotice("The network is not created");
@@ -125,7 +140,7 @@ class NetworksIT {
         Desktop.act(() ->
                 window.console().shell().selection().select(new Entity.Network("default", name)));
         window.openTab("traffic");
-        window.awaitSaid("no instance uses it here");
+        window.awaitSaid(state);
         delete(window, name);
     }
 
