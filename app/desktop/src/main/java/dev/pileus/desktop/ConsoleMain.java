@@ -59,7 +59,7 @@ public final class ConsoleMain {
 
     private static void start(CommandLineOptions options) throws StartException {
         var directory = ConfigDirectory.ofThisUser();
-        var clock = Clock.system(ZoneId.systemDefault());
+        var clock = options.tour().isPresent() ? Tour.CLOCK : Clock.system(ZoneId.systemDefault());
         startScreen(options, clock, Look::loadFonts);
         ConnectServices services;
         try {

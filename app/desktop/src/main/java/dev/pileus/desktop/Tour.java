@@ -8,6 +8,9 @@ import dev.pileus.desktop.theme.Theme;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -28,8 +31,15 @@ import javafx.stage.Stage;
 import javafx.stage.Window;
 
 /// Draws the pictures of the guide from the real program, for `--tour`: each in every language and
-/// theme. Needs a sandbox that `app/docs/furnish-tour` has prepared.
+/// theme. Needs a sandbox that `app/docs/furnish-tour` has prepared. A file is only replaced by a
+/// picture that looks different.
 final class Tour {
+    /// The console's time in a tour.
+    static final Clock CLOCK = Clock.fixed(Instant.parse("2026-11-16T14:00:00Z"), ZoneOffset.UTC);
+
+    /// A caret blinks, and would be in some pictures only.
+    private static final String WITHOUT_CARET = "-fx-display-caret: false";
+
     /// Frames until what was opened has asked its servers and is drawn.
     private static final int OPENING = 90;
 
@@ -169,7 +179,10 @@ final class Tour {
                     new Shot("instance-terminal", View.Place.INSTANCES)
                             .of(INSTANCE)
                             .doing("instance.terminal")
-                            .typing(Map.of("#terminal-canvas", "clear\nhostname\nls -l /\n")),
+                            .typing(
+                                    Map.of(
+                                            "#terminal-canvas",
+                                            "clear\nhostname\nls /\ncat /etc/passwd\n")),
                     new Shot("instance-files", View.Place.INSTANCES)
                             .of(INSTANCE)
                             .doing("instance.files")
@@ -296,9 +309,13 @@ final class Tour {
     }
 
     private void draw(String name, Language language, Theme theme) {
+        front().getRoot().lookupAll(".text-input").forEach(input -> input.setStyle(WITHOUT_CARET));
         var ending = theme == Theme.DARK ? "-dark.png" : ".png";
         try {
-            Picture.of(front()).write(folder.resolve(language.code()).resolve(name + ending));
+            var file = folder.resolve(language.code()).resolve(name + ending);
+            if (Picture.of(front()).writeIfDifferent(file)) {
+                IO.println("Drawn anew: " + file);
+            }
         } catch (IOException unwritable) {
             throw new UncheckedIOException(unwritable);
         }
