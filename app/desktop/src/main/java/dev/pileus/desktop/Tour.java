@@ -217,10 +217,10 @@ final class Tour {
             }
         }
         steps.add(new Step(DRESSING, finished));
-        goOnAfterFrames();
+        advanceAfterFrames();
     }
 
-    private void goOnAfterFrames() {
+    private void advanceAfterFrames() {
         var step = steps.remove();
         new AnimationTimer() {
             private int frames;
@@ -232,7 +232,7 @@ final class Tour {
                     stop();
                     step.run().run();
                     if (!steps.isEmpty()) {
-                        goOnAfterFrames();
+                        advanceAfterFrames();
                     }
                 }
             }

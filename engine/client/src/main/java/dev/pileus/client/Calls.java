@@ -41,7 +41,7 @@ final class Calls {
     }
 
     /// Returns a copy that waits at least `answer`, for requests that do work on several hosts.
-    Calls patiently(Duration answer) {
+    Calls withMinimumTimeout(Duration answer) {
         return new Calls(transport, timeouts.patient(answer));
     }
 
@@ -61,7 +61,7 @@ final class Calls {
     /// interfaces set up or instances updated, often member by member. Incus aborts the change if
     /// the client disconnects.
     void changeOnHosts(ApiRequest request) {
-        patiently(HOST_WORK).change(request);
+        withMinimumTimeout(HOST_WORK).change(request);
     }
 
     /// Sends a change that most servers apply synchronously, and waits for the operation if a

@@ -15,7 +15,7 @@ public final class ClientException extends RuntimeException {
     private final String request;
 
     ClientException(Failure failure, Endpoint endpoint, String request, @Nullable Throwable cause) {
-        super(request + " at " + endpoint + ": " + words(failure), cause);
+        super(request + " at " + endpoint + ": " + describe(failure), cause);
         this.failure = failure;
         this.endpoint = endpoint;
         this.request = request;
@@ -60,7 +60,7 @@ public final class ClientException extends RuntimeException {
         };
     }
 
-    private static String words(Failure failure) {
+    private static String describe(Failure failure) {
         return switch (failure) {
             case Failure.Unreachable(var reason, var detail) ->
                     switch (reason) {

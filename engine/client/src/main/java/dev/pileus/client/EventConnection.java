@@ -49,7 +49,7 @@ final class EventConnection extends WebSocketListener {
         try {
             return end.get();
         } catch (InterruptedException e) {
-            sayGoodbye(socket);
+            closeGracefully(socket);
             Thread.currentThread().interrupt();
             return failed(new Failure.Interrupted(), e);
         } catch (ExecutionException e) {
@@ -93,7 +93,7 @@ final class EventConnection extends WebSocketListener {
     }
 
     /// Sends a close frame, waits briefly for the server's reply, then cancels the socket.
-    private void sayGoodbye(WebSocket socket) {
+    private void closeGracefully(WebSocket socket) {
         try {
             if (open && socket.close(NORMAL_END, null)) {
                 end.get(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);

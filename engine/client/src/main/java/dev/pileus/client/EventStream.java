@@ -67,7 +67,7 @@ public final class EventStream implements AutoCloseable {
         try {
             while (closed.getCount() > 0) {
                 var cause = round();
-                tell(() -> receiver.lost(cause));
+                dispatch(() -> receiver.lost(cause));
                 if (closed.await(pause().toMillis(), TimeUnit.MILLISECONDS)) {
                     return;
                 }
@@ -95,7 +95,7 @@ public final class EventStream implements AutoCloseable {
             failures.add(cause);
         }
         failedRounds++;
-        return Transport.mostTelling(failures);
+        return Transport.mostInformative(failures);
     }
 
     private Duration pause() {
@@ -105,7 +105,7 @@ public final class EventStream implements AutoCloseable {
     }
 
     /// Runs a receiver callback unless closed. Logs its exceptions, which must not end the stream.
-    private void tell(Runnable call) {
+    private void dispatch(Runnable call) {
         synchronized (telling) {
             if (closed.getCount() == 0) {
                 return;
@@ -124,14 +124,14 @@ public final class EventStream implements AutoCloseable {
             var again = connectedBefore;
             connectedBefore = true;
             calls.transport().addresses().worked(endpoint);
-            tell(() -> receiver.connected(endpoint));
+            dispatch(() -> receiver.connected(endpoint));
             if (again) {
-                tell(receiver::resyncNeeded);
+                dispatch(receiver::resyncNeeded);
             }
         }
 
         void received(Event event) {
-            tell(() -> receiver.event(event));
+            dispatch(() -> receiver.event(event));
         }
     }
 

@@ -92,7 +92,7 @@ public final class ImageCalls {
 
     private Transfer creation(String project) {
         return new Transfer(
-                calls.patiently(UPLOAD), ApiRequest.of("POST", "images").query("project", project));
+                calls.withMinimumTimeout(UPLOAD), ApiRequest.of("POST", "images").query("project", project));
     }
 
     /// Copies an image from another server, streaming it through this client without storing it.
@@ -104,7 +104,7 @@ public final class ImageCalls {
                         .query("project", image.project());
         try (var response = new Transfer(from.calls, source).get()) {
             return creation(project)
-                    .put(Transfer.passedOn(response, progress), Map.of())
+                    .put(Transfer.relayBody(response, progress), Map.of())
                     .accepted();
         }
     }

@@ -74,7 +74,7 @@ public final class OperationCalls {
         var request =
                 operation("GET", operation.id(), "wait").query("timeout", Long.toString(seconds));
         try {
-            return outcome(calls.patiently(ANSWER).send(request).as(Operation.class), "");
+            return outcome(calls.withMinimumTimeout(ANSWER).send(request).as(Operation.class), "");
         } catch (ClientException e) {
             if (e.isNotFound()) {
                 return new OperationOutcome.Forgotten();

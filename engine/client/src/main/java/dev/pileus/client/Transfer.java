@@ -201,7 +201,7 @@ final class Transfer {
     }
 
     /// Returns a request body that relays another server's response body.
-    static RequestBody passedOn(Response response, LongConsumer progress) {
+    static RequestBody relayBody(Response response, LongConsumer progress) {
         var body = response.body();
         var type = body.contentType();
         return new Content(

@@ -44,7 +44,7 @@ final class Transport {
                 addresses.worked(endpoint);
                 return answer;
             } catch (ClientException e) {
-                if (!concernsEndpoint(e.failure())) {
+                if (!allowsFailover(e.failure())) {
                     throw e;
                 }
                 addresses.failed(endpoint);
@@ -54,11 +54,11 @@ final class Transport {
                 failures.add(e);
             }
         }
-        throw mostTelling(failures);
+        throw mostInformative(failures);
     }
 
     /// Returns whether a failure is specific to the endpoint, so that another member may succeed.
-    private static boolean concernsEndpoint(Failure failure) {
+    private static boolean allowsFailover(Failure failure) {
         return switch (failure) {
             case Failure.Unreachable u -> true;
             case Failure.NoAnswer n -> true;
@@ -74,7 +74,7 @@ final class Transport {
 
     /// Returns the most informative failure, with the others suppressed: an error response or an
     /// untrusted certificate explains more than an unreachable host.
-    static ClientException mostTelling(List<ClientException> failures) {
+    static ClientException mostInformative(List<ClientException> failures) {
         var chosen = failures.stream().min(Comparator.comparingInt(Transport::rank)).orElseThrow();
         failures.stream().filter(other -> other != chosen).forEach(chosen::addSuppressed);
         return chosen;

@@ -117,7 +117,7 @@ final class InstanceTasks implements AutoCloseable {
 
     private void repeat(MoveWiring moves, VolumeRecovery volumes) {
         attempt(networks::follow);
-        every(clock, POLL_INTERVAL, this::look);
+        every(clock, POLL_INTERVAL, this::reconcileAsync);
         every(tidying, TIDY, keeper::tidy);
         every(
                 tidying,
@@ -138,7 +138,7 @@ final class InstanceTasks implements AutoCloseable {
 
     /// Starts a reconciliation pass on its own thread, so that later passes handle the other
     /// instances while one is slow to start.
-    private void look() {
+    private void reconcileAsync() {
         if (looks.tryAcquire()) {
             starts.execute(() -> {
                 try {

@@ -186,7 +186,7 @@ final class MoveWiring {
     /// Retries deleting stale instance copies and finishing interrupted evacuations.
     void clearUp() throws InterruptedException {
         staleCopies.deleteStale();
-        evacuations.goOn();
+        evacuations.resumeInterrupted();
     }
 
     /// Returns the periodic tasks of the leader.

@@ -92,7 +92,7 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
         this.services = services;
         this.commands = commands;
         watch(List.of(way, certificateFile, keyFile));
-        heed(cluster);
+        observe(cluster);
     }
 
     StockCommands commands() {
@@ -177,7 +177,7 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
     }
 
     @Override
-    protected void goOn(Page page) {
+    protected void advance(Page page) {
         switch (page) {
             case Page.Choose() -> prepare();
             case Page.Check(var now, var next) -> replace(now, next);

@@ -100,7 +100,7 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
             settings.set(ConfigLines.write(known.config()));
         });
         watch(List.of(name, type, project, description, settings));
-        heed(edits);
+        observe(edits);
     }
 
     /// Those first that keep containers in little space.
@@ -314,7 +314,7 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
     }
 
     @Override
-    protected void goOn(Page page) {
+    protected void advance(Page page) {
         if (page == Page.MEMBERS) {
             finish(grid.map(MemberGrid::values).orElse(Map.of()));
         } else if (options(true).isEmpty() || unready().isEmpty()) {

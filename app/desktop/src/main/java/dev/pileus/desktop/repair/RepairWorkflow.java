@@ -117,8 +117,8 @@ final class RepairWorkflow extends WizardWorkflow<RepairWorkflow.Page> {
         this.finished = finished;
         watch(access.typed());
         watch(List.of(recipe, moved));
-        heed(cluster);
-        heed(answering);
+        observe(cluster);
+        observe(answering);
     }
 
     /// Whether the database works, as the cluster itself says.
@@ -227,7 +227,7 @@ final class RepairWorkflow extends WizardWorkflow<RepairWorkflow.Page> {
     }
 
     @Override
-    protected void goOn(Page page) {
+    protected void advance(Page page) {
         switch (page) {
             case Page.FindOut() when access.way.get() == Way.BY_HAND -> show(new Page.ByHand());
             case Page.FindOut() -> look();

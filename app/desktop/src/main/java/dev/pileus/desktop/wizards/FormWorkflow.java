@@ -77,7 +77,7 @@ public abstract class FormWorkflow extends WizardWorkflow<FormWorkflow.Page> {
     }
 
     @Override
-    protected final void goOn(Page page) {
+    protected final void advance(Page page) {
         finish();
     }
 }

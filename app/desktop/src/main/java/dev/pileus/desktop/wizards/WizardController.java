@@ -93,7 +93,7 @@ final class WizardController<P> {
         title.setText(messages.text(workflow.title()));
         DialogScroll.fit(scroll);
         next.addEventFilter(MouseEvent.MOUSE_PRESSED, this::ignoreSecondClick);
-        page.addEventFilter(KeyEvent.KEY_PRESSED, this::goOnFromChoice);
+        page.addEventFilter(KeyEvent.KEY_PRESSED, this::advanceFromChoice);
         if (workflow.steps().size() > 1) {
             head.getChildren().add(steps);
             root.setMinHeight(STEADY_HEIGHT);
@@ -201,7 +201,7 @@ final class WizardController<P> {
     }
 
     /// JavaFX would press the chosen button, or the box that was just ticked, once more.
-    private void goOnFromChoice(KeyEvent key) {
+    private void advanceFromChoice(KeyEvent key) {
         boolean choice =
                 key.getTarget() instanceof ToggleButton || key.getTarget() instanceof CheckBox;
         // a list would take Enter and Escape from the fields in its rows

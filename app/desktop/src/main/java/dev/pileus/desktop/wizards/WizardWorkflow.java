@@ -44,7 +44,7 @@ public abstract class WizardWorkflow<P> implements AutoCloseable {
     protected WizardWorkflow(Tasks tasks, P first) {
         this.tasks = tasks;
         this.state = new ReadOnlyObjectWrapper<>(State.at(first));
-        heed(agreed);
+        observe(agreed);
     }
 
     /// Goes on after [#close]: what was typed is still there.
@@ -106,11 +106,11 @@ public abstract class WizardWorkflow<P> implements AutoCloseable {
     /// What the button says that leads on; empty where no way leads on.
     protected abstract Optional<Phrase> nextTitle(P page);
 
-    /// Whether the page holds all that [#goOn] needs.
+    /// Whether the page holds all that [#advance] needs.
     protected abstract boolean isComplete(P page);
 
     /// Goes on with what a complete page holds.
-    protected abstract void goOn(P page);
+    protected abstract void advance(P page);
 
     /// What is said when work broke off in a way that nobody foresaw.
     protected WizardError explain(P page, Throwable failure) {
@@ -145,7 +145,7 @@ public abstract class WizardWorkflow<P> implements AutoCloseable {
     }
 
     /// Names what else decides which buttons there are.
-    protected final void heed(Observable cause) {
+    protected final void observe(Observable cause) {
         causes.add(cause);
     }
 
@@ -185,7 +185,7 @@ public abstract class WizardWorkflow<P> implements AutoCloseable {
 
     public final void next() {
         if (isReady()) {
-            goOn(page());
+            advance(page());
         }
     }
 

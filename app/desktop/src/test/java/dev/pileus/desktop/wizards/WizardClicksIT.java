@@ -83,7 +83,7 @@ class WizardClicksIT {
         }
 
         @Override
-        protected void goOn(Integer page) {
+        protected void advance(Integer page) {
             show(page + 1);
         }
     }

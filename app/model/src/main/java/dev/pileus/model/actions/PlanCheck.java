@@ -71,7 +71,7 @@ final class PlanCheck {
 
     private Verdict verdict(Goal goal, Instance instance) {
         var here = instance.location().equals(goal.from());
-        if (!instance.isUp() && isMissed(goal, instance)) {
+        if (!instance.isUp() && needsManualStart(goal, instance)) {
             return Verdict.LEFT_STOPPED;
         }
         if (goal.isMetBy(instance)) {
@@ -87,7 +87,7 @@ final class PlanCheck {
 
     /// Returns whether a stopped instance needs a manual start. One that was planned to stop on an
     /// evacuated member does not, because the restore starts it.
-    private boolean isMissed(Goal goal, Instance stopped) {
+    private boolean needsManualStart(Goal goal, Instance stopped) {
         return goal.power() == Goal.Power.UP
                 || (goal.upBefore() && members.get(stopped.location()) != MemberStatus.EVACUATED);
     }

@@ -109,7 +109,7 @@ public final class Connector {
             return new Opening.TokenOfAnotherServer(connection, read.issuer(), pin);
         }
         var opening =
-                introduce(
+                addToTrustStore(
                         connection.pinned(read.issuer()),
                         issuersFirst(read, connection),
                         client -> client.certificates().addWithToken(read.text()));
@@ -123,7 +123,7 @@ public final class Connector {
     ///
     /// @param name the name of this console in the trust store
     public Opening openWithPassword(SavedConnection connection, String name, String password) {
-        return introduce(
+        return addToTrustStore(
                 connection,
                 connection.endpoints(),
                 client -> client.certificates().addWithPassword(name, password));
@@ -137,7 +137,7 @@ public final class Connector {
         return List.copyOf(endpoints);
     }
 
-    private Opening introduce(
+    private Opening addToTrustStore(
             SavedConnection connection,
             List<Endpoint> endpoints,
             Consumer<ServerClient> introduction) {

@@ -40,12 +40,12 @@ final class EvacuationSimulation {
     }
 
     /// Returns whether the instance is up and ephemeral, so that this server deletes it on stop.
-    private boolean isPassing(Instance instance) {
+    private boolean isDeletedOnStop(Instance instance) {
         return rules.deletesEphemeral() && instance.ephemeral() && instance.isUp();
     }
 
     private boolean isDeleted(Instance instance, InstanceForecast forecast) {
-        return isPassing(instance)
+        return isDeletedOnStop(instance)
                 && forecast.meanwhile() != UserImpact.STAYS_UP
                 && forecast.meanwhile() != UserImpact.LEFT_RUNNING;
     }
@@ -78,7 +78,7 @@ final class EvacuationSimulation {
         }
         var goes =
                 decision.action() == EvacuationAction.LIVE_MIGRATE
-                        || (decision.action().moves() && !isPassing(instance));
+                        || (decision.action().moves() && !isDeletedOnStop(instance));
         if (!goes) {
             return forecast(
                     instance,

@@ -49,7 +49,7 @@ record ServerRules(
                 !lxd && server.has("cluster_evacuating_restoring"),
                 !lxd,
                 server.product() != Product.PILEUS,
-                fallsOverHostDisks(server),
+                crashesOnHostDisks(server),
                 evacuationModes(server),
                 restoreModes(server));
     }
@@ -92,7 +92,7 @@ record ServerRules(
 
     /// Detects the crash on disks without a pool. Fixed in LXD 6.8, Incus 6.3 and 6.0.2. Seen on
     /// LXD 5.0.2.
-    private static boolean fallsOverHostDisks(Server server) {
+    private static boolean crashesOnHostDisks(Server server) {
         return switch (server.product()) {
             case LXD -> !server.has("clustering_control_plane");
             case INCUS -> !server.has("disk_io_bus_cache_filesystem");

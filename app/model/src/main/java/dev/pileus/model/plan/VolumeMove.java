@@ -41,7 +41,7 @@ public record VolumeMove(String pool, StorageVolume volume, Optional<String> tar
                                         new VolumeMove(
                                                 pool,
                                                 volume,
-                                                taker(image, volume, volumes, moves)))));
+                                                chooseTarget(image, volume, volumes, moves)))));
         return List.copyOf(moves);
     }
 
@@ -49,7 +49,7 @@ public record VolumeMove(String pool, StorageVolume volume, Optional<String> tar
     ///
     /// @param volumes all volumes of the same pool
     /// @param moves the moves planned so far
-    private static Optional<String> taker(
+    private static Optional<String> chooseTarget(
             ClusterImage image,
             StorageVolume volume,
             List<StorageVolume> volumes,

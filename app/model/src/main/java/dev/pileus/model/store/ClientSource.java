@@ -196,7 +196,7 @@ public final class ClientSource implements ClusterSource {
     @Override
     public Optional<InstanceState> instanceState(InstanceKey key, Duration timeout) {
         try {
-            return Optional.of(briefly(timeout).instances().state(key.project(), key.name()));
+            return Optional.of(withoutFailover(timeout).instances().state(key.project(), key.name()));
         } catch (ClientException | IllegalArgumentException unreachableOrNameless) {
             return Optional.empty();
         }
@@ -204,18 +204,18 @@ public final class ClientSource implements ClusterSource {
 
     @Override
     public MemberState state(String member, Duration timeout) {
-        return explained(() -> briefly(timeout).members().state(member));
+        return explained(() -> withoutFailover(timeout).members().state(member));
     }
 
     @Override
     public Resources resources(String member, Duration timeout) {
-        return explained(() -> briefly(timeout).server().resources(member));
+        return explained(() -> withoutFailover(timeout).server().resources(member));
     }
 
     @Override
     public Optional<Usage> poolUsage(String member, String pool, Duration timeout) {
         try {
-            return Optional.of(briefly(timeout).storagePools().usage(member, pool).space());
+            return Optional.of(withoutFailover(timeout).storagePools().usage(member, pool).space());
         } catch (ClientException | IllegalArgumentException unfinishedOrNameless) {
             return Optional.empty();
         }
@@ -233,7 +233,7 @@ public final class ClientSource implements ClusterSource {
 
     /// Returns a client with this timeout and without failover: a timeout may be caused by the
     /// target member, and another endpoint would not help then.
-    private ServerApi briefly(Duration timeout) {
+    private ServerApi withoutFailover(Duration timeout) {
         return api.only(api.endpoints().getFirst()).within(new Timeouts(timeout, timeout, timeout));
     }
 

@@ -65,7 +65,7 @@ public sealed interface Trouble {
         if (status == 401 || status == 403) {
             return new NotTrusted(words);
         }
-        return status >= 500 && speaksOfRaft(words)
+        return status >= 500 && isNoLeaderMessage(words)
                 ? new NoLeader(words)
                 : new Refused(status, words);
     }
@@ -90,7 +90,7 @@ public sealed interface Trouble {
 
     /// Matches the error messages of servers without a database leader; some requests answer 500,
     /// others 503 (contract 12.4).
-    private static boolean speaksOfRaft(String words) {
+    private static boolean isNoLeaderMessage(String words) {
         var lower = words.toLowerCase(Locale.ROOT);
         return lower.contains("raft cluster is unavailable")
                 || lower.contains("context deadline exceeded")

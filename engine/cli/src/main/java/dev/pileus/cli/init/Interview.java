@@ -47,7 +47,7 @@ final class Interview {
                 dialogue.ask(
                         "What member name should be used to identify this server in the cluster?",
                         surroundings.hostName(),
-                        Interview::nothingWrong);
+                        Interview::requireNonEmpty);
         config.put(LISTEN_KEY, reachable);
         askPool("Do you want to configure a new local storage pool?", Optional.of("local"));
         askInterface();
@@ -118,13 +118,13 @@ final class Interview {
                         dialogue.ask(
                                 "Name of the new storage pool",
                                 "default",
-                                Interview::nothingWrong));
+                                Interview::requireNonEmpty));
         var usual = surroundings.poolDirectory() + "/" + name;
         var place =
                 dialogue.ask(
                         "Where should this storage pool store its data?",
                         usual,
-                        Interview::nothingWrong);
+                        Interview::requireNonEmpty);
         var keys = place.equals(usual) ? Map.<String, String>of() : Map.of("source", place);
         pools.add(new Preseed.PoolSeed(name, "dir", "", keys));
         devices.put("root", Map.of("type", "disk", "path", "/", "pool", name));
@@ -135,7 +135,7 @@ final class Interview {
                 dialogue.ask(
                         "What should the new bridge be called?",
                         "pileusbr0",
-                        Interview::nothingWrong);
+                        Interview::requireNonEmpty);
         var keys = new HashMap<String, String>();
         keys.put("ipv4.address", askSubnet("IPv4"));
         keys.put("ipv6.address", askSubnet("IPv6"));
@@ -148,7 +148,7 @@ final class Interview {
                 "What %s address should be used? (CIDR subnet notation, “auto” or “none”)"
                         .formatted(family),
                 "auto",
-                Interview::nothingWrong);
+                Interview::requireNonEmpty);
     }
 
     private void askInterface() {
@@ -183,7 +183,7 @@ final class Interview {
         }
         var address =
                 dialogue.ask(
-                        "Address to bind to (not including port)", "all", Interview::nothingWrong);
+                        "Address to bind to (not including port)", "all", Interview::requireNonEmpty);
         var port = dialogue.ask("Port to bind to", "8443", Interview::portComplaint);
         var host = address.equals("all") ? "[::]" : address;
         config.put(
@@ -234,7 +234,7 @@ final class Interview {
                 : Optional.of("Not a port: " + port);
     }
 
-    private static Optional<String> nothingWrong(String text) {
+    private static Optional<String> requireNonEmpty(String text) {
         return text.isEmpty() ? Optional.of("An answer is needed") : Optional.empty();
     }
 

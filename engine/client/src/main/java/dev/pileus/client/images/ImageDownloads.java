@@ -163,7 +163,7 @@ public final class ImageDownloads {
         var file = Files.createTempFile("pileus-images", ".json");
         try {
             try (var response = get(url)) {
-                write(response.body().byteStream(), file, 0, ImageDownloads::demandShort);
+                write(response.body().byteStream(), file, 0, ImageDownloads::checkDocumentSize);
             }
             READING.lock();
             try {
@@ -173,13 +173,13 @@ public final class ImageDownloads {
                 READING.unlock();
             }
         } catch (UncheckedIOException | JacksonException e) {
-            throw new IOException(shown(url) + " is not what servers of images send", e);
+            throw new IOException(withoutQuery(url) + " is not what servers of images send", e);
         } finally {
             Files.delete(file);
         }
     }
 
-    private static void demandShort(long bytes) {
+    private static void checkDocumentSize(long bytes) {
         if (bytes > LONGEST_DOCUMENT) {
             throw new UncheckedIOException(new IOException("The document is too long"));
         }
@@ -192,13 +192,13 @@ public final class ImageDownloads {
         var response = client.newCall(new Request.Builder().url(url).build()).execute();
         if (!response.isSuccessful()) {
             response.close();
-            throw new IOException("%s answers %d".formatted(shown(url), response.code()));
+            throw new IOException("%s answers %d".formatted(withoutQuery(url), response.code()));
         }
         return response;
     }
 
     /// Strips the query, which may hold a secret, for use in messages.
-    private static HttpUrl shown(HttpUrl url) {
+    private static HttpUrl withoutQuery(HttpUrl url) {
         return url.newBuilder().query(null).build();
     }
 

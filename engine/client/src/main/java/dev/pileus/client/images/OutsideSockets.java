@@ -29,16 +29,16 @@ final class OutsideSockets extends SocketFactory {
     static boolean isThisHost(String host) {
         try {
             var address = InetAddress.getByName(host);
-            return isThisHost(address) || isOddNumber(host, address.getHostAddress());
+            return isThisHost(address) || isNonCanonicalIpLiteral(host, address.getHostAddress());
         } catch (UnknownHostException e) {
             // the name may be resolvable only by the proxy
-            return isOddNumber(host, "");
+            return isNonCanonicalIpLiteral(host, "");
         }
     }
 
     /// Detects non-canonical IP literals such as 0177.0.0.1 and 0x7f000001, which other programs
     /// parse differently from Java.
-    private static boolean isOddNumber(String host, String address) {
+    private static boolean isNonCanonicalIpLiteral(String host, String address) {
         return NUMBER.matcher(host).find() && !host.equals(address);
     }
 

@@ -40,7 +40,7 @@ final class ApplyGroup {
                         : new Place.Known(NOTHING));
     }
 
-    boolean isNews() {
+    boolean hasNewEntries() {
         return last != null;
     }
 

@@ -58,7 +58,7 @@ record DatabaseFolder(Path root) {
                 Files.deleteIfExists(root.resolve("identity"));
             }
             try (var there = Files.list(root)) {
-                if (there.anyMatch(path -> !isOfNoWeight(path))) {
+                if (there.anyMatch(path -> !isMarkerFile(path))) {
                     throw new DatabaseException(
                             root + " holds something already, and is left as it is");
                 }
@@ -78,7 +78,7 @@ record DatabaseFolder(Path root) {
         }
     }
 
-    private static boolean isOfNoWeight(Path path) {
+    private static boolean isMarkerFile(Path path) {
         return path.endsWith(UNFINISHED) || path.endsWith(FolderLock.FILE);
     }
 

@@ -53,7 +53,7 @@ final class LeaderClient {
     /// @throws NoLeaderException after the deadline
     Submission.Done ask(RequestKind kind, Supplier<byte[]> request, Deadline deadline) {
         var reason =
-                belonging().isPresent()
+                readableReplica().isPresent()
                         ? "they have no leader"
                         : "no member with the database is known";
         @Nullable Throwable cause = null;
@@ -96,7 +96,7 @@ final class LeaderClient {
         if (known.isPresent()) {
             return List.of(known.getAsLong());
         }
-        if (belonging().isPresent()) {
+        if (readableReplica().isPresent()) {
             // the local Raft server will be the first to learn of a new leader
             return List.of();
         }
@@ -106,10 +106,10 @@ final class LeaderClient {
     }
 
     private OptionalLong known() {
-        return belonging().map(here -> here.node().view().leader()).orElse(hint);
+        return readableReplica().map(here -> here.node().view().leader()).orElse(hint);
     }
 
-    private Optional<LocalReplica> belonging() {
+    private Optional<LocalReplica> readableReplica() {
         return local.get().filter(LocalReplica::isReadable);
     }
 

@@ -120,7 +120,7 @@ final class RaftNode implements AutoCloseable {
 
     /// Returns whether the server is stopped, knows no leader, or is a stand-by that has received
     /// nothing for the given duration. Ratis does not detect a lost leader on a stand-by.
-    boolean hearsNobody(Duration duration) {
+    boolean isLeaderless(Duration duration) {
         var view = view();
         return !view.isAlive()
                 || view.leader().isEmpty()

@@ -101,7 +101,7 @@ final class RemovalWatch implements AutoCloseable {
                         ReplicaStatus.decode(
                                 calls.call(member, RequestKind.STATUS, new byte[0], CALL));
                 if (status.leads()) {
-                    obey(status.membership());
+                    applyLeaderMembership(status.membership());
                     return;
                 }
                 newest = Math.max(newest, status.membership().index());
@@ -112,7 +112,7 @@ final class RemovalWatch implements AutoCloseable {
         lifecycle.missed(newest);
     }
 
-    private void obey(GroupConfiguration membership) {
+    private void applyLeaderMembership(GroupConfiguration membership) {
         if (membership.lists(settings.member())) {
             lifecycle.revive();
         } else {

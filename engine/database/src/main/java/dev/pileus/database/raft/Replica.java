@@ -194,7 +194,7 @@ final class Replica implements AutoCloseable {
     }
 
     private List<WriteOutcome> finish(ApplyGroup group) {
-        if (!group.isNews()) {
+        if (!group.hasNewEntries()) {
             return group.outcomes(List.of());
         }
         var last = group.last();
@@ -207,7 +207,7 @@ final class Replica implements AutoCloseable {
                             proposers.books(books);
                             return books.build();
                         });
-        arrived(last, ours(written.tables()));
+        arrived(last, withoutInternalTables(written.tables()));
         return group.outcomes(written.outcomes());
     }
 
@@ -246,7 +246,7 @@ final class Replica implements AutoCloseable {
                         at.getIndex());
     }
 
-    private static Set<String> ours(Set<String> tables) {
+    private static Set<String> withoutInternalTables(Set<String> tables) {
         var ours = new HashSet<>(tables);
         ours.removeIf(table -> table.startsWith("pileus_"));
         return ours;

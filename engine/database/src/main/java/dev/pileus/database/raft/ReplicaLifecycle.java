@@ -218,14 +218,14 @@ final class ReplicaLifecycle implements NodeEvents, AutoCloseable {
         var first = halted == null;
         halted = cause;
         if (first) {
-            Thread.ofVirtual().name("database-halt").start(this::goOn);
+            Thread.ofVirtual().name("database-halt").start(this::resumeAfterHalt);
         }
         leaderChanged();
     }
 
     /// Stops the Raft server after a halt, then tries to reopen the replica, with exponential
     /// backoff, whenever the disk has free space.
-    private void goOn() {
+    private void resumeAfterHalt() {
         leave();
         while (!signal.await(() -> closed, Deadline.in(pause))) {
             if (folder.hasRoom()) {

@@ -87,7 +87,7 @@ public final class ReplicatedDatabase implements Database {
             database.awaitLeadership();
             database.schema.bringTo(settings.migrations().newest());
             folder.finish();
-            database.lookAround();
+            database.startWatchers();
             return database;
         } catch (DatabaseException e) {
             database.close();
@@ -132,7 +132,7 @@ public final class ReplicatedDatabase implements Database {
         var database = new ReplicatedDatabase(settings, identity);
         try {
             database.lifecycle.reopen();
-            database.lookAround();
+            database.startWatchers();
             return database;
         } catch (DatabaseException e) {
             database.close();
@@ -323,7 +323,7 @@ public final class ReplicatedDatabase implements Database {
         lock.close();
     }
 
-    private void lookAround() {
+    private void startWatchers() {
         remoteChanges.start();
         removalWatch.start();
     }

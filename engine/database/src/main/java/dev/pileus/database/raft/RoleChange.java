@@ -51,7 +51,7 @@ final class RoleChange {
         }
         oneAtATime.lock();
         try {
-            changePatiently(goal);
+            changeWithRetries(goal);
         } catch (IOException e) {
             throw new DatabaseException("cannot change the roles: " + e.getMessage(), e);
         } finally {
@@ -99,7 +99,7 @@ final class RoleChange {
 
     /// Runs the change, and retries if this member loses leadership and is elected again. A voter
     /// pauses when it takes up its role, which in a small group can cost the leader its majority.
-    private void changePatiently(Map<Long, RaftRole> goal) throws IOException {
+    private void changeWithRetries(Map<Long, RaftRole> goal) throws IOException {
         for (var attempt = 1; ; attempt++) {
             try {
                 change(goal);

@@ -88,7 +88,7 @@ public final class Admission {
         var promised = clientTokens.request(token);
         var url =
                 certificates.add(promised, certificate, reader -> clientTokens.use(reader, token));
-        clientTokens.tellUsed(token);
+        clientTokens.publishUsed(token);
         return url;
     }
 

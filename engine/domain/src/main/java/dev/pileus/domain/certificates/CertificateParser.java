@@ -20,7 +20,7 @@ final class CertificateParser {
         try {
             return text.contains("-----BEGIN")
                     ? PemCertificates.parse(text).getFirst()
-                    : decode(Base64.getMimeDecoder().decode(strictly(text)));
+                    : decode(Base64.getMimeDecoder().decode(validateBase64(text)));
         } catch (CertificateException e) {
             throw new ApiException(400, "Invalid certificate material: it is no certificate");
         }
@@ -31,7 +31,7 @@ final class CertificateParser {
     }
 
     /// Rejects invalid base64, since the MIME decoder silently skips illegal characters.
-    private static String strictly(String text) {
+    private static String validateBase64(String text) {
         var packed = text.replaceAll("[\\r\\n]", "");
         for (var i = 0; i < packed.length(); i++) {
             if ("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/="

@@ -126,7 +126,7 @@ public final class CertificatesService {
                     var next = changed(current, change.apply(current));
                     if (!next.name().equals(current.name())
                             || !next.fingerprint().equals(current.fingerprint())) {
-                        demandOther(reader, current);
+                        requireNotMemberEntry(reader, current);
                     }
                     var batch =
                             Batch.builder().add(CertificatesRepository.update(reader, known, next));
@@ -139,7 +139,7 @@ public final class CertificatesService {
 
     /// Rejects the entry of a current member: without it the other members would not trust that
     /// member, and it could not reconnect.
-    private static void demandOther(Reader reader, Certificate entry) {
+    private static void requireNotMemberEntry(Reader reader, Certificate entry) {
         if (type(entry.type()) == CertificateType.SERVER
                 && MembersReader.isMember(reader, entry.name())) {
             throw new ApiException(
@@ -172,7 +172,7 @@ public final class CertificatesService {
         var fingerprint =
                 database.decide(reader -> {
                     var entry = find(reader, prefix);
-                    demandOther(reader, entry);
+                    requireNotMemberEntry(reader, entry);
                     return new Decision<>(
                             CertificatesRepository.delete(entry.fingerprint()),
                             entry.fingerprint());

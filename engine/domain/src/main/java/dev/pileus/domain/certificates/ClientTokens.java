@@ -123,7 +123,7 @@ final class ClientTokens {
         return tokens.end(token);
     }
 
-    void tellUsed(Token token) {
+    void publishUsed(Token token) {
         tokens.tellEnded(token);
     }
 

@@ -95,13 +95,13 @@ final class HostWork {
             case CREATE -> {
                 if (part.stage() != DefinitionStage.CREATED) {
                     var config = kind.create(definition, definition.config(part));
-                    note(scope, task.name(), batch(DefinitionStage.CREATED, config));
+                    updatePart(scope, task.name(), batch(DefinitionStage.CREATED, config));
                 }
             }
             case DELETE -> {
                 if (part.stage() != DefinitionStage.PENDING) {
                     kind.delete(definition, definition.config(part));
-                    note(scope, task.name(), batch(DefinitionStage.PENDING, part.config()));
+                    updatePart(scope, task.name(), batch(DefinitionStage.PENDING, part.config()));
                 }
             }
         }
@@ -115,7 +115,7 @@ final class HostWork {
                         .build();
     }
 
-    private void note(Scope scope, String name, Note note) {
+    private void updatePart(Scope scope, String name, Note note) {
         database.change(reader -> {
             var definition =
                     queries.find(reader, scope, name).orElseThrow(() -> kind.words().notFound());

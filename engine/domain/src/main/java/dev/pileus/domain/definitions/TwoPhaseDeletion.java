@@ -42,7 +42,7 @@ final class TwoPhaseDeletion {
             try {
                 hostWork.deleteEverywhere(scope, definition, made);
             } catch (ApiException e) {
-                goOnWith(scope, name);
+                restoreCreatedState(scope, name);
                 throw e;
             }
         }
@@ -50,7 +50,7 @@ final class TwoPhaseDeletion {
     }
 
     /// Restores the state CREATED after a failure if no part has been deleted.
-    private void goOnWith(Scope scope, String name) {
+    private void restoreCreatedState(Scope scope, String name) {
         database.change(reader -> {
             var present =
                     queries.find(reader, scope, name).orElseThrow(() -> kind.words().notFound());

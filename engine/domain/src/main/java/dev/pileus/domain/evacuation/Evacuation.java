@@ -92,12 +92,12 @@ public final class Evacuation {
 
     /// @param asked the mode requested for the whole evacuation
     void run(InstanceEvacuationMode asked, Progress progress) throws InterruptedException {
-        var mode = possible(asked);
+        var mode = effectiveMode(asked);
         maintenance.beginEvacuation(here.name());
         try {
             empty(mode, new EvacuationReport(progress));
         } catch (RuntimeException | InterruptedException e) {
-            breakOff(e);
+            cancel(e);
             throw e;
         }
         maintenance.evacuated(here.name());
@@ -107,7 +107,7 @@ public final class Evacuation {
     }
 
     /// Makes the member available after a failure. Without a quorum, [#settle] does so later.
-    private void breakOff(Exception why) {
+    private void cancel(Exception why) {
         try {
             maintenance.available(here.name());
         } catch (DatabaseException e) {
@@ -148,8 +148,8 @@ public final class Evacuation {
                 continue;
             }
             if (instance.member() == here.id()
-                    ? startedHere(instance)
-                    : startedElsewhere(instance)) {
+                    ? startLocally(instance)
+                    : startRemotely(instance)) {
                 asleep.remove(id);
             } else {
                 silent.add(instance.member());
@@ -165,7 +165,7 @@ public final class Evacuation {
 
     /// Restarts a local instance if the evacuation was aborted; on an evacuated member it stays
     /// stopped until the restore. Returns false while an evacuation or restore is in progress.
-    private boolean startedHere(StoredInstance instance) throws InterruptedException {
+    private boolean startLocally(StoredInstance instance) throws InterruptedException {
         var phase = database.readLatest(reader -> MembersReader.known(reader, here.id()).phase());
         if (phase == MemberPhase.CREATED) {
             try {
@@ -178,7 +178,7 @@ public final class Evacuation {
         return phase == MemberPhase.CREATED || phase == MemberPhase.EVACUATED;
     }
 
-    private boolean startedElsewhere(StoredInstance instance) {
+    private boolean startRemotely(StoredInstance instance) {
         try {
             peers.ask(member(instance.member()), new InstanceStart(instance.id()));
             return true;
@@ -191,7 +191,7 @@ public final class Evacuation {
 
     /// Returns the effective mode. A single-member cluster cannot migrate: AUTO becomes STOP, and
     /// the migrating modes fail with 400.
-    private InstanceEvacuationMode possible(InstanceEvacuationMode asked) {
+    private InstanceEvacuationMode effectiveMode(InstanceEvacuationMode asked) {
         if (database.read(MembersReader::accepted).size() > 1) {
             return asked;
         }
@@ -246,7 +246,7 @@ public final class Evacuation {
                     try {
                         carried.set(take(held, now.get(), step.decision(), report));
                     } catch (RuntimeException e) {
-                        report.failed(now.get(), whereabouts(now.get()), e);
+                        report.failed(now.get(), describeLocation(now.get()), e);
                     }
                 });
         // outside the instance lock: the target may be migrating it back and need that lock
@@ -257,7 +257,7 @@ public final class Evacuation {
 
     /// Describes the instance's location for the report. Reads it from the database, since a failed
     /// migration may have been committed with only its response lost.
-    private String whereabouts(StoredInstance instance) {
+    private String describeLocation(StoredInstance instance) {
         try {
             var now = database.readLatest(reader -> Instances.find(reader, instance.id()));
             var location = now.map(StoredInstance::location).orElse(here.name());

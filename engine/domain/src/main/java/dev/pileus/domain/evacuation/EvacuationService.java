@@ -39,12 +39,12 @@ public final class EvacuationService {
     public void recover() {
         evacuation.recover();
         recovered.countDown();
-        goOn();
+        resumeInterrupted();
     }
 
     /// Retries work left unfinished by a lost quorum or unreachable members. Called periodically;
     /// runs in the background, since those members may hang.
-    public void goOn() {
+    public void resumeInterrupted() {
         if (starting.compareAndSet(false, true)) {
             Thread.ofVirtual().name("broken-off-evacuations").start(this::goOnHere);
         }
@@ -111,7 +111,7 @@ public final class EvacuationService {
             work.run();
         } finally {
             free.release();
-            goOn();
+            resumeInterrupted();
         }
     }
 

@@ -102,11 +102,11 @@ public final class HealingService {
         }
         var started =
                 operations.start(
-                        BackgroundTask.of("Healing cluster", progress -> putAside(member)));
+                        BackgroundTask.of("Healing cluster", progress -> markEvacuated(member)));
         LOG.info("Heals {}: operation {}", member.name(), started.id());
     }
 
-    private void putAside(Member member) {
+    private void markEvacuated(Member member) {
         maintenance.evacuated(member.name());
         var stranded =
                 database.readLatest(reader -> Instances.on(reader, member.id())).stream()

@@ -176,7 +176,7 @@ public final class ImagesService {
                         var profiles = Projects.owner(reader, project, Feature.PROFILES).id();
                         batch.add(
                                         ImagesRepository.update(
-                                                next, heir(image.image(), next.image()), profiles))
+                                                next, mergeSettings(image.image(), next.image()), profiles))
                                 .add(ImagesRepository.succeed(image, next));
                     }
                     AliasesRepository.all(reader, project).stream()
@@ -193,7 +193,7 @@ public final class ImagesService {
 
     /// Merges the old image's settings with the new one's properties and expiry, which take
     /// precedence.
-    private static ImageUpdate heir(Image old, Image next) {
+    private static ImageUpdate mergeSettings(Image old, Image next) {
         var properties = new TreeMap<>(old.properties());
         properties.putAll(next.properties());
         return new ImageUpdate(

@@ -114,7 +114,7 @@ public final class CreationService {
                                 400, "No member has all storage volumes of the instance");
                     }
                     var home =
-                            home(reader, online, owner, draft, PlacementTarget.of(target), without);
+                            chooseMember(reader, online, owner, draft, PlacementTarget.of(target), without);
                     demandVolumes(home, without);
                     demandPool(reader, InstanceVolumes.rootPool(expansion.devices()), home);
                     // a copy is built on its source's member, which has the files
@@ -160,7 +160,7 @@ public final class CreationService {
 
     /// Chooses the member. Without a target, a copy stays on its source's member, which is
     /// cheapest.
-    private PlacementCandidate home(
+    private PlacementCandidate chooseMember(
             Reader reader,
             Set<Long> online,
             StoredProject project,
@@ -300,7 +300,7 @@ public final class CreationService {
                     try {
                         contents.fill(instance, wanted.source(), progress);
                         if (placed.destination().isEmpty()) {
-                            become(instance);
+                            markComplete(instance);
                         } else {
                             // marked complete only by the transfer, so an interruption leaves
                             // nothing
@@ -336,7 +336,7 @@ public final class CreationService {
     }
 
     /// Marks the instance as complete.
-    private void become(StoredInstance instance) {
+    private void markComplete(StoredInstance instance) {
         database.change(reader -> InstanceStatements.whole(instance, true));
     }
 

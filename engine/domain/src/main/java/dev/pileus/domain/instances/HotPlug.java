@@ -57,8 +57,8 @@ final class HotPlug {
         var before = before(instance);
         var undo = new ArrayDeque<Runnable>();
         try {
-            take(before, instance, undo);
-            give(before, instance, undo);
+            detachRemoved(before, instance, undo);
+            attachAdded(before, instance, undo);
         } catch (RuntimeException e) {
             undo.forEach(HotPlug::attempt);
             throw e;
@@ -66,7 +66,7 @@ final class HotPlug {
         reconcile(instance);
     }
 
-    private void take(StoredInstance before, StoredInstance after, Deque<Runnable> undo) {
+    private void detachRemoved(StoredInstance before, StoredInstance after, Deque<Runnable> undo) {
         var handle = before.handle();
         for (var disk : DiskSources.names(before.expandedDevices()).reversed()) {
             if (!isSame(before, after, disk)) {
@@ -83,7 +83,7 @@ final class HotPlug {
         }
     }
 
-    private void give(StoredInstance before, StoredInstance after, Deque<Runnable> undo) {
+    private void attachAdded(StoredInstance before, StoredInstance after, Deque<Runnable> undo) {
         var handle = after.handle();
         for (var disk : DiskSources.names(after.expandedDevices())) {
             if (!isSame(before, after, disk)) {

@@ -69,14 +69,14 @@ public final class InstanceRecovery {
         var pools = volumes.pools(database.read(reader -> Instances.pools(reader, here.id())));
         for (var instance : database.read(reader -> Instances.on(reader, here.id()))) {
             if (instance.whole()
-                    ? isCutShort(instance, pools)
+                    ? isInterrupted(instance, pools)
                     : !instance.createdAt().isAfter(abandoned)) {
                 work.unlessBusy(instance.id(), held -> recover(held, pools));
             }
         }
     }
 
-    private boolean isCutShort(StoredInstance instance, Map<String, Path> pools) {
+    private boolean isInterrupted(StoredInstance instance, Map<String, Path> pools) {
         var pool = pools.get(InstanceVolumes.rootPool(instance.expandedDevices()));
         if (pool == null) {
             return false;

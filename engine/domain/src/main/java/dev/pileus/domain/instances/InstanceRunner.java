@@ -108,7 +108,7 @@ public final class InstanceRunner {
 
     private void launch(StoredInstance instance) {
         demandAllowed(instance);
-        var named = named(instance, ContainerSpecFactory.nics(instance.expandedDevices()));
+        var named = assignNicNames(instance, ContainerSpecFactory.nics(instance.expandedDevices()));
         write(named);
         containers.start(launches.of(named));
         up.add(instance.handle());
@@ -147,11 +147,11 @@ public final class InstanceRunner {
     /// Generates and stores missing NIC names and MAC addresses, and returns the updated instance.
     ///
     /// @param fresh the NICs that need a new host-side interface name
-    private StoredInstance named(StoredInstance instance, List<String> fresh) {
+    private StoredInstance assignNicNames(StoredInstance instance, List<String> fresh) {
         var given = new HashMap<>(names.ends(fresh, instance.expandedDevices()));
         given.putAll(NicNames.names(instance.own().config(), instance.expandedDevices()));
         given.putAll(names.addresses(instance.own().config(), instance.expandedDevices()));
-        return given.isEmpty() ? instance : note(instance, given);
+        return given.isEmpty() ? instance : setLocalKeys(instance, given);
     }
 
     /// Requests a clean shutdown and returns whether the instance stopped within the timeout.
@@ -211,7 +211,7 @@ public final class InstanceRunner {
     ///
     /// @param asked whether it was shut down cleanly rather than killed
     void stopped(Held held, StoredInstance instance, boolean asked) {
-        note(instance, Map.of(Instance.LAST_POWER, STOPPED));
+        setLocalKeys(instance, Map.of(Instance.LAST_POWER, STOPPED));
         restarted(held);
         publish(asked ? "instance-shutdown" : "instance-stopped", instance);
     }
@@ -219,7 +219,7 @@ public final class InstanceRunner {
     /// Publishes a temporary shutdown. The last power state stays RUNNING, so that the instance is
     /// started again later.
     public void stoppedForAWhile(Held held, StoredInstance instance) {
-        note(instance, Map.of(Instance.LAST_POWER, RUNNING));
+        setLocalKeys(instance, Map.of(Instance.LAST_POWER, RUNNING));
         publish("instance-shutdown", instance);
     }
 
@@ -271,11 +271,11 @@ public final class InstanceRunner {
         if (power(instance).isUp()) {
             demandAllowed(instance);
             containers.limit(instance.handle(), launches.limits(instance));
-            plugs.follow(named(instance, plugs.newNics(instance)));
+            plugs.follow(assignNicNames(instance, plugs.newNics(instance)));
         }
     }
 
-    private StoredInstance note(StoredInstance instance, Map<String, String> keys) {
+    private StoredInstance setLocalKeys(StoredInstance instance, Map<String, String> keys) {
         return database.decide(reader ->
                         new Decision<>(
                                 set(reader, instance, keys),

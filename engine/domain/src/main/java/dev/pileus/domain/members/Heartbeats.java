@@ -82,7 +82,7 @@ public final class Heartbeats {
         answered.forEach(member -> heard.computeIfPresent(member, (id, before) -> now));
         missing = others.stream().map(Member::id).filter(id -> !answered.contains(id)).toList();
         liveness.told(silences(now));
-        note(others, now);
+        recordTransitions(others, now);
     }
 
     /// Drops members that left. A member new to this leader starts with the later of the time
@@ -125,7 +125,7 @@ public final class Heartbeats {
     }
 
     /// Stores transitions between online and offline, and updates the warnings.
-    private void note(List<Member> others, Instant now) {
+    private void recordTransitions(List<Member> others, Instant now) {
         var threshold = settings.offlineThreshold();
         var gone =
                 others.stream()

@@ -142,7 +142,7 @@ public final class JoinService {
 
     /// Removes the certificates of servers that were trusted but made no reservation in time.
     public void forgetStrangers() {
-        var strangers = database.read(this::strangers);
+        var strangers = database.read(this::orphanedCertificates);
         var now = time.instant();
         seen.keySet().retainAll(strangers.keySet());
         strangers.keySet().forEach(fingerprint -> seen.putIfAbsent(fingerprint, now));
@@ -158,7 +158,7 @@ public final class JoinService {
         }
         database.change(reader -> {
             var batch = Batch.builder();
-            strangers(reader).keySet().stream()
+            orphanedCertificates(reader).keySet().stream()
                     .filter(vanished::contains)
                     .forEach(fingerprint -> batch.add(trust.forgetCertificate(fingerprint)));
             return batch.build();
@@ -167,7 +167,7 @@ public final class JoinService {
 
     /// Returns the fingerprints of server certificates without a member or reservation, each with
     /// its grace period. A token's holder gets longer, since it may retry.
-    private Map<String, Duration> strangers(Reader reader) {
+    private Map<String, Duration> orphanedCertificates(Reader reader) {
         var names =
                 MembersRepository.all(reader).stream()
                         .map(Member::name)

@@ -52,7 +52,7 @@ public final class RolesService {
     public void rebalance() {
         changing.lock();
         try {
-            dismissStrangers();
+            demoteNonMembers();
             apply(candidates ->
                     RoleAssignment.steps(
                             staying(candidates), settings.roleLimits(), raft.roles().leader()));
@@ -129,7 +129,7 @@ public final class RolesService {
     }
 
     /// Demotes voters and stand-bys that are no longer members, left by an interrupted removal.
-    private void dismissStrangers() {
+    private void demoteNonMembers() {
         var members = database.read(MembersRepository::accepted).stream().map(Member::id).toList();
         for (var holder : raft.roles().roles().keySet()) {
             if (!members.contains(holder)) {

@@ -79,7 +79,7 @@ final class CopiesRepository {
     }
 
     /// Marks a copy as stale, so that it can never become the instance.
-    static Batch condemn(InstanceCopy copy) {
+    static Batch markStale(InstanceCopy copy) {
         return Batch.builder()
                 .run(
                         "UPDATE instances_copies SET arriving = 0 WHERE attempt = ? AND node_id = ?",

@@ -69,13 +69,13 @@ public final class IncomingCopies {
         try {
             streams.receive(stream, place);
         } catch (ApiException refused) {
-            readOn(stream);
+            drain(stream);
             throw refused;
         }
     }
 
     /// Drains the stream, since the sender reads the response only after sending the whole body.
-    private static void readOn(InputStream stream) {
+    private static void drain(InputStream stream) {
         try {
             stream.transferTo(OutputStream.nullOutputStream());
         } catch (IOException gone) {

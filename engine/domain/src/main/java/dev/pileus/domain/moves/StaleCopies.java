@@ -80,11 +80,11 @@ public final class StaleCopies {
                 attempt(copy);
             }
         }
-        deleteNobodys();
+        deleteOrphans();
     }
 
     /// Deletes staged directories that belong to no instance or copy on this member.
-    private void deleteNobodys() {
+    private void deleteOrphans() {
         var asides =
                 database.read(reader -> Instances.pools(reader, here.id())).stream()
                         .flatMap(pool ->

@@ -176,7 +176,7 @@ public final class NetworksService {
     /// Defines a pending network on one member: the first phase of a creation in a cluster.
     public void define(String project, String member, NewNetwork wanted) {
         var scope = scope(project);
-        demandNoOther(scope, wanted.name());
+        requireUniqueInterfaceName(scope, wanted.name());
         networks.define(scope, member, definition(wanted));
     }
 
@@ -184,14 +184,14 @@ public final class NetworksService {
     /// standalone server. Can be repeated until it succeeds.
     public void create(String project, NewNetwork wanted) {
         var scope = scope(project);
-        demandNoOther(scope, wanted.name());
+        requireUniqueInterfaceName(scope, wanted.name());
         networks.create(scope, definition(wanted));
         publish("network-created", scope, wanted.name());
     }
 
     /// Rejects a name used by another project's network or by a host interface that is not a
     /// bridge, since it becomes an interface name, which is unique per host.
-    private void demandNoOther(Scope scope, String name) {
+    private void requireUniqueInterfaceName(Scope scope, String name) {
         database.read(this::namesByProject).entrySet().stream()
                 .filter(owner -> !owner.getKey().equals(scope.projectName()))
                 .filter(owner -> owner.getValue().contains(name))
@@ -242,7 +242,7 @@ public final class NetworksService {
             throw new ApiException(400, "Renaming clustered network not supported");
         }
         var scope = scope(project);
-        demandNoOther(scope, newName);
+        requireUniqueInterfaceName(scope, newName);
         networks.rename(scope, name, newName);
         events.publish(event("network-renamed", scope, newName).with("old_name", name));
     }

@@ -81,7 +81,7 @@ public final class VolumeCreation {
     public StoredVolume create(String pool, String project, NewVolume wanted) {
         VolumeRules.check(wanted);
         VolumeRules.checkNew(Map.of(), wanted.config());
-        var volume = inserted(reader -> demandRoom(reader, draft(reader, pool, project, wanted)));
+        var volume = insertIncomplete(reader -> demandRoom(reader, draft(reader, pool, project, wanted)));
         fill(volume, _ -> folders.make(places.of(volume)));
         return volume;
     }
@@ -95,7 +95,7 @@ public final class VolumeCreation {
         VolumeRules.checkNew(source.config(), wanted.config());
         var snapshot = snapshot(wanted.source());
         var volume =
-                inserted(reader -> {
+                insertIncomplete(reader -> {
                     var draft = draft(reader, pool, project, wanted);
                     var all = snapshot.isEmpty() && !wanted.source().volumeOnly();
                     return demandRoom(reader, all ? draft.with(unfinished(source)) : draft);
@@ -180,7 +180,7 @@ public final class VolumeCreation {
         demandUse(wanted.project());
         // a placeholder row reserves the target name against concurrent creation
         var reserved =
-                inserted(reader -> {
+                insertIncomplete(reader -> {
                     var found = moved(reader, which, wanted);
                     Projects.known(reader, project).demandPool(found.pool());
                     if (!wanted.project().isEmpty()) {
@@ -311,7 +311,7 @@ public final class VolumeCreation {
     }
 
     /// Inserts the row of a volume that has no files yet, and returns it as stored.
-    private StoredVolume inserted(Function<Reader, StoredVolume> drawing) {
+    private StoredVolume insertIncomplete(Function<Reader, StoredVolume> drawing) {
         var draft =
                 database.decide(reader -> {
                     var drawn = drawing.apply(reader);

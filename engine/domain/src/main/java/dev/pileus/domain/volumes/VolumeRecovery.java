@@ -65,11 +65,11 @@ public final class VolumeRecovery {
         for (var volume : database.read(Volumes::all)) {
             if (volume.member() == here.id()
                     && pools.contains(volume.pool())
-                    && isCutShort(volume, pools)) {
+                    && needsRecovery(volume, pools)) {
                 work.unlessBusy(volume.id(), held -> recover(held, pools));
             }
         }
-        deleteNobodys(pools);
+        deleteOrphanedFolders(pools);
         pools.stream().map(places::of).forEach(folders::finishDeletions);
     }
 
@@ -79,7 +79,7 @@ public final class VolumeRecovery {
     }
 
     /// Deletes temporary folders whose id matches no volume of this member.
-    private void deleteNobodys(List<String> pools) {
+    private void deleteOrphanedFolders(List<String> pools) {
         var asides =
                 pools.stream()
                         .flatMap(pool -> places.rooms(pool).stream())
@@ -98,7 +98,7 @@ public final class VolumeRecovery {
                 .forEach(aside -> folders.delete(aside.folder()));
     }
 
-    private boolean isCutShort(StoredVolume volume, List<String> pools) {
+    private boolean needsRecovery(StoredVolume volume, List<String> pools) {
         return isAbandoned(volume.whole(), volume.createdAt())
                 || Stream.of(places.incoming(volume), places.restored(volume))
                         .anyMatch(folders::exists)

@@ -88,7 +88,7 @@ public final class VolumeSnapshotsService {
     ///
     /// @throws ApiException 409 if the name is taken
     public Operation create(StoredVolume which, NewVolumeSnapshot wanted) {
-        var name = wanted.name().isEmpty() ? madeUp(which) : wanted.name();
+        var name = wanted.name().isEmpty() ? nextDefaultName(which) : wanted.name();
         VolumeRules.checkName(name);
         var snapshot =
                 database.decide(reader -> {
@@ -305,7 +305,7 @@ public final class VolumeSnapshotsService {
         }
     }
 
-    private static String madeUp(StoredVolume volume) {
+    private static String nextDefaultName(StoredVolume volume) {
         var taken = volume.snapshots().stream().map(StoredVolumeSnapshot::name).toList();
         return IntStream.iterate(0, number -> number + 1)
                 .mapToObj(number -> "snap" + number)

@@ -27,8 +27,8 @@ public final class ContainerFiles implements FileTrees {
         return FileErrors.told(() -> {
             var first = pid.get();
             return first.isPresent()
-                    ? seenBy(first.getAsLong(), rootfs, pid, own)
-                    : lying(rootfs, own);
+                    ? openRunning(first.getAsLong(), rootfs, pid, own)
+                    : openOnDisk(rootfs, own);
         });
     }
 
@@ -47,7 +47,7 @@ public final class ContainerFiles implements FileTrees {
     /// Opens a running container's tree through `/proc/PID/root`, which includes its mounts. Checks
     /// the PID again afterwards, because PIDs are reused; on a mismatch, opens the directory on
     /// disk.
-    private static FileTree seenBy(
+    private static FileTree openRunning(
             long process, Path rootfs, Supplier<OptionalLong> pid, GuestCalls calls)
             throws IOException {
         var place = Path.of("/proc", Long.toString(process));
@@ -61,10 +61,10 @@ public final class ContainerFiles implements FileTrees {
         } catch (IOException e) {
             // the process has just exited
         }
-        return lying(rootfs, calls);
+        return openOnDisk(rootfs, calls);
     }
 
-    private static FileTree lying(Path rootfs, GuestCalls calls) throws IOException {
+    private static FileTree openOnDisk(Path rootfs, GuestCalls calls) throws IOException {
         return new RootedTree(RootDirectory.at(rootfs), FileOwners.NATURAL, calls);
     }
 

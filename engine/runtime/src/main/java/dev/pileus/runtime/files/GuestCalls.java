@@ -49,7 +49,7 @@ final class GuestCalls {
         try {
             awaitClosed();
             if (!places.tryAcquire(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw silent();
+                throw timeoutError();
             }
             onThread(() -> {
                 try {
@@ -63,11 +63,11 @@ final class GuestCalls {
             return result.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             var _ = result.thenAccept(GuestCalls::close);
-            throw silent();
+            throw timeoutError();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             var _ = result.thenAccept(GuestCalls::close);
-            throw silent();
+            throw timeoutError();
         } catch (ExecutionException e) {
             throw e.getCause() instanceof RuntimeException known
                     ? known
@@ -79,7 +79,7 @@ final class GuestCalls {
     /// descriptor.
     private void awaitClosed() throws InterruptedException {
         if (!closing.tryAcquire(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
-            throw silent();
+            throw timeoutError();
         }
         closing.release();
     }
@@ -154,7 +154,7 @@ final class GuestCalls {
         }
     }
 
-    private static FileProblem silent() {
+    private static FileProblem timeoutError() {
         return new FileProblem(Kind.IMPOSSIBLE, "the file system does not answer");
     }
 }

@@ -51,7 +51,7 @@ final class ControlGroups {
     /// @param first the file and value in cgroup v1
     /// @param second the file and value in cgroup v2
     static String setting(String controller, Setting first, Setting second) {
-        return isFirst(controller)
+        return isV1(controller)
                 ? "lxc.cgroup.%s = %s".formatted(first.file(), first.value())
                 : "lxc.cgroup2.%s = %s".formatted(second.file(), second.value());
     }
@@ -64,7 +64,7 @@ final class ControlGroups {
 
     record Setting(String file, String value) {}
 
-    static boolean isFirst(String controller) {
+    static boolean isV1(String controller) {
         return Files.isDirectory(ROOT.resolve(controller))
                 && !Files.exists(ROOT.resolve("cgroup.controllers"));
     }
@@ -98,7 +98,7 @@ final class ControlGroups {
     }
 
     boolean isFrozen(String handle) {
-        return isFirst("freezer")
+        return isV1("freezer")
                 ? read(group("freezer", handle).resolve("freezer.state"))
                         .orElse("")
                         .equals("FROZEN")
@@ -109,7 +109,7 @@ final class ControlGroups {
 
     /// Requests a freeze or thaw, which completes asynchronously: poll [#isFrozen] afterwards.
     void freeze(String handle, boolean frozen) {
-        if (isFirst("freezer")) {
+        if (isV1("freezer")) {
             write(group("freezer", handle).resolve("freezer.state"), frozen ? "FROZEN" : "THAWED");
         } else {
             write(group("freezer", handle).resolve("cgroup.freeze"), frozen ? "1" : "0");
@@ -118,13 +118,13 @@ final class ControlGroups {
 
     /// Reads a number from a controller's v1 or v2 file; empty if it is missing or holds `max`.
     OptionalLong number(String controller, String handle, String first, String second) {
-        var file = group(controller, handle).resolve(isFirst(controller) ? first : second);
+        var file = group(controller, handle).resolve(isV1(controller) ? first : second);
         return number(read(file));
     }
 
     /// Returns the container's CPU time in nanoseconds.
     long processorTime(String handle) {
-        if (isFirst("cpuacct")) {
+        if (isV1("cpuacct")) {
             return number("cpuacct", handle, "cpuacct.usage", "").orElse(0);
         }
         return read(group("cpu", handle).resolve("cpu.stat"))
@@ -137,10 +137,10 @@ final class ControlGroups {
     }
 
     void write(String controller, String handle, Setting first, Setting second) {
-        var setting = isFirst(controller) ? first : second;
+        var setting = isV1(controller) ? first : second;
         var outer = group(controller, handle).resolve(setting.file());
         var inner = group(controller, handle).resolve(INNER).resolve(setting.file());
-        if (controller.equals("cpuset") && isFirst(controller) && Files.exists(inner)) {
+        if (controller.equals("cpuset") && isV1(controller) && Files.exists(inner)) {
             // the inner set must stay a subset of the outer: shrink inner first, grow outer first
             if (!tryWrite(outer, setting.value())) {
                 write(inner, setting.value());
@@ -228,7 +228,7 @@ final class ControlGroups {
 
     private Path folder(String controller) {
         return folders.computeIfAbsent(
-                controller, name -> isFirst(name) ? within(ROOT.resolve(name)) : unified());
+                controller, name -> isV1(name) ? within(ROOT.resolve(name)) : unified());
     }
 
     private Path unified() {

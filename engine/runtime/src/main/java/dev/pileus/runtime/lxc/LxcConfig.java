@@ -113,7 +113,7 @@ final class LxcConfig {
 
     /// Adds a sysctl unless this host's kernel lacks or rejects it, which would fail the start.
     private void sysctl(String key, String value) {
-        if (LxcSyntax.isTaken(key, value)) {
+        if (LxcSyntax.kernelAccepts(key, value)) {
             set("lxc.sysctl." + key, value);
         } else {
             LOG.warn(

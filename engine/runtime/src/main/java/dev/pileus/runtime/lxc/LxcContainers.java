@@ -102,7 +102,7 @@ public final class LxcContainers implements Containers, AutoCloseable {
     private HostProgram.Ended startWithIds(ContainerSpec launch) {
         var handle = launch.handle();
         var text = LxcConfig.of(launch, idmap(launch), groups, limiting, folders.logs(handle));
-        folders.turnLogs(handle);
+        folders.rotateLogs(handle);
         if (!groups.isPopulated(handle)) {
             groups.discard(handle);
         }
@@ -140,7 +140,7 @@ public final class LxcContainers implements Containers, AutoCloseable {
 
     /// Kills the processes of a hung start, which would block every later start.
     private void endStart(String handle) {
-        watchers(handle)
+        monitorProcesses(handle)
                 .forEach(process -> {
                     process.descendants().forEach(ProcessHandle::destroyForcibly);
                     process.destroyForcibly();
@@ -148,7 +148,7 @@ public final class LxcContainers implements Containers, AutoCloseable {
     }
 
     /// Returns the liblxc processes that start, monitor and clean up a container.
-    private Stream<ProcessHandle> watchers(String handle) {
+    private Stream<ProcessHandle> monitorProcesses(String handle) {
         var own = " " + folders.containers() + " ";
         return ProcessHandle.allProcesses()
                 .filter(process -> {
@@ -218,7 +218,7 @@ public final class LxcContainers implements Containers, AutoCloseable {
     /// is empty, and the container cannot start again until it is gone.
     @Override
     public boolean takeReboot(String handle) {
-        if (!becomes(() -> watchers(handle).findAny().isEmpty())) {
+        if (!awaitCondition(() -> monitorProcesses(handle).findAny().isEmpty())) {
             LOG.warn("{} has ended, but liblxc has not finished with it", handle);
         }
         return deleteRebootFile(handle);
@@ -246,7 +246,7 @@ public final class LxcContainers implements Containers, AutoCloseable {
                 .map(ProcessHandle::of)
                 .flatMap(Optional::stream)
                 .forEach(ProcessHandle::destroyForcibly);
-        if (!becomes(() -> !groups.isPopulated(handle))) {
+        if (!awaitCondition(() -> !groups.isPopulated(handle))) {
             throw new ApiException(500, "Failed to stop the container: " + ended.errors().strip());
         }
     }
@@ -268,7 +268,7 @@ public final class LxcContainers implements Containers, AutoCloseable {
 
     private void freeze(String handle, boolean frozen) {
         groups.freeze(handle, frozen);
-        if (!becomes(() -> groups.isFrozen(handle) == frozen)) {
+        if (!awaitCondition(() -> groups.isFrozen(handle) == frozen)) {
             throw new ApiException(
                     500, "Failed to %s the container".formatted(frozen ? "freeze" : "unfreeze"));
         }
@@ -360,7 +360,7 @@ public final class LxcContainers implements Containers, AutoCloseable {
     }
 
     /// Polls a condition for up to 10 seconds, since the change is asynchronous and not signalled.
-    private static boolean becomes(BooleanSupplier condition) {
+    private static boolean awaitCondition(BooleanSupplier condition) {
         var end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() > end) {

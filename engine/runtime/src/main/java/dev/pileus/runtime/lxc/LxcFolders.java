@@ -78,7 +78,7 @@ final class LxcFolders {
     }
 
     /// Rotates the logs, keeping those of the previous run as `.old`.
-    void turnLogs(String handle) {
+    void rotateLogs(String handle) {
         try {
             make(logs(handle));
             for (var name : List.of(LOG, CONSOLE)) {

@@ -41,7 +41,7 @@ public final class LxcSyntax {
                 if (key.contains("/") || !Files.isRegularFile(file(key))) {
                     return Optional.of("The kernel has no such parameter: " + setting.getKey());
                 }
-                if (!isTaken(key, setting.getValue())) {
+                if (!kernelAccepts(key, setting.getValue())) {
                     return Optional.of("The kernel does not take this value: " + setting.getKey());
                 }
             }
@@ -60,7 +60,7 @@ public final class LxcSyntax {
 
     /// Returns whether this host's kernel accepts a sysctl value, by writing it in new network, IPC
     /// and UTS namespaces. Assumes that it does if the daemon may not create namespaces.
-    static boolean isTaken(String key, String value) {
+    static boolean kernelAccepts(String key, String value) {
         if (key.equals(GROUPS) && !VISIBLE_GROUPS.matcher(value).matches()) {
             return false;
         }

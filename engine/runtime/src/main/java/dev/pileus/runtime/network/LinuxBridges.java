@@ -101,7 +101,7 @@ public final class LinuxBridges implements Bridges {
             }
             link(wanted, host);
             new PacketFilter(host, name).set(wanted);
-            note(wanted, host);
+            saveApplied(wanted, host);
         }
         server.serve(wanted);
     }
@@ -229,7 +229,7 @@ public final class LinuxBridges implements Bridges {
         }
     }
 
-    private void note(Bridge bridge, HostCommand host) {
+    private void saveApplied(Bridge bridge, HostCommand host) {
         try {
             Files.writeString(appliedFile(bridge.name()), bridge.toString());
         } catch (IOException e) {

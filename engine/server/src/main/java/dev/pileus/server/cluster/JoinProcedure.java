@@ -51,7 +51,7 @@ final class JoinProcedure {
                 target.trust();
                 undo.by(target::giveUp);
                 var place = target.reserve(request);
-                appear(place);
+                configureEndpoints(place);
                 enter(place);
                 joins.confirm(place.id(), request.with(prepare()));
             } catch (RuntimeException e) {
@@ -65,7 +65,7 @@ final class JoinProcedure {
     }
 
     /// Listens on the cluster address and presents the cluster certificate.
-    private void appear(JoinDocument place) {
+    private void configureEndpoints(JoinDocument place) {
         var https = endpoints.httpsAddress();
         var cluster = endpoints.clusterAddress();
         undo.by(() -> endpoints.restore(https, cluster));

@@ -111,7 +111,7 @@ final class ConnectionLimits implements Connection.Listener {
         var crowd =
                 count(network) > most.ofOneNetwork()
                         ? Optional.of(network)
-                        : open.size() > most.all() ? greatest() : Optional.<String>empty();
+                        : open.size() > most.all() ? ownerWithMostConnections() : Optional.<String>empty();
         var oldest =
                 crowd.flatMap(owner ->
                         open.entrySet().stream()
@@ -125,7 +125,7 @@ final class ConnectionLimits implements Connection.Listener {
 
     /// Returns the untrusted network with the most connections or, if there is none, the restricted
     /// client with the most.
-    private Optional<String> greatest() {
+    private Optional<String> ownerWithMostConnections() {
         return open.values().stream()
                 .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()))
                 .entrySet()

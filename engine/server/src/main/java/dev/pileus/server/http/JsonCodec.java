@@ -104,7 +104,7 @@ public final class JsonCodec {
     }
 
     /// Parses the body of a restricted or untrusted caller, rejecting more than 20,000 tokens.
-    static <T> T readOfGuest(byte[] body, Class<T> shape) {
+    static <T> T readWithTokenLimit(byte[] body, Class<T> shape) {
         return read(LIMITED.createParser(ObjectReadContext.empty(), body), shape);
     }
 

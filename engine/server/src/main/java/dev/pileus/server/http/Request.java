@@ -166,7 +166,7 @@ public final class Request {
     public <T> T document(Class<T> shape) {
         return caller.isUnrestricted()
                 ? JsonCodec.read(bytes(), shape)
-                : JsonCodec.readOfGuest(bytes(), shape);
+                : JsonCodec.readWithTokenLimit(bytes(), shape);
     }
 
     /// Returns a function that applies this request to the current document. `PUT` replaces it.

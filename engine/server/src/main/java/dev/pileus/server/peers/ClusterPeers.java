@@ -57,7 +57,7 @@ public final class ClusterPeers implements AutoCloseable {
         this.group = new DatabaseMembership(database);
         this.here = new OwnMember(local, database);
         this.http = new MemberHttp(tls);
-        this.bookkeeping = CoalescingTask.start("member-book", this::keepBook);
+        this.bookkeeping = CoalescingTask.start("member-book", this::refreshAddresses);
     }
 
     /// Recovers from a join or leave that a daemon exit interrupted, as shown by the set-aside
@@ -198,7 +198,7 @@ public final class ClusterPeers implements AutoCloseable {
         local.remember(holders);
     }
 
-    private void keepBook() {
+    private void refreshAddresses() {
         try {
             var members = database.read(MembersReader::all);
             book.members(members).forEach(local::settle);

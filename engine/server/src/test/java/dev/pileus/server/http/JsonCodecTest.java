@@ -32,7 +32,7 @@ class JsonCodecTest {
                         .mapToObj("'user.%x':''"::formatted)
                         .collect(Collectors.joining(",", "{'config':{", "}}"));
         var body = bytes(keys);
-        assertThatThrownBy(() -> JsonCodec.readOfGuest(body, ConfigUpdate.class))
+        assertThatThrownBy(() -> JsonCodec.readWithTokenLimit(body, ConfigUpdate.class))
                 .isInstanceOf(ApiException.class)
                 .hasMessageContaining("too many parts");
         assertThat(JsonCodec.read(body, ConfigUpdate.class).config()).hasSize(62_000);

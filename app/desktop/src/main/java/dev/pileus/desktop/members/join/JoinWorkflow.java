@@ -72,9 +72,9 @@ final class JoinWorkflow extends WizardWorkflow<JoinWorkflow.Page> {
         this.leave = leave;
         inputs = new JoinInputs(image(), failureDomain);
         watch(inputs.typed());
-        heed(cluster);
-        heed(life);
-        heed(inputs.way);
+        observe(cluster);
+        observe(life);
+        observe(inputs.way);
         state().addListener(_ -> lookWhatBecame());
         cluster.addListener(becoming);
     }
@@ -216,7 +216,7 @@ final class JoinWorkflow extends WizardWorkflow<JoinWorkflow.Page> {
     }
 
     @Override
-    protected void goOn(Page page) {
+    protected void advance(Page page) {
         switch (page) {
             case Page.Member() when !inputs.config.isEmpty() -> show(new Page.Settings());
             case Page.Member(), Page.Settings() -> invite();

@@ -141,7 +141,7 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
     }
 
     @Override
-    protected void goOn(ConnectPage page) {
+    protected void advance(ConnectPage page) {
         switch (page) {
             case ConnectPage.Choose _ -> reachChosen();
             case ConnectPage.Reach(var connection) -> open(connection);

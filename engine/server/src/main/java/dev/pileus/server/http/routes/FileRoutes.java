@@ -50,11 +50,11 @@ public final class FileRoutes implements Routes {
 
     @Override
     public void addTo(RouteTable.Builder table) {
-        table.get(FILES, Access.PROJECT, homes.atHome(told(this::show)))
-                .head(FILES, Access.PROJECT, homes.atHome(told(this::describe)))
-                .post(FILES, Access.PROJECT, homes.atHome(told(this::push)))
-                .delete(FILES, Access.PROJECT, homes.atHome(told(this::delete)))
-                .get("/1.0/instances/{name}/sftp", Access.PROJECT, homes.atHome(told(this::talk)));
+        table.get(FILES, Access.PROJECT, homes.atHome(mapFileErrors(this::show)))
+                .head(FILES, Access.PROJECT, homes.atHome(mapFileErrors(this::describe)))
+                .post(FILES, Access.PROJECT, homes.atHome(mapFileErrors(this::push)))
+                .delete(FILES, Access.PROJECT, homes.atHome(mapFileErrors(this::delete)))
+                .get("/1.0/instances/{name}/sftp", Access.PROJECT, homes.atHome(mapFileErrors(this::talk)));
     }
 
     private ApiResponse show(Request request, HostedInstance guest) {
@@ -228,7 +228,7 @@ public final class FileRoutes implements Routes {
     }
 
     /// Wraps a handler to map each [FileProblem] to an HTTP error.
-    private static BiFunction<Request, HostedInstance, ApiResponse> told(
+    private static BiFunction<Request, HostedInstance, ApiResponse> mapFileErrors(
             BiFunction<Request, HostedInstance, ApiResponse> work) {
         return (request, guest) -> {
             try {

@@ -40,9 +40,9 @@ public final class ImageUploads {
     ApiResponse begin(Request request) {
         var type = request.header("Content-Type").toLowerCase(Locale.ROOT);
         if (type.startsWith(FORM) || type.startsWith(FILE)) {
-            var wish = wish(request);
+            var wish = parseHeaders(request);
             return ApiResponse.accepted(
-                    intake.begin(request.project(), parcel(request, type), wish));
+                    intake.begin(request.project(), receiveUpload(request, type), wish));
         }
         var wanted = request.document(NewImage.class);
         var source = sources.get(wanted.source().type());
@@ -53,7 +53,7 @@ public final class ImageUploads {
         return source.apply(request, wanted);
     }
 
-    private ImageUpload parcel(Request request, String type) {
+    private ImageUpload receiveUpload(Request request, String type) {
         var upload = intake.expect();
         try {
             if (type.startsWith(FORM)) {
@@ -94,7 +94,7 @@ public final class ImageUploads {
         return upload.with(true);
     }
 
-    private static ImageRequest wish(Request request) {
+    private static ImageRequest parseHeaders(Request request) {
         var properties = new LinkedHashMap<String, String>();
         parameters(request, "properties")
                 .forEach((key, values) -> properties.put(key, values.getFirst()));
