@@ -242,6 +242,7 @@ class DefinitionsIT {
     private void profilesAndProjects(RealCluster cluster) throws Exception {
         try (var window = open(cluster)) {
             window.click("#nav-images");
+            window.awaitImage("images", TIMEOUT, read -> !read.definitions().images().isEmpty());
             var image = window.image().definitions().images().getFirst();
             select(window, new Entity.Image(image.project(), image.fingerprint()));
             window.awaitSaid("m1, m2, m3");
