@@ -6,11 +6,13 @@ import static org.awaitility.Awaitility.await;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.desktop.actions.Entity;
 import dev.pileus.testkit.Command;
+import dev.pileus.testkit.Incus6Cluster;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealIncus;
+import dev.pileus.testkit.RealIncus6;
 import dev.pileus.testkit.RealLxd;
 import dev.pileus.testkit.RealPileus;
 import java.nio.file.Files;
@@ -20,8 +22,6 @@ import javafx.scene.control.TextField;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import dev.pileus.testkit.RealIncus6;
-import dev.pileus.testkit.Incus6Cluster;
 
 /// Networks come and go in the hands of a user.
 @RealIncus
@@ -129,7 +129,8 @@ class NetworksIT {
     ///
     /// @param way what has to be done on the host before it can be created
     /// @param state what the inspector says of the new network
-    private static void createsAndDeletes(LiveConsole window, String name, Runnable way, String state) {
+    private static void createsAndDeletes(
+            LiveConsole window, String name, Runnable way, String state) {
         window.click("#wizard-next");
         window.click("#plan-run");
         window.awaitNotice("The network is not created");

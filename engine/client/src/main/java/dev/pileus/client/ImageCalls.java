@@ -92,7 +92,8 @@ public final class ImageCalls {
 
     private Transfer creation(String project) {
         return new Transfer(
-                calls.withMinimumTimeout(UPLOAD), ApiRequest.of("POST", "images").query("project", project));
+                calls.withMinimumTimeout(UPLOAD),
+                ApiRequest.of("POST", "images").query("project", project));
     }
 
     /// Copies an image from another server, streaming it through this client without storing it.

@@ -74,7 +74,8 @@ public final class MemberCalls {
         if (newName.isBlank()) {
             throw new IllegalArgumentException("A member needs a name");
         }
-        calls.withMinimumTimeout(RENAME).change(member("POST", name).body(Map.of("server_name", newName)));
+        calls.withMinimumTimeout(RENAME)
+                .change(member("POST", name).body(Map.of("server_name", newName)));
     }
 
     /// Takes the member out of the cluster; can take minutes.
@@ -82,7 +83,8 @@ public final class MemberCalls {
     /// @param force for a member that is permanently lost: skips all checks and drops the records
     ///   of everything stored on it
     public void remove(String name, boolean force) {
-        calls.withMinimumTimeout(REMOVAL).change(member("DELETE", name).query("force", force ? "1" : ""));
+        calls.withMinimumTimeout(REMOVAL)
+                .change(member("DELETE", name).query("force", force ? "1" : ""));
     }
 
     /// How loaded the member is. Refused with 501 by LXD 5.0, with 500 while the member is offline.

@@ -124,7 +124,7 @@ public final class ConfigEditor implements Content {
                                     .otherwise(Orientation.VERTICAL));
             VBox.setVgrow(versions, Priority.ALWAYS);
             VBox.setVgrow(other.getChildren().getLast(), Priority.ALWAYS);
-            draft.ifPresentOrElse(this::advance, this::load);
+            draft.ifPresentOrElse(this::restoreDraft, this::load);
             return page;
         }
 
@@ -134,7 +134,7 @@ public final class ConfigEditor implements Content {
             return buttons;
         }
 
-        private void advance(Draft before) {
+        private void restoreDraft(Draft before) {
             present = before.present();
             if (before.conflict()) {
                 theirs.show(present.value());

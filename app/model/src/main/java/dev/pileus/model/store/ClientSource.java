@@ -196,7 +196,8 @@ public final class ClientSource implements ClusterSource {
     @Override
     public Optional<InstanceState> instanceState(InstanceKey key, Duration timeout) {
         try {
-            return Optional.of(withoutFailover(timeout).instances().state(key.project(), key.name()));
+            return Optional.of(
+                    withoutFailover(timeout).instances().state(key.project(), key.name()));
         } catch (ClientException | IllegalArgumentException unreachableOrNameless) {
             return Optional.empty();
         }

@@ -183,7 +183,9 @@ final class Interview {
         }
         var address =
                 dialogue.ask(
-                        "Address to bind to (not including port)", "all", Interview::requireNonEmpty);
+                        "Address to bind to (not including port)",
+                        "all",
+                        Interview::requireNonEmpty);
         var port = dialogue.ask("Port to bind to", "8443", Interview::portComplaint);
         var host = address.equals("all") ? "[::]" : address;
         config.put(

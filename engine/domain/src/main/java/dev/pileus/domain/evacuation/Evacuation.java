@@ -147,9 +147,7 @@ public final class Evacuation {
             if (silent.contains(instance.member())) {
                 continue;
             }
-            if (instance.member() == here.id()
-                    ? startLocally(instance)
-                    : startRemotely(instance)) {
+            if (instance.member() == here.id() ? startLocally(instance) : startRemotely(instance)) {
                 asleep.remove(id);
             } else {
                 silent.add(instance.member());

@@ -176,7 +176,9 @@ public final class ImagesService {
                         var profiles = Projects.owner(reader, project, Feature.PROFILES).id();
                         batch.add(
                                         ImagesRepository.update(
-                                                next, mergeSettings(image.image(), next.image()), profiles))
+                                                next,
+                                                mergeSettings(image.image(), next.image()),
+                                                profiles))
                                 .add(ImagesRepository.succeed(image, next));
                     }
                     AliasesRepository.all(reader, project).stream()

@@ -114,7 +114,13 @@ public final class CreationService {
                                 400, "No member has all storage volumes of the instance");
                     }
                     var home =
-                            chooseMember(reader, online, owner, draft, PlacementTarget.of(target), without);
+                            chooseMember(
+                                    reader,
+                                    online,
+                                    owner,
+                                    draft,
+                                    PlacementTarget.of(target),
+                                    without);
                     demandVolumes(home, without);
                     demandPool(reader, InstanceVolumes.rootPool(expansion.devices()), home);
                     // a copy is built on its source's member, which has the files

@@ -81,7 +81,9 @@ public final class VolumeCreation {
     public StoredVolume create(String pool, String project, NewVolume wanted) {
         VolumeRules.check(wanted);
         VolumeRules.checkNew(Map.of(), wanted.config());
-        var volume = insertIncomplete(reader -> demandRoom(reader, draft(reader, pool, project, wanted)));
+        var volume =
+                insertIncomplete(
+                        reader -> demandRoom(reader, draft(reader, pool, project, wanted)));
         fill(volume, _ -> folders.make(places.of(volume)));
         return volume;
     }

@@ -50,8 +50,8 @@ final class TarCheck {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
-    /// Matches a line of the `unsquashfs` listing:
-    /// `-rw-r--r-- 0/0 1234 2026-12-23 18:00 squashfs-root/etc/passwd`
+    /// Matches a line of the `unsquashfs` listing: `-rw-r--r-- 0/0 1234 2026-12-23 18:00
+    /// squashfs-root/etc/passwd`
     private static final Pattern LISTED =
             Pattern.compile("\\S{10} \\d+/\\d+ +(\\d+) \\S+ \\S+ (.*)");
 

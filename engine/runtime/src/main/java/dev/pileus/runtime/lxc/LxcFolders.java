@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 
 /// Manages the LXC configuration and log files of containers in a member's state directory.
 final class LxcFolders {
-    /// Matches the source location that prefixes a liblxc error, such as
-    /// `lxc-start: c1: ../src/lxc/parse.c: lxc_file_for_each_line_mmap: 129 `.
+    /// Matches the source location that prefixes a liblxc error, such as `lxc-start: c1:
+    /// ../src/lxc/parse.c: lxc_file_for_each_line_mmap: 129 `.
     private static final Pattern PLACE = Pattern.compile("^[\\w-]+: .*?\\.c: \\w+: \\d+ ");
 
     /// Number of hash digits that distinguish this member from others on the host.

@@ -111,7 +111,9 @@ final class ConnectionLimits implements Connection.Listener {
         var crowd =
                 count(network) > most.ofOneNetwork()
                         ? Optional.of(network)
-                        : open.size() > most.all() ? ownerWithMostConnections() : Optional.<String>empty();
+                        : open.size() > most.all()
+                                ? ownerWithMostConnections()
+                                : Optional.<String>empty();
         var oldest =
                 crowd.flatMap(owner ->
                         open.entrySet().stream()

@@ -171,8 +171,7 @@ public final class TlsListener implements Listener {
 
         private static boolean isFree(InetSocketAddress place) {
             try (var probe = new ServerSocket()) {
-                probe.setReuseAddress(
-                        true); // like the listener, ignore connections in TIME_WAIT
+                probe.setReuseAddress(true); // like the listener, ignore connections in TIME_WAIT
                 probe.bind(place);
                 return true;
             } catch (IOException taken) {

@@ -54,7 +54,10 @@ public final class FileRoutes implements Routes {
                 .head(FILES, Access.PROJECT, homes.atHome(mapFileErrors(this::describe)))
                 .post(FILES, Access.PROJECT, homes.atHome(mapFileErrors(this::push)))
                 .delete(FILES, Access.PROJECT, homes.atHome(mapFileErrors(this::delete)))
-                .get("/1.0/instances/{name}/sftp", Access.PROJECT, homes.atHome(mapFileErrors(this::talk)));
+                .get(
+                        "/1.0/instances/{name}/sftp",
+                        Access.PROJECT,
+                        homes.atHome(mapFileErrors(this::talk)));
     }
 
     private ApiResponse show(Request request, HostedInstance guest) {
