@@ -55,7 +55,7 @@ final class RemovalWatch implements AutoCloseable {
         var quiet = 0;
         while (!closed) {
             closing.await(POLL_INTERVAL);
-            quiet = hearsNobody() ? quiet + 1 : 0;
+            quiet = isLeaderless() ? quiet + 1 : 0;
             if (quiet >= timeout() && !closed) {
                 quiet = 0;
                 miss();
@@ -74,16 +74,16 @@ final class RemovalWatch implements AutoCloseable {
     }
 
     private void found() {
-        if (missing && !hearsNobody()) {
+        if (missing && !isLeaderless()) {
             missing = false;
             LOG.info("The database has a leader again");
         }
     }
 
-    private boolean hearsNobody() {
+    private boolean isLeaderless() {
         return lifecycle
                 .current()
-                .map(local -> local.node().hearsNobody(IDLE_TIMEOUT))
+                .map(local -> local.node().isLeaderless(IDLE_TIMEOUT))
                 .orElse(false);
     }
 

@@ -66,7 +66,7 @@ public final class StaleCopies {
     /// called only at startup, and retried until it succeeds.
     public void begin() {
         var own = database.readLatest(reader -> CopiesRepository.on(reader, here.id()));
-        own.stream().filter(InstanceCopy::arriving).forEach(this::condemn);
+        own.stream().filter(InstanceCopy::arriving).forEach(this::markStale);
     }
 
     /// Deletes stale copies where currently possible. Called periodically, to retry after
@@ -118,7 +118,7 @@ public final class StaleCopies {
 
     /// Marks a copy on another member as stale and requests its deletion there.
     void giveUp(InstanceCopy copy) {
-        condemn(copy);
+        markStale(copy);
         database.read(MembersReader::all).stream()
                 .filter(member -> member.id() == copy.member())
                 .forEach(this::haveCleared);
@@ -142,8 +142,8 @@ public final class StaleCopies {
     }
 
     /// Marks a copy as stale, so that it can never become the instance.
-    private void condemn(InstanceCopy copy) {
-        database.change(reader -> CopiesRepository.condemn(copy));
+    private void markStale(InstanceCopy copy) {
+        database.change(reader -> CopiesRepository.markStale(copy));
     }
 
     /// Tries to delete a copy. If that fails or the instance is busy, the next cleanup retries.

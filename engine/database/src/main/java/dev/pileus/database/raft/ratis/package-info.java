@@ -5,7 +5,7 @@
 /// - `GroupView.fitsItsRole`: a voter that became a stand-by, or the reverse, keeps its old role
 /// - `RoleChange.RoleSteps`: a member must not switch between voter and stand-by in one change
 /// - `RoleChange.transferLeadership`, `takesOver`: a leader waits for a successor that has stopped
-/// - `RaftNode.hearsNobody`: a stand-by does not notice that it has no leader
+/// - `RaftNode.isLeaderless`: a stand-by does not notice that it has no leader
 /// - `ReadIndex`: a partitioned leader returns stale data
 /// - `Snapshots.latest`: the folder is read with every heartbeat
 @NullMarked
