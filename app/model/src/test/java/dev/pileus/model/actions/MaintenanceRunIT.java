@@ -17,6 +17,7 @@ import dev.pileus.model.plan.RestoreMode;
 import dev.pileus.model.plan.RestorePlan;
 import dev.pileus.model.plan.UserImpact;
 import dev.pileus.model.store.Peers;
+import dev.pileus.testkit.Incus6Cluster;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.OwnCluster;
@@ -24,6 +25,7 @@ import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealContainers;
 import dev.pileus.testkit.RealIncus;
+import dev.pileus.testkit.RealIncus6;
 import dev.pileus.testkit.RealLxd;
 import dev.pileus.testkit.RealPileus;
 import java.time.Duration;
@@ -117,51 +119,15 @@ class MaintenanceRunIT {
             super(cluster);
         }
 
-        /// 6.0.4 gives up at the first instance without a target, and stops the rest on the way. To
-        /// members that take instances by group only it evacuates nothing, not even by that group.
         @Test
-        void saysWhatTheFailureLeftStopped(@OwnCluster IncusCluster cluster) {
+        void reachesAMemberThatTakesInstancesByGroupOnly(@OwnCluster IncusCluster cluster) {
             try (var server = Peers.overSocket(cluster, "m2")) {
-                cluster.incus("cluster", "group", "create", "gpu");
-                cluster.incus("cluster", "group", "add", "m1", "gpu");
-                cluster.launch("a1", "m1");
-                cluster.launch("a2", "@gpu");
-                cluster.launch("a3", "m1");
-                cluster.launch("a4", "m1", "-c", "cluster.evacuate=stop");
-                cluster.incus("cluster", "group", "add", "m2", "gpu");
-                cluster.incus("cluster", "set", "m2", "scheduler.instance=group");
+                placeByGroup(cluster);
 
-                var plan = evacuation(server, "m1");
-                var result = new MaintenanceRun(server).carryOut(plan);
+                var result = new MaintenanceRun(server).carryOut(evacuation(server, "m1"));
 
-                assertThat(result.ending())
-                        .isEqualTo(
-                                new Ending.Failed(
-                                        "POST /1.0/cluster/members/m1/state",
-                                        "Failed to evacuate instances: Couldn't find a cluster"
-                                                + " member for the instance"));
-                assertThat(destinations(plan))
-                        .extracting(tuple -> tuple.toList().getLast())
-                        .containsExactly(
-                                UserImpact.RESTARTS,
-                                UserImpact.STOPPED_BY_FAILURE,
-                                UserImpact.STOPPED_BY_FAILURE,
-                                UserImpact.STOPPED_BY_FAILURE);
-                assertThat(result.instances())
-                        .extracting(one -> one.instance().name(), InstanceResult::verdict)
-                        .containsExactly(
-                                tuple("a1", Verdict.AS_PLANNED),
-                                tuple("a2", Verdict.LEFT_STOPPED),
-                                tuple("a3", Verdict.LEFT_STOPPED),
-                                tuple("a4", Verdict.LEFT_STOPPED));
-                assertThat(cluster.incus("list", "-f", "csv", "-c", "nsL"))
-                        .isEqualTo(
-                                """
-                                a1,RUNNING,m3
-                                a2,STOPPED,m1
-                                a3,STOPPED,m1
-                                a4,STOPPED,m1\
-                                """);
+                wentAsPlanned(result);
+                assertThat(locations(result)).containsEntry("a2", "m2");
             }
         }
 
@@ -233,6 +199,64 @@ class MaintenanceRunIT {
                     .map(ClusterMember::serverName)
                     .toList();
         }
+    }
+
+    @Nested
+    @RealIncus6
+    class OnIncus6 {
+        /// 6.0.4 gives up at the first instance without a target, and stops the rest on the way. To
+        /// members that take instances by group only it evacuates nothing, not even by that group.
+        @Test
+        void saysWhatTheFailureLeftStopped(@OwnCluster Incus6Cluster cluster) {
+            try (var server = Peers.overSocket(cluster, "m2")) {
+                placeByGroup(cluster);
+
+                var plan = evacuation(server, "m1");
+                var result = new MaintenanceRun(server).carryOut(plan);
+
+                assertThat(result.ending())
+                        .isEqualTo(
+                                new Ending.Failed(
+                                        "POST /1.0/cluster/members/m1/state",
+                                        "Failed to evacuate instances: Couldn't find a cluster"
+                                                + " member for the instance"));
+                assertThat(destinations(plan))
+                        .extracting(tuple -> tuple.toList().getLast())
+                        .containsExactly(
+                                UserImpact.RESTARTS,
+                                UserImpact.STOPPED_BY_FAILURE,
+                                UserImpact.STOPPED_BY_FAILURE,
+                                UserImpact.STOPPED_BY_FAILURE);
+                assertThat(result.instances())
+                        .extracting(one -> one.instance().name(), InstanceResult::verdict)
+                        .containsExactly(
+                                tuple("a1", Verdict.AS_PLANNED),
+                                tuple("a2", Verdict.LEFT_STOPPED),
+                                tuple("a3", Verdict.LEFT_STOPPED),
+                                tuple("a4", Verdict.LEFT_STOPPED));
+                assertThat(cluster.incus("list", "-f", "csv", "-c", "nsL"))
+                        .isEqualTo(
+                                """
+                                a1,RUNNING,m3
+                                a2,STOPPED,m1
+                                a3,STOPPED,m1
+                                a4,STOPPED,m1\
+                                """);
+            }
+        }
+    }
+
+    /// Starts four instances on `m1`. One is placed in a group whose only other member, `m2`, takes
+    /// instances by group only.
+    private static void placeByGroup(IncusCluster cluster) {
+        cluster.incus("cluster", "group", "create", "gpu");
+        cluster.incus("cluster", "group", "add", "m1", "gpu");
+        cluster.launch("a1", "m1");
+        cluster.launch("a2", "@gpu");
+        cluster.launch("a3", "m1");
+        cluster.launch("a4", "m1", "-c", "cluster.evacuate=stop");
+        cluster.incus("cluster", "group", "add", "m2", "gpu");
+        cluster.incus("cluster", "set", "m2", "scheduler.instance=group");
     }
 
     @Nested

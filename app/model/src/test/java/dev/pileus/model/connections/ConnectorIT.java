@@ -63,7 +63,7 @@ class ConnectorIT {
             var stranger =
                     (Opening.NotTrusted) connector.open(unknown.connection().pinned(fingerprint));
             assertThat(stranger.passwordMayHelp()).isEqualTo(passwords);
-            assertThat(stranger.isIncus()).isEqualTo(!(cluster instanceof LxdCluster));
+            assertThat(stranger.isIncus()).isEqualTo(cluster instanceof IncusCluster);
 
             var token = cluster.issueTrustToken("wizard");
             try (var opened =
