@@ -40,6 +40,9 @@ final class Tour {
     /// A caret blinks, and would be in some pictures only.
     private static final String WITHOUT_CARET = "-fx-display-caret: false";
 
+    /// The command that stops a terminal's cursor from blinking.
+    private static final String STEADY_CURSOR = "printf '\\033[2 q'; ";
+
     /// Frames until what was opened has asked its servers and is drawn.
     private static final int OPENING = 90;
 
@@ -182,7 +185,8 @@ final class Tour {
                             .typing(
                                     Map.of(
                                             "#terminal-canvas",
-                                            "clear\nhostname\nls /\ncat /etc/passwd\n")),
+                                            STEADY_CURSOR
+                                                    + "clear\nhostname\nls /\ncat /etc/passwd\n")),
                     new Shot("instance-files", View.Place.INSTANCES)
                             .of(INSTANCE)
                             .doing("instance.files")
