@@ -95,13 +95,14 @@ class TestScriptsTest {
 
         assertThat(report("", PASSED + failed).exitCode()).isEqualTo(1);
         assertThat(report("", "").errors()).contains("No test has run.");
+        assertThat(report("", SKIPPED).exitCode()).isEqualTo(1);
     }
 
     @Test
     void lintsNewShellScriptsAndNotTheOldOnes() throws IOException {
         assumeTrue(
                 Command.of("sh", "-c", "command -v shellcheck").run().exitCode() == 0,
-                "shellcheck is not installed");
+                "shellcheck is not installed: apt-get install shellcheck");
         var unquoted = "#!/bin/sh\nrm $1\n";
         Files.writeString(folder.resolve("pileus"), unquoted);
         assertThat(run("", ".ci/lint-shell", folder.toString()).exitCode()).isZero();

@@ -90,8 +90,8 @@ enum Peer {
         }
         if (!absent.isEmpty()) {
             return Optional.of(
-                    "%s is not installed (no %s): %s"
-                            .formatted(title, String.join(", ", absent), installation));
+                    "Tests on %s need %s. Install as root: %s"
+                            .formatted(title, String.join(" and ", absent), installation));
         }
         if (!runsInstances()) {
             return Optional.empty();

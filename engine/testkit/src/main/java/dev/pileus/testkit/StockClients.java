@@ -33,7 +33,9 @@ public @interface StockClients {
                             .toList();
             return absent.equals(List.of())
                     ? Optional.empty()
-                    : Optional.of("Not installed: " + String.join(", ", absent));
+                    : Optional.of(
+                            "Not installed: %s. As root: apt-get install incus-client lxd-client"
+                                    .formatted(String.join(", ", absent)));
         }
     }
 }

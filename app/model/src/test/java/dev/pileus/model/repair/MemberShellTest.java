@@ -19,7 +19,7 @@ class MemberShellTest {
 
     @Test
     void rootRunsThemItself() throws Exception {
-        assumeTrue(isRoot());
+        assumeTrue(isRoot(), "needs root");
 
         var result = new MemberShell("").run(COMMAND);
 

@@ -41,7 +41,7 @@ class DirFoldersTest {
     void deletesWhatIsImmutable() throws Exception {
         var deep = Files.createDirectories(pool.resolve("c1/deep"));
         var file = Files.createFile(deep.resolve("f"));
-        assumeTrue(run("chattr", "+i", file.toString(), deep.toString()));
+        assumeTrue(run("chattr", "+i", file.toString(), deep.toString()), "chattr needs root");
         folders.delete(pool.resolve("c1"));
         var left = pool.toFile().list();
         run("chattr", "-R", "-i", pool.toString());
@@ -51,9 +51,9 @@ class DirFoldersTest {
     @Test
     void movesAndDeletesAVolumeThatIsItselfImmutable() throws Exception {
         var volume = Files.createDirectory(pool.resolve("v"));
-        assumeTrue(run("chattr", "+i", volume.toString()));
+        assumeTrue(run("chattr", "+i", volume.toString()), "chattr needs root");
         folders.move(volume, pool.resolve("w"));
-        assumeTrue(run("chattr", "+i", pool.resolve("w").toString()));
+        assumeTrue(run("chattr", "+i", pool.resolve("w").toString()), "chattr needs root");
         folders.delete(pool.resolve("w"));
         assertThat(pool).isEmptyDirectory();
     }
@@ -62,7 +62,7 @@ class DirFoldersTest {
     void whatCannotBeDeletedStopsNoOtherDeletion() throws Exception {
         var containers = pool.resolve("containers");
         var busy = Files.createDirectories(containers.resolve("c1/busy"));
-        assumeTrue(run("mount", "-t", "tmpfs", "none", busy.toString()));
+        assumeTrue(run("mount", "-t", "tmpfs", "none", busy.toString()), "mount needs root");
         try {
             folders.delete(containers.resolve("c1"));
             folders.delete(Files.createDirectory(containers.resolve("c2")));
