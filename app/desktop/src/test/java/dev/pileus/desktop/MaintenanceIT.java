@@ -9,12 +9,14 @@ import dev.pileus.model.plan.EvacuationMode;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.testkit.DefaultRun;
+import dev.pileus.testkit.Incus6Cluster;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealContainers;
 import dev.pileus.testkit.RealIncus;
+import dev.pileus.testkit.RealIncus6;
 import dev.pileus.testkit.RealLxd;
 import dev.pileus.testkit.RealPileus;
 import java.nio.file.Path;
@@ -122,7 +124,9 @@ class MaintenanceIT {
 
     /// Incus 6.0 gives up when an instance has nowhere to go, and leaves it stopped.
     @Test
-    void saysWhatAFailedEvacuationLeftStoppedAndStartsItAgain(IncusCluster incus) throws Exception {
+    @RealIncus6
+    void saysWhatAFailedEvacuationLeftStoppedAndStartsItAgain(Incus6Cluster incus)
+            throws Exception {
         incus.tidy();
         incus.launch("stuck", "m3");
         incus.client("cluster", "set", "m1", "scheduler.instance", "manual");
