@@ -40,7 +40,7 @@ final class InstanceMoveWorkflow extends FormWorkflow {
                                 instances.stream().map(InstanceKey::title).toList(),
                                 NAMES_IN_TITLE,
                                 ", ")),
-                Phrase.of("members.move.advance"));
+                Phrase.of("members.move.goOn"));
         this.image = image;
         this.instances = List.copyOf(instances);
         this.commands = commands;
