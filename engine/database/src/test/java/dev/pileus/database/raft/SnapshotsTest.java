@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -31,9 +32,10 @@ class SnapshotsTest {
         replica = Replica.open(folder, Example.SCHEMA, new ChangeFeed());
         var step = EntryCodec.encode(new Entry.Migrate(Example.SCHEMA.steps().getFirst()));
         replica.apply(List.of(new CommittedEntry(TermIndex.valueOf(1, 5), step)));
-        var raft = folder.resolve("raft").toString();
-        storage =
-                StorageImplUtils.initRaftStorage(raft, StartupOption.FORMAT, new RaftProperties());
+        var properties = new RaftProperties();
+        // the default, /tmp/raft-server, may belong to another user
+        RaftServerConfigKeys.setStorageDir(properties, List.of(folder.toFile()));
+        storage = StorageImplUtils.initRaftStorage("raft", StartupOption.FORMAT, properties);
         snapshots = new Snapshots(replica);
         snapshots.open(storage);
     }
