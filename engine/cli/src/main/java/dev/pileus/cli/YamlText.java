@@ -1,5 +1,6 @@
 package dev.pileus.cli;
 
+import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -19,6 +20,18 @@ public final class YamlText {
         options.setIndent(2);
         options.setSplitLines(false);
         return new Yaml(new Representer(options), options).dump(document);
+    }
+
+    /// Parses a document into maps, lists and scalars; null for an empty one.
+    ///
+    /// @param resolver determines the types of untagged scalars
+    /// @throws YAMLException for every malformed document, and for duplicate keys
+    public static @Nullable Object read(String text, Resolver resolver) {
+        try {
+            return reader(resolver).load(text);
+        } catch (IllegalArgumentException | ClassCastException malformedTag) {
+            throw new YAMLException(String.valueOf(malformedTag.getMessage()), malformedTag);
+        }
     }
 
     /// Returns a parser that builds only maps, lists and scalars, and rejects duplicate keys.

@@ -36,7 +36,7 @@ record MemberList(List<Entry> members) {
     /// @throws CommandException if the text is not a valid YAML member list
     static MemberList parse(String text) {
         try {
-            var tree = YamlText.reader(new Resolver()).<Object>load(text);
+            var tree = YamlText.read(text, new Resolver());
             if (tree instanceof Map<?, ?> map && map.get("members") instanceof List<?> rows) {
                 var members = new ArrayList<Entry>();
                 for (var row : rows) {

@@ -4,7 +4,6 @@ import dev.pileus.api.Json;
 import dev.pileus.cli.CommandException;
 import dev.pileus.cli.YamlText;
 import java.util.regex.Pattern;
-import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.Tag;
 import org.yaml.snakeyaml.resolver.Resolver;
@@ -31,7 +30,8 @@ final class PreseedFormat {
     /// @throws CommandException if the text is not a valid preseed, or has unknown keys
     static Preseed read(String text) {
         try {
-            var tree = yaml().<Object>load(text);
+            // scalars such as `yes` and `10` stay strings, as all configuration values are
+            var tree = YamlText.read(text, new TextResolver());
             if (tree == null) {
                 throw new CommandException("the preseed is empty");
             }
@@ -50,12 +50,6 @@ final class PreseedFormat {
 
     static String write(Preseed preseed) {
         return YamlText.of(MAPPER.convertValue(preseed, Object.class));
-    }
-
-    /// Returns a parser that keeps scalars such as `yes` and `10` as strings, since configuration
-    /// values are strings.
-    private static Yaml yaml() {
-        return YamlText.reader(new TextResolver());
     }
 
     private static String path(DatabindException problem) {

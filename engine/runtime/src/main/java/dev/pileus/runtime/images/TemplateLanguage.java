@@ -92,6 +92,9 @@ final class TemplateLanguage {
             return text.toString();
         } catch (PebbleException e) {
             throw new IOException(e.getMessage(), e);
+        } catch (RuntimeException e) {
+            // Pebble does not wrap the failures of all operators, such as a unary plus on text
+            throw new IOException("An expression has a value of the wrong type", e);
         }
     }
 
