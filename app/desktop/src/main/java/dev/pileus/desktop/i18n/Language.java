@@ -19,12 +19,12 @@ public enum Language {
         return locale;
     }
 
-    /// `en`, `ja`.
+    /// Returns the ISO 639 code: `en` or `ja`.
     public String code() {
         return locale.getLanguage();
     }
 
-    /// The name of the language in itself.
+    /// Returns the name of the language as written in that language.
     public String ownName() {
         return locale.getDisplayLanguage(locale);
     }
@@ -33,11 +33,12 @@ public enum Language {
         return this == ENGLISH ? JAPANESE : ENGLISH;
     }
 
+    /// Returns the language with an ISO 639 code; empty if it is not supported.
     public static Optional<Language> of(String code) {
         return Stream.of(values()).filter(language -> language.code().equals(code)).findFirst();
     }
 
-    /// The language for a system that speaks `locale`; English where we do not.
+    /// Returns the language of `locale`, or English if that language is not supported.
     public static Language closestTo(Locale locale) {
         return of(locale.getLanguage()).orElse(ENGLISH);
     }

@@ -14,9 +14,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The texts of one language. Keys begin with their feature (`shell.search`), which names the
-/// bundle (`i18n/shell.properties`, `i18n/shell_ja.properties`). Every text is a [MessageFormat].
-/// Safe for any thread.
+/// The localized texts of one language. A key begins with its feature (`shell.search`), which names
+/// the bundle (`i18n/shell.properties`, `i18n/shell_ja.properties`). Every text is a
+/// [MessageFormat] pattern. Thread-safe.
 public final class Messages {
     private static final Logger LOG = LoggerFactory.getLogger(Messages.class);
     private static final ResourceBundle.Control ENGLISH_WHEN_MISSING =
@@ -28,12 +28,12 @@ public final class Messages {
     private final Map<String, ResourceBundle> bundles = new ConcurrentHashMap<>();
     private final Map<String, MessageFormat> formats = new ConcurrentHashMap<>();
 
-    /// Texts without arguments, by key: tables ask for the same few in every row.
+    /// Caches texts without arguments by key, since tables request the same few for every row.
     private final Map<String, String> constants = new ConcurrentHashMap<>();
 
-    /// The texts in a language.
+    /// Creates the texts of a language.
     ///
-    /// @param clock tells what "now" and "today" are
+    /// @param clock supplies the current time and the time zone for formatting
     public Messages(Language language, Clock clock) {
         this.language = language;
         this.moments = new Moments(this, clock);
@@ -44,17 +44,18 @@ public final class Messages {
         return language;
     }
 
-    /// Dates, times of day and durations.
+    /// Returns the formatter for dates, times of day and durations.
     public Moments moments() {
         return moments;
     }
 
-    /// Numbers, shares and bytes.
+    /// Returns the formatter for numbers, percentages and byte counts.
     public Quantities quantities() {
         return quantities;
     }
 
-    /// A text. One that is missing is shown as its key and logged; tests keep that from happening.
+    /// Formats the text of a key. If the key is missing, logs an error and returns the key; tests
+    /// check that none is missing.
     public String text(String key, Object... arguments) {
         try {
             return arguments.length == 0
@@ -70,7 +71,7 @@ public final class Messages {
         return phrase.in(this);
     }
 
-    /// All texts, for FXML (`%shell.search`).
+    /// Returns all texts as one bundle, for FXML (`%shell.search`).
     public ResourceBundle bundle() {
         return new EveryBundle(this);
     }
@@ -108,7 +109,7 @@ public final class Messages {
                                 "i18n." + name, language.locale(), ENGLISH_WHEN_MISSING));
     }
 
-    /// The bundles of all features as one, in the form that FXML wants.
+    /// Presents the bundles of all features as the single bundle that FXML requires.
     static final class EveryBundle extends ResourceBundle {
         private final Messages messages;
 
@@ -126,14 +127,14 @@ public final class Messages {
             return messages.has(key);
         }
 
-        /// FXML asks for keys by name only.
+        /// Returns no keys, since FXML only looks them up by name.
         @Override
         public Enumeration<String> getKeys() {
             return Collections.emptyEnumeration();
         }
     }
 
-    /// Numbers, shares and bytes as people write them.
+    /// Formats numbers, percentages and byte counts for a locale.
     public static final class Quantities {
         private static final List<String> UNITS = List.of("B", "KiB", "MiB", "GiB", "TiB", "PiB");
 
@@ -147,12 +148,13 @@ public final class Messages {
             return NumberFormat.getIntegerInstance(locale).format(number);
         }
 
-        /// `35%` from 0.35.
+        /// Formats a fraction as a percentage: 0.35 becomes `35%`.
         public String share(double share) {
             return NumberFormat.getPercentInstance(locale).format(share);
         }
 
-        /// `3.2 GiB`: one decimal below ten, none above.
+        /// Formats a byte count in binary units, such as `3.2 GiB`, with at most one decimal below
+        /// ten and none from ten up.
         public String bytes(long bytes) {
             double amount = bytes;
             int unit = 0;

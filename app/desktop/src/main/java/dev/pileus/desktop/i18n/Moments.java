@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 
-/// Dates, times of day and durations as people say them.
+/// Formats dates, times of day and durations for display, in the time zone of the clock.
 public final class Moments {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm");
     private static final DateTimeFormatter DATE_AND_TIME =
@@ -24,29 +24,30 @@ public final class Moments {
         return clock.instant();
     }
 
-    /// `15:41`, or `2026-11-18 15:41` when that is not today; the same in every language.
+    /// Formats as `15:41`, or as `2026-11-18 15:41` if the date is not today, in every language.
     public String at(Instant moment) {
         var local = local(moment);
         boolean today = local.toLocalDate().equals(local(now()).toLocalDate());
         return (today ? TIME : DATE_AND_TIME).format(local);
     }
 
-    /// `15:41:30`, for lists where the order of seconds matters.
+    /// Formats as `15:41:30`, for lists in which seconds matter for the order.
     public String secondOf(Instant moment) {
         return DateTimeFormatter.ofPattern("HH:mm:ss").format(local(moment));
     }
 
-    /// `2027-02-15`, in every language.
+    /// Formats as `2027-02-15`, in every language.
     public String date(Instant moment) {
         return DateTimeFormatter.ISO_LOCAL_DATE.format(local(moment));
     }
 
-    /// `2026-11-20 15:41`, in every language.
+    /// Formats as `2026-11-20 15:41`, in every language.
     public String full(Instant moment) {
         return DATE_AND_TIME.format(local(moment));
     }
 
-    /// The largest unit alone, but for the hours of a day's work: `41 days`, `2 h 41 min`, `12 s`.
+    /// Formats a duration in the largest unit that it holds at least twice (`41 days`, `12 s`).
+    /// Between one and ten hours it shows hours and any remaining minutes (`2 h 41 min`).
     public String duration(Duration duration) {
         if (duration.toDays() > 1) {
             return messages.text("time.days", duration.toDays());

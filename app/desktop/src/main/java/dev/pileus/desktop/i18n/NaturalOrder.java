@@ -2,7 +2,7 @@ package dev.pileus.desktop.i18n;
 
 import java.util.Comparator;
 
-/// Orders names as people do: `web-2` before `web-10`, case left aside.
+/// Orders names ignoring case, and compares runs of digits as numbers: `web-2` before `web-10`.
 public enum NaturalOrder implements Comparator<String> {
     IGNORING_CASE;
 
@@ -25,7 +25,7 @@ public enum NaturalOrder implements Comparator<String> {
         return Integer.compare(left.length() - leftAt, right.length() - rightAt);
     }
 
-    /// Parts are runs of digits and what lies between them.
+    /// Returns the exclusive end of the run of digits or of non-digits that begins at `start`.
     private static int endOfPart(String text, int start) {
         boolean digits = isDigit(text.charAt(start));
         int end = start + 1;

@@ -7,23 +7,23 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// Something to say, not yet in any language: models hold phrases, so that the window can be drawn
-/// in another language over the same models.
+/// A text that is localized only when it is displayed. Models hold phrases, so that the window can
+/// be redrawn in another language from the same models.
 public sealed interface Phrase {
     String in(Messages messages);
 
-    /// A text of the bundles. Arguments that are phrases, moments or durations are said in the same
-    /// language.
+    /// Returns the phrase for a resource bundle key. Arguments that are phrases, instants or
+    /// durations are formatted in the same language.
     static Phrase of(String key, Object... arguments) {
         return new Keyed(key, List.of(arguments));
     }
 
-    /// What has no translation: a name, an address, the server's own words.
+    /// Returns a phrase that is never translated, such as a name, an address or a server message.
     static Phrase verbatim(String text) {
         return new Verbatim(text);
     }
 
-    /// The first of many names, and how many more there are.
+    /// Joins the first `most` names with `between`, and appends the number of omitted names if any.
     static Phrase firstOf(List<String> names, int most, String between) {
         return names.size() <= most
                 ? verbatim(String.join(between, names))
@@ -34,12 +34,12 @@ public sealed interface Phrase {
                                 more(names.size() - most)));
     }
 
-    /// Ends a list that leaves so many out.
+    /// Returns the phrase that ends a list from which `count` items are omitted.
     static Phrase more(int count) {
         return of("shell.more", count);
     }
 
-    /// A text of the bundles.
+    /// A resource bundle key with its format arguments.
     record Keyed(String key, List<Object> arguments) implements Phrase {
         public Keyed {
             arguments = List.copyOf(arguments);
@@ -62,7 +62,7 @@ public sealed interface Phrase {
         }
     }
 
-    /// The same in every language.
+    /// A text that is the same in every language.
     record Verbatim(String text) implements Phrase {
         @Override
         public String in(Messages messages) {
@@ -94,7 +94,7 @@ public sealed interface Phrase {
         }
     }
 
-    /// An amount of data.
+    /// A byte count, formatted in binary units.
     record Bytes(long amount) implements Phrase {
         @Override
         public String in(Messages messages) {
@@ -102,7 +102,7 @@ public sealed interface Phrase {
         }
     }
 
-    /// Several, one behind the other.
+    /// Several phrases, concatenated with a separator.
     record Joined(String between, List<Phrase> parts) implements Phrase {
         public Joined {
             parts = List.copyOf(parts);
@@ -116,7 +116,8 @@ public sealed interface Phrase {
         }
     }
 
-    /// What takes more than a text of the bundles, e.g. a choice among several.
+    /// A phrase computed by a function, for cases that one key cannot express, such as a choice
+    /// among several texts.
     record Told(Function<Messages, String> words) implements Phrase {
         @Override
         public String in(Messages messages) {
