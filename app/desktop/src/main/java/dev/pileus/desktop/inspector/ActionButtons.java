@@ -13,8 +13,8 @@ import javafx.scene.control.MenuButton;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 
-/// What can be done to the inspected thing: up to three as buttons, all in the menu. Where nothing
-/// can be done, their place goes too.
+/// Shows the actions for the inspected entity: up to three as buttons, and all in the menu. Hides
+/// the button row if there are none.
 final class ActionButtons {
     private static final int BUTTONS = 3;
 
@@ -25,7 +25,7 @@ final class ActionButtons {
     private final Label note;
     private List<Offer> shown = List.of();
 
-    /// @param note says why something cannot be done at the moment
+    /// @param note shows why the disabled buttons are unavailable
     ActionButtons(Actions actions, Messages messages, HBox place, MenuButton menu, Label note) {
         this.actions = actions;
         this.messages = messages;
@@ -35,7 +35,7 @@ final class ActionButtons {
         show(List.of(), new Entity.Console());
     }
 
-    /// An action, and why it cannot be done; empty when it can.
+    /// An action and the reason why it is disabled, which is empty if it is enabled.
     private record Offer(Action action, String hindrance) {}
 
     void offer(Entity entity) {
@@ -59,7 +59,7 @@ final class ActionButtons {
         place.getParent().setVisible(!offered.isEmpty());
         place.getParent().setManaged(!offered.isEmpty());
         menu.getItems().setAll(ActionMenu.items(all, entity, messages));
-        // a destructive action ends the row
+        // The first destructive action is the last button of the row.
         long harmless = all.stream().takeWhile(action -> !action.danger()).count();
         var first = offered.stream().limit(Math.min(BUTTONS, harmless + 1)).toList();
         place.getChildren().setAll(first.stream().map(one -> button(one, entity)).toList());

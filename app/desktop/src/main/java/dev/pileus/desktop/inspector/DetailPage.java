@@ -24,11 +24,11 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/// What the pages of [DetailTab]s are made of.
+/// Builds the nodes for the pages of [DetailTab]s.
 public final class DetailPage {
     private DetailPage() {}
 
-    /// A page from top to bottom; it scrolls when it is long.
+    /// Returns a scrollable page that stacks its content vertically.
     public static Node of(Node... content) {
         var page = new VBox(12, content);
         page.getStyleClass().add("inspector-page");
@@ -38,10 +38,11 @@ public final class DetailPage {
         return scroll;
     }
 
-    /// A list that is read now, and again whenever its cause changes.
+    /// Returns a list that is loaded in the background, at once and whenever `cause` changes. If
+    /// loading fails, the list shows the error message.
     ///
-    /// @param none stands there when the list is empty
-    /// @param shown until the page is closed
+    /// @param shown the lifetime of the page; the list is updated until it ends
+    /// @param none the placeholder text for an empty list
     public static <T> Node list(
             Tasks tasks,
             Lifetime shown,
@@ -65,7 +66,7 @@ public final class DetailPage {
         return list;
     }
 
-    /// A long list is drawn a page at a time: there may be a line for each of 20,000 instances.
+    /// Renders a list in pages of 100 rows, since it may have a row for each of 20,000 instances.
     private static final class Rows<T> {
         private static final int PAGE = 100;
 
@@ -110,9 +111,9 @@ public final class DetailPage {
         }
     }
 
-    /// A line of a list.
+    /// Returns a row of a list.
     ///
-    /// @param first takes the room that the others leave
+    /// @param first grows to fill the width that the other nodes leave
     public static Node row(Region first, Node... others) {
         first.setMaxWidth(Double.MAX_VALUE);
         first.setMinWidth(0);
@@ -123,7 +124,7 @@ public final class DetailPage {
         return row;
     }
 
-    /// A quiet paragraph.
+    /// Returns a wrapping label in the muted text style.
     public static Label remark(String text) {
         var label = new Label(text);
         label.setWrapText(true);
@@ -131,10 +132,10 @@ public final class DetailPage {
         return label;
     }
 
-    /// A further page on things of some kind, beside the overview.
+    /// An additional inspector tab beside the overview.
     ///
-    /// @param offered the things that have it
-    /// @param content made when the tab is opened
+    /// @param offered selects the entities that have this tab
+    /// @param content creates the content when the tab is first opened
     public record DetailTab(
             String id,
             Phrase title,

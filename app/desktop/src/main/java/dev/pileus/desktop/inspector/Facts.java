@@ -13,7 +13,8 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Priority;
 
-/// Facts in lines: names on the left, values on the right. Values can be copied.
+/// Shows an entity's properties as rows, names on the left and values on the right. Values can be
+/// copied.
 final class Facts {
     private final Pane place;
     private final Messages messages;
@@ -24,8 +25,8 @@ final class Facts {
         this.messages = messages;
     }
 
-    /// Shows these facts in place of those before; the same ones are left alone, so that nothing
-    /// flickers. Facts without a value are left out.
+    /// Replaces the displayed facts, omitting those with a blank value. Does nothing if the rows
+    /// are unchanged, to avoid flicker.
     void show(List<Fact> facts) {
         var lines =
                 facts.stream()
@@ -70,7 +71,7 @@ final class Facts {
         Clipboard.getSystemClipboard().setContent(content);
     }
 
-    /// One line of what is known: a name and a value, which may be empty.
+    /// A property of an entity: the message key of its name, and a value that may be empty.
     record Fact(String titleKey, Phrase value) {
         static Fact of(String titleKey, String value) {
             return new Fact(titleKey, Phrase.verbatim(value));
@@ -80,7 +81,7 @@ final class Facts {
             return new Line(messages.text(titleKey), messages.text(value));
         }
 
-        /// A fact in a language.
+        /// A localized fact.
         record Line(String title, String value) {}
     }
 }

@@ -16,7 +16,8 @@ import javafx.collections.ObservableList;
 import javafx.scene.Node;
 import javafx.scene.layout.StackPane;
 
-/// Shows what is selected. What disappears from the cluster is no longer selected.
+/// Shows the details of the selected entity. Clears the selection when that entity disappears from
+/// the cluster.
 public final class Inspector implements Content {
     private final Shell shell;
     private final ShownCluster cluster;
@@ -31,7 +32,7 @@ public final class Inspector implements Content {
         this.tasks = tasks;
     }
 
-    /// Adds a page until the end of `owner`.
+    /// Registers a tab until `owner` ends.
     public void add(DetailTab tab, Lifetime owner) {
         tabs.add(tab);
         owner.atEnd(() -> tabs.remove(tab));

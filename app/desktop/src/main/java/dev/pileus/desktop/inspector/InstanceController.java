@@ -20,7 +20,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/// One instance: how it is and what is known of it.
+/// Controls the inspector page of an instance: its status, properties and actions.
 final class InstanceController {
     private final Messages messages;
     private final Actions actions;

@@ -8,8 +8,8 @@ import javafx.scene.layout.Pane;
 import javafx.scene.shape.Line;
 import javafx.scene.shape.Polyline;
 
-/// The load since the first sample as a line over the whole width: full height is all processors
-/// busy, or the highest load where that is more.
+/// Draws a member's load history as a line across the full width. The top edge is a load of 1 (all
+/// processors busy), or the highest sample if that is greater.
 final class LoadChart {
     private static final double INSET = 4;
 
@@ -28,9 +28,9 @@ final class LoadChart {
         pane.heightProperty().addListener((_, _, _) -> draw());
     }
 
-    /// Draws samples; the last one holds until now.
+    /// Draws the samples, extending the last one to the right edge.
     ///
-    /// @param now the right edge
+    /// @param now the time at the right edge
     void show(List<LoadSample> samples, Instant now) {
         this.samples = samples;
         this.now = now;

@@ -32,7 +32,8 @@ import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/// One member: how it is, what is known of it, whether it can be rebooted.
+/// Controls the inspector page of a member: its status, properties, load, and whether it is safe to
+/// reboot.
 final class MemberController {
     private static final Duration NEARLY_AN_HOUR = Duration.ofMinutes(58);
 
@@ -101,7 +102,8 @@ final class MemberController {
         verdicts.take(image);
     }
 
-    /// What goes with the member, and with its whole failure domain where that has more.
+    /// Describes the impact of the member's failure, and that of its failure domain unless the
+    /// domain holds only this member or the whole cluster.
     private static Phrase failure(MemberImage member, ClusterImage image) {
         var alone = FailureTexts.of(FailureImpact.of(image, Set.of(member.name())));
         var domain = member.member().failureDomain();

@@ -17,7 +17,7 @@ import javafx.scene.Node;
 import javafx.scene.control.Tab;
 import javafx.scene.control.TabPane;
 
-/// The pages of the inspector, one open at a time.
+/// Opens the inspector page for the selected entity, one at a time, and keeps it up to date.
 final class PageBook {
     private final Shell shell;
     private final Messages messages;
@@ -30,7 +30,8 @@ final class PageBook {
     private Consumer<ClusterImage> reader = _ -> {};
     private ClusterImage newest = ClusterImage.nothing();
 
-    /// @param openTab id of the tab that the user has opened; it stays open on other things
+    /// @param openTab the ID of the tab that the user opened last; it is reopened for other
+    ///   entities
     PageBook(
             Shell shell,
             Messages messages,
@@ -75,7 +76,7 @@ final class PageBook {
         refresh();
     }
 
-    /// Each is filled when it is first opened.
+    /// Adds the tabs that apply to an entity. A tab's content is created when it is first selected.
     private void addTabs(Entity entity) {
         if (place.isEmpty() || !(place.getFirst().lookup(".tab-pane") instanceof TabPane pane)) {
             return;
@@ -105,7 +106,8 @@ final class PageBook {
                 tab -> openTab.set(tab.getId() == null ? "" : tab.getId()));
     }
 
-    /// Before anything was read nothing can be missing.
+    /// Updates the open page. Clears the selection if its entity is missing from the image, unless
+    /// the cluster has not been read yet.
     void update(ClusterImage image) {
         newest = image;
         refresh();

@@ -11,7 +11,8 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/// A group, warning, certificate or operation.
+/// Controls the generic inspector page, for entities other than a single member or instance:
+/// groups, warnings, certificates, operations and so on.
 final class PlainController {
     private final Entity entity;
     private final Messages messages;
@@ -42,7 +43,7 @@ final class PlainController {
 
     void show(PlainPage page) {
         page.tone().paint(dot);
-        // grey would read as "stopped" on things that have no state
+        // Hides a grey dot, which would suggest "stopped" for an entity that has no state.
         dot.setVisible(page.tone() != Tone.NEUTRAL);
         dot.setManaged(dot.isVisible());
         name.setText(messages.text(page.title()));

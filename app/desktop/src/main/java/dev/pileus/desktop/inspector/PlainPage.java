@@ -28,7 +28,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What the inspector says of things that have nothing but facts.
+/// The content of the generic inspector page, for entities that only have a list of properties.
 ///
 /// @param status one line under the title
 record PlainPage(Phrase title, Tone tone, Phrase status, List<Fact> facts) {
@@ -36,7 +36,7 @@ record PlainPage(Phrase title, Tone tone, Phrase status, List<Fact> facts) {
         facts = List.copyOf(facts);
     }
 
-    /// Empty for what is not (or no longer) part of the cluster.
+    /// Returns the page of an entity; empty if it is not in the cluster or has no generic page.
     static Optional<PlainPage> of(Entity entity, ClusterImage image) {
         return switch (entity) {
             case Entity.Group(var name) ->
@@ -183,7 +183,8 @@ record PlainPage(Phrase title, Tone tone, Phrase status, List<Fact> facts) {
         return new Fact("inspector.users", UsedByLines.lines(urls));
     }
 
-    /// A label with thousands of lines would take seconds to lay out.
+    /// Returns a fact with the first 100 lines only: a label with thousands would take seconds to
+    /// lay out.
     private static Fact lines(String key, List<String> lines) {
         return new Fact(key, Phrase.firstOf(lines, 100, "\n"));
     }

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Puts the answer to "safe to reboot?" into words.
+/// Converts the "safe to reboot?" verdict into texts and a tone.
 final class RebootWords {
-    /// More names than this are only counted.
+    /// The maximum number of instance names listed in a reason.
     private static final int NAMED = 3;
 
     private RebootWords() {}
@@ -37,7 +37,7 @@ final class RebootWords {
         };
     }
 
-    /// The reasons, one sentence each.
+    /// Returns the reasons for the verdict, one sentence each.
     static String grounds(SafeToReboot verdict, Messages messages) {
         return Stream.concat(
                         verdict.grounds().stream().map(RebootWords::ground),

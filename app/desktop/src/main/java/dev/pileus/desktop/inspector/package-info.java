@@ -1,4 +1,4 @@
-/// What is known of the one thing that is selected, and what can be done to it.
+/// The inspector panel, which shows the properties and actions of the selected entity.
 @NullMarked
 package dev.pileus.desktop.inspector;
 
