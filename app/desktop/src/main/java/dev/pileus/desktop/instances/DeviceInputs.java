@@ -25,7 +25,8 @@ import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.layout.HBox;
 
-/// Where a new instance gets its devices from: its profiles, and a pool and a network of its own.
+/// The form inputs for the devices of a new instance: its profiles, and optionally a storage pool
+/// and a network that override them.
 final class DeviceInputs {
     private static final String DEFAULT = "default";
 
@@ -33,7 +34,7 @@ final class DeviceInputs {
     private final StringProperty project;
     private final Map<String, BooleanProperty> ticks = new HashMap<>();
 
-    /// Empty: as the profiles say.
+    /// The storage pool of the root disk; empty to inherit it from the profiles.
     private final StringProperty pool = new SimpleStringProperty("");
 
     private final StringProperty network = new SimpleStringProperty("");
@@ -45,7 +46,7 @@ final class DeviceInputs {
         project.subscribe(_ -> network.set(""));
     }
 
-    /// Returns all that the user can change here.
+    /// Returns the observable values of all inputs.
     Stream<ObservableValue<?>> inputs() {
         return Stream.concat(Stream.of(project, pool, network), ticks.values().stream());
     }
@@ -104,7 +105,8 @@ final class DeviceInputs {
                 profile.name(), name -> new SimpleBooleanProperty(name.equals(DEFAULT)));
     }
 
-    /// The default profile comes first, since later ones override earlier ones.
+    /// Returns the profiles that the project can use. The default profile comes first, since later
+    /// ones override earlier ones.
     private Stream<Profile> offered() {
         var home = definitions.home(project.get(), "features.profiles");
         return definitions.profiles().stream()
@@ -135,7 +137,7 @@ final class DeviceInputs {
         return devices;
     }
 
-    /// Returns the same as arguments of the stock client.
+    /// Returns the equivalent arguments for the stock client.
     List<String> arguments() {
         var words = new ArrayList<String>();
         chosen().forEach(profile -> words.addAll(List.of("-p", profile.name())));

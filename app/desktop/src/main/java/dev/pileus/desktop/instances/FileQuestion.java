@@ -17,7 +17,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 
-/// What the files tab asks below its table, one question at a time.
+/// The prompt bar below the table of the files tab. Shows one prompt at a time.
 final class FileQuestion {
     private final Messages messages;
     private final Supplier<Optional<Phrase>> production;
@@ -35,7 +35,7 @@ final class FileQuestion {
         return node;
     }
 
-    /// Replaces what was asked before.
+    /// Replaces the current prompt; without arguments, hides the bar.
     private void ask(Node... question) {
         node.getChildren().setAll(question);
         Form.show(question.length > 0, node);
@@ -43,7 +43,7 @@ final class FileQuestion {
 
     /// Asks for the name of a new folder.
     ///
-    /// @param answered gets it
+    /// @param answered receives the name, unless it is blank
     void askName(Consumer<String> answered) {
         var name = new TextField();
         name.setId("files-folder-name");
@@ -64,8 +64,8 @@ final class FileQuestion {
         name.requestFocus();
     }
 
-    /// Asks before something is deleted. The answer stands elsewhere than the button that led here:
-    /// nobody gives it by a double click.
+    /// Asks for confirmation of a deletion. The confirm button is in a different place than the
+    /// delete button, so that a double click cannot confirm.
     void askToDelete(Phrase question, Runnable delete) {
         var sure = new Label(messages.text(question));
         sure.setMaxWidth(Double.MAX_VALUE);

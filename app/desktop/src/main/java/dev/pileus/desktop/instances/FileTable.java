@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 
-/// The entries of a folder, by name.
+/// The table of a folder's entries; each row maps a file name to its metadata.
 final class FileTable extends TableView<Map.Entry<String, Entry>> {
     private final Messages messages;
 

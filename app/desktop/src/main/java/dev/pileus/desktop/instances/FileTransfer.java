@@ -20,19 +20,20 @@ import java.util.OptionalLong;
 import java.util.function.BiFunction;
 import java.util.function.LongConsumer;
 
-/// Files and whole folders on their way between this computer and an instance. Blocks.
+/// Copies files and folders between this computer and an instance, and deletes them in the
+/// instance. All transfers block.
 final class FileTransfer {
     private final FileCalls files;
     private final BiFunction<String, OptionalLong, LongConsumer> progress;
 
-    /// @param progress for the name and size of a file, who hears how many of its bytes have
-    ///   arrived
+    /// @param progress given a file's name and size, returns the listener for the number of bytes
+    ///   transferred so far
     FileTransfer(FileCalls files, BiFunction<String, OptionalLong, LongConsumer> progress) {
         this.files = files;
         this.progress = progress;
     }
 
-    /// The path of something in a folder of an instance.
+    /// Joins a folder path in an instance and a file name.
     static String within(String folder, String name) {
         return folder.endsWith("/") ? folder + name : folder + "/" + name;
     }
@@ -40,16 +41,17 @@ final class FileTransfer {
     /// The result of an upload.
     ///
     /// @param refused whether nothing was sent
-    /// @param remark why, or what was left out; empty when all was sent
+    /// @param remark the reason for the refusal, or the omitted files; empty if everything was sent
     record Uploaded(boolean refused, Optional<Phrase> remark) {
         static Uploaded refused(Phrase why) {
             return new Uploaded(true, Optional.of(why));
         }
     }
 
-    /// Uploads files, and folders with all that is in them. Links within these are left out.
+    /// Uploads files, and folders recursively. Skips symbolic links and special files inside
+    /// folders.
     ///
-    /// @param sure whether what is there already may be replaced
+    /// @param sure whether existing files may be replaced
     Uploaded upload(List<Path> sources, String folder, boolean sure) throws IOException {
         var replaced = new ArrayList<String>();
         for (var source : sources) {
@@ -118,7 +120,8 @@ final class FileTransfer {
         return String.valueOf(path.getFileName());
     }
 
-    /// Makes a folder. Incus would report success for a name that is taken.
+    /// Creates a folder. Checks first that the name is free, since Incus would report success for
+    /// an existing one.
     void makeFolder(String path) throws FileAlreadyExistsException {
         if (files.stat(path).isPresent()) {
             throw new FileAlreadyExistsException(path);
@@ -126,9 +129,10 @@ final class FileTransfer {
         files.makeFolder(path);
     }
 
-    /// What has arrived.
+    /// The result of a download.
     ///
-    /// @param missing links, pipes, devices, and what the instance did not give
+    /// @param missing the skipped paths: symbolic links, pipes, devices, and files that the server
+    ///   refused
     record Downloaded(Path target, List<String> missing) {
         Phrase summary() {
             return missing.isEmpty()
@@ -140,10 +144,11 @@ final class FileTransfer {
         }
     }
 
-    /// Fetches a file, which replaces another one, or a folder with all that is in it. What does
-    /// not arrive as a whole leaves nothing behind.
+    /// Downloads a file, replacing an existing one, or a folder recursively. Works in a temporary
+    /// directory, so that a failed download leaves nothing behind.
     ///
-    /// @throws FileAlreadyExistsException where a folder would be replaced
+    /// @throws FileAlreadyExistsException if the target is a folder, or exists and the source is a
+    ///   folder
     Downloaded download(String wanted, Path target) throws IOException {
         var source = files.follow(wanted);
         var entry = files.stat(source);
@@ -174,9 +179,10 @@ final class FileTransfer {
         }
     }
 
-    /// Fetches several things into a folder that is there already.
+    /// Downloads several files or folders into an existing folder.
     ///
-    /// @throws FileAlreadyExistsException before anything is fetched, if one of the names is taken
+    /// @throws FileAlreadyExistsException before anything is downloaded, if one of the names is
+    ///   taken
     Downloaded downloadAll(List<String> wanted, Path folder) throws IOException {
         var targets = new LinkedHashMap<String, Path>();
         for (var source : wanted) {
@@ -193,10 +199,11 @@ final class FileTransfer {
         return new Downloaded(folder, missing);
     }
 
-    /// Deletes files, and folders with all that is in them. Links go, what they lead to stays.
+    /// Deletes files, and folders recursively, without following symbolic links. Deletes nothing if
+    /// one of the folders is or contains a mount point.
     ///
-    /// @param disks where volumes and folders of the host are mounted
-    /// @return why nothing was deleted; empty when all was
+    /// @param disks the paths at which volumes and host folders are mounted in the instance
+    /// @return the reason why nothing was deleted; empty on success
     Optional<Phrase> delete(List<String> wanted, List<String> disks) {
         var mounts = disks.stream().map(files::realPath).toList();
         for (var path : mounts.isEmpty() ? List.<String>of() : wanted) {
@@ -240,8 +247,9 @@ final class FileTransfer {
         }
     }
 
-    /// A key stays private, and a script executable. The user can always read and write the copy,
-    /// and nobody else can write it.
+    /// Applies the file's mode to the local copy, so that a key stays private and a script
+    /// executable. The owner can always read and write the copy; group and others can never write
+    /// it.
     private static void keepMode(Entry entry, Path copy) throws IOException {
         if (entry.mode().matches("[0-7]{1,4}")
                 && copy.getFileSystem().supportedFileAttributeViews().contains("unix")) {
@@ -263,9 +271,10 @@ final class FileTransfer {
         }
     }
 
-    /// Something in a folder of this computer. Who tells the name may be hostile.
+    /// Resolves a file name against a local folder. The name comes from the instance and is
+    /// untrusted.
     ///
-    /// @throws IOException for a name that leads elsewhere
+    /// @throws IOException if the result is not a direct child of the folder
     static Path inside(Path folder, String name) throws IOException {
         var place = folder.resolve(name).normalize();
         if (!folder.normalize().equals(place.getParent())) {

@@ -32,8 +32,8 @@ import javafx.scene.layout.VBox;
 import javafx.stage.DirectoryChooser;
 import javafx.stage.FileChooser;
 
-/// The files of an instance: look around, bring files and fetch them, edit a short text. Files are
-/// dropped here from the desktop as well.
+/// The file browser of an instance: lists, uploads, downloads and deletes files, and edits small
+/// text files. Also uploads files dropped from the desktop.
 final class FilesPane {
     private final FileCalls files;
     private final FileTransfer transfer;
@@ -53,13 +53,13 @@ final class FilesPane {
     private List<File> replacing = List.of();
     private Optional<TextEditor> editor = Optional.empty();
 
-    /// What the file that is edited holds, as far as the user has been told.
+    /// The content of the edited file as last read or written, used to detect concurrent changes.
     private String known = "";
 
-    /// @param disks returns where the instance has volumes and folders of its host
-    /// @param connection transfers go on as long as it lasts, also when the page is closed
-    /// @param report gets their failures then
-    /// @param production returns what has to be confirmed before each change, if anything
+    /// @param disks returns the paths at which volumes and host folders are mounted in the instance
+    /// @param connection the lifetime of transfers, which continue after the page is closed
+    /// @param report receives transfer failures once the page is closed
+    /// @param production returns the question to confirm before each change, if there is one
     FilesPane(
             FileCalls files,
             Supplier<List<String>> disks,
@@ -162,7 +162,7 @@ final class FilesPane {
         return Optional.ofNullable(table.getSelectionModel().getSelectedItem());
     }
 
-    /// Their paths.
+    /// Returns the paths of the selected entries.
     private List<String> allSelected() {
         return table.getSelectionModel().getSelectedItems().stream().map(this::path).toList();
     }
@@ -199,7 +199,8 @@ final class FilesPane {
                 });
     }
 
-    /// What was asked for last is shown, whichever answer comes last.
+    /// Lists a folder. Cancels the previous listing, so that a late response cannot replace this
+    /// one.
     private void open(String wanted) {
         if (!wanted.equals(folder)) {
             question.dismiss();
@@ -233,7 +234,7 @@ final class FilesPane {
                         : Phrase.verbatim(String.valueOf(failure.getMessage())));
     }
 
-    /// What is there already is replaced only when it is brought twice.
+    /// Uploads files. Existing files are replaced only if the user repeats the same upload.
     private void bring(List<File> brought) {
         question.beforeChange(() -> upload(brought));
     }
@@ -269,7 +270,7 @@ final class FilesPane {
                 .ifPresent(place -> fetch(wanted, place.toPath()));
     }
 
-    /// Several at once.
+    /// Downloads several files or folders into a local folder.
     void fetch(List<String> wanted, Path place) {
         fetch(() -> transfer.downloadAll(wanted, place));
     }
@@ -329,7 +330,7 @@ final class FilesPane {
                 });
     }
 
-    /// In the place of the table, until it is saved or left.
+    /// Opens a file in the editor, which replaces the table until the user saves or goes back.
     private void edit(String wanted) {
         tasks.start(
                 "read a file",
@@ -365,7 +366,8 @@ final class FilesPane {
                 () -> line.say(Phrase.of("instances.files.noText")));
     }
 
-    /// Whether nothing is lost when the page goes; says what, the first time.
+    /// Returns whether the page can be closed. With unsaved edits, warns and returns false; a
+    /// second call without further edits returns true.
     boolean canClose() {
         boolean kept = editor.map(TextEditor::canBeLeft).orElse(true);
         if (!kept) {
@@ -388,7 +390,8 @@ final class FilesPane {
         open(folder);
     }
 
-    /// What somebody else has written meanwhile is only replaced by a second attempt.
+    /// Saves the text. If the file was changed concurrently, only warns; saving again overwrites
+    /// it.
     private void save(String wanted, String before, String text) {
         tasks.start(
                 "write a file",
@@ -404,7 +407,7 @@ final class FilesPane {
                 this::failed);
     }
 
-    /// What was typed while the text was on its way stays in the editor.
+    /// Closes the editor after a save, unless the user edited the text during the upload.
     private void saved(String text) {
         known = text;
         if (editor.filter(open -> !open.text().equals(text)).isEmpty()) {

@@ -26,7 +26,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignR;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
-/// What menus, inspector, command palette and keys offer for instances.
+/// The instance actions for menus, the inspector, the command palette and keyboard shortcuts.
 public final class InstanceActions {
     private final ClusterContext context;
 
@@ -34,7 +34,7 @@ public final class InstanceActions {
         this.context = context;
     }
 
-    /// Offers them as long as the connection lasts.
+    /// Registers the actions for the lifetime of the connection.
     public void offer() {
         context.offer(
                 Action.of(
@@ -108,7 +108,7 @@ public final class InstanceActions {
                         instances(entity).stream().findFirst().map(InstanceKey::of).ifPresent(run));
     }
 
-    /// For several instances it is offered as soon as it suits one of them.
+    /// Registers a state change action, which is offered if it applies to any selected instance.
     private void power(Power power, Ikon icon) {
         context.offer(
                 Action.of(
@@ -119,7 +119,8 @@ public final class InstanceActions {
                         entity -> change(power, entity)));
     }
 
-    /// None when something else is selected as well.
+    /// Returns the selected instances; empty if the selection includes anything but existing
+    /// instances.
     private List<Instance> instances(Entity entity) {
         var found =
                 entity.all().stream()
@@ -140,11 +141,12 @@ public final class InstanceActions {
                 : Optional.empty();
     }
 
-    /// What nobody notices is done at once; of the rest the plan is shown.
+    /// Starts or unfreezes at once. For a change that interrupts the instances, shows the plan
+    /// first.
     private void change(Power power, Entity entity) {
         var instances = instances(entity).stream().filter(power::suits).toList();
         if (instances.isEmpty()) {
-            // somebody was faster
+            // The instances changed state after the action was offered.
             return;
         }
         if (!power.interrupts()) {
@@ -166,13 +168,16 @@ public final class InstanceActions {
                                                 () -> change(power, instances, true))));
     }
 
-    /// Those that are left: what was done by an earlier attempt is not done again.
+    /// Plans the change for the instances that still need it, so that a retry skips completed ones.
+    /// If none needs it, plans it for all.
     private PowerChange change(Power power, List<Instance> instances, boolean force) {
         var left = instances.stream().filter(instance -> isLeft(power, instance)).toList();
         return PowerChange.of(power, left.isEmpty() ? instances : left, force, context.commands());
     }
 
-    /// @param before as it was when the change was first proposed
+    /// Returns whether an instance still needs the change.
+    ///
+    /// @param before the instance as it was when the change was first proposed
     private boolean isLeft(Power power, Instance before) {
         return context.image()
                 .instance(InstanceKey.of(before))

@@ -14,16 +14,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Makes an instance from an image or from another instance, and starts it if wanted.
+/// Creates an instance from an image or from another instance, and optionally starts it.
 ///
-/// @param target a member, or `@GROUP`; empty: where the server likes
+/// @param target a member, or `@GROUP`; empty for automatic placement
 /// @param command the stock command that does the same
 record InstanceCreation(
         String project, NewInstance wanted, String target, boolean starts, String command)
         implements StepPlan {
     private static final Duration TIMEOUT = Duration.ofHours(6);
 
-    /// The part of the request that says something.
+    /// Returns the request as YAML, omitting empty and default fields.
     String yaml() {
         var source = new LinkedHashMap<String, Object>();
         source.put("type", wanted.source().type());
@@ -92,7 +92,7 @@ record InstanceCreation(
         return steps;
     }
 
-    /// It is there, even when it does not start.
+    /// Reports a failed start separately, since the instance exists by then.
     @Override
     public Phrase failure(Step step) {
         return step.task() instanceof Start

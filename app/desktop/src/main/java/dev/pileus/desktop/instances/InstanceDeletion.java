@@ -19,16 +19,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Deletes instances with their snapshots. Those that run are stopped first.
+/// Deletes instances with their snapshots. Running instances are stopped first.
 record InstanceDeletion(List<Doomed> instances, StockCommands commands) implements StepPlan {
     InstanceDeletion {
         instances = List.copyOf(instances);
     }
 
-    /// An instance that goes.
+    /// An instance to delete.
     ///
-    /// @param up whether it has to be stopped
-    /// @param isProtected whether its server refuses to delete it
+    /// @param up whether it has to be stopped first
+    /// @param isProtected whether `security.protection.delete` is on, so that the server refuses
     record Doomed(InstanceKey key, boolean up, boolean isProtected) {
         static Doomed of(Instance instance) {
             return new Doomed(
@@ -119,19 +119,21 @@ record InstanceDeletion(List<Doomed> instances, StockCommands commands) implemen
                 }
                 Task.finish(server, server.instances().delete(key.project(), key.name()), TIMEOUT);
             } catch (ClientException refusal) {
-                // an ephemeral one goes with its stop
+                // Ignores 404: stopping an ephemeral instance deletes it.
                 if (!refusal.isNotFound()) {
                     throw refusal;
                 }
             }
         }
 
-        /// It may have stopped, or started, since the plan was made.
+        /// Force-stops the instance if needed. Reloads it first, since it may have stopped or
+        /// started after the plan was made.
         ///
-        /// @return whether it has stopped it
+        /// @return whether this call stopped it
         private boolean stop(ServerApi server, InstanceKey key) {
             var now = Doomed.of(server.instances().get(key.project(), key.name()).value());
-            // only a stop that the user has agreed to; otherwise the server refuses the deletion
+            // Stops only if the confirmed plan included the stop. An instance that started later
+            // keeps running, and the server refuses the deletion.
             if (!now.up() || !instance.up() || now.isProtected() || Task.isStopped()) {
                 return false;
             }

@@ -12,9 +12,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
-/// Renames an instance, or does something with its snapshots. Several get snapshots of one name.
+/// Renames an instance, or creates, restores or deletes a snapshot. With several instances, each
+/// gets a snapshot of the same name.
 ///
-/// @param name the new name, or the snapshot's
+/// @param name the new instance name, or the snapshot name
 record InstanceEdit(Kind kind, List<InstanceKey> instances, String name, StockCommands commands)
         implements StepPlan {
     private static final Duration TIMEOUT = Duration.ofHours(1);
@@ -41,7 +42,7 @@ record InstanceEdit(Kind kind, List<InstanceKey> instances, String name, StockCo
                 Phrase.firstOf(instances.stream().map(InstanceKey::title).toList(), 3, ", "), name);
     }
 
-    /// What has changed since the snapshot is lost, and so is a deleted snapshot.
+    /// Returns true for restoring a snapshot, which discards later changes, and for deleting one.
     @Override
     public boolean isDestructive() {
         return kind == Kind.REVERT || kind == Kind.FORGET;
@@ -71,7 +72,7 @@ record InstanceEdit(Kind kind, List<InstanceKey> instances, String name, StockCo
                 .toList();
     }
 
-    /// LXD has its own words for snapshots.
+    /// Returns the equivalent stock command. LXD and Incus name the snapshot commands differently.
     private String command(InstanceKey instance) {
         boolean lxd = commands.product() == Product.LXD;
         return switch (kind) {

@@ -38,8 +38,8 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
-/// A window of its own for what one does within instances: terminals, files and logs, each in a
-/// tab. It goes with the connection.
+/// A separate window with tabs for the terminals, files and logs of instances. Closes when the
+/// connection ends.
 public final class InstanceWindow {
     private static final KeyCombination MORE_TERMINALS = KeyCombination.valueOf("Shortcut+Shift+T");
 
@@ -65,14 +65,14 @@ public final class InstanceWindow {
         }
     }
 
-    /// Offers them as long as the connection lasts.
+    /// Registers the terminal and files actions for the lifetime of the connection.
     public void offer() {
         add(Page.TERMINAL, MaterialDesignC.CONSOLE, this::isRunning);
         add(Page.FILES, MaterialDesignF.FOLDER_OUTLINE, entity -> instance(entity).isPresent());
     }
 
-    /// Apart from the others: only what is offered first has buttons of its own in the inspector,
-    /// and there an instance is rather stopped.
+    /// Registers the log action. It is separate so that it can follow the state change actions:
+    /// only the first actions get buttons in the inspector, where Stop is more useful.
     public void offerLog() {
         add(Page.LOG, MaterialDesignT.TEXT_BOX_OUTLINE, entity -> instance(entity).isPresent());
     }
@@ -114,16 +114,16 @@ public final class InstanceWindow {
         show();
     }
 
-    /// What a tab is for.
+    /// Identifies a tab by its page type and instance.
     ///
-    /// @param number counts the terminals of an instance; 0 for a shell that has ended
+    /// @param number numbers the terminals of an instance from 1; 0 once the shell has exited
     private record Place(Page page, InstanceKey instance, int number) {
         Place ended() {
             return new Place(page, instance, 0);
         }
     }
 
-    /// Opens one more terminal in the instance that the selected tab is about.
+    /// Opens another terminal in the instance of the selected tab, if that instance is running.
     private void addTerminal() {
         shownPlace()
                 .filter(place -> isRunning(place.instance()))
@@ -227,7 +227,7 @@ public final class InstanceWindow {
         var scene = new Scene(root, 900, 600);
         var question = terminals.layer(messages, open, scene);
         root.getChildren().add(question);
-        // a filter, since a terminal takes every key
+        // Uses a filter, since the terminal consumes every key event.
         scene.addEventFilter(
                 KeyEvent.KEY_PRESSED,
                 key -> {
@@ -254,7 +254,7 @@ public final class InstanceWindow {
         return window;
     }
 
-    /// At the end of the line of tabs.
+    /// Returns the button at the right end of the tab bar that opens another terminal.
     private Node moreTerminals() {
         var words = context.shell().messages().get().text("instances.terminal.more");
         var button = new Button("", Icons.of(MaterialDesignP.PLUS));
@@ -268,7 +268,7 @@ public final class InstanceWindow {
         return button;
     }
 
-    /// As people call it, in the main window as well.
+    /// Returns the cluster's display name, as the main window shows it.
     private String clusterName() {
         return context.shell()
                 .clusters()
@@ -278,7 +278,8 @@ public final class InstanceWindow {
                 .orElse(context.connection().connection().name());
     }
 
-    /// Says what the cluster is for, as in the main window: what is typed here is not asked about.
+    /// Returns the bar that repeats the main window's cluster mark (such as production), since
+    /// commands typed in a terminal run without confirmation.
     private Node bar(Lifetime open) {
         var name = new Label(clusterName());
         var mark = new Label();
@@ -301,7 +302,7 @@ public final class InstanceWindow {
         return bar;
     }
 
-    /// Shows the tab that would lose something.
+    /// Returns whether a tab agrees to close. Selects it if it refuses because of unsaved work.
     private boolean canClose(Tab tab) {
         if (((Place) tab.getUserData()).page() == Page.TERMINAL) {
             return true; // one question covers them all

@@ -36,12 +36,12 @@ import javafx.beans.value.ObservableValue;
 import javafx.collections.FXCollections;
 import javafx.scene.Node;
 
-/// A new instance: from an image, or as a copy of another one.
+/// The form for creating an instance from an image or as a copy of another instance.
 final class InstanceWorkflow extends FormWorkflow {
-    /// What host names allow.
+    /// Matches valid instance names, which must be valid host names.
     static final Pattern NAME = Pattern.compile("[A-Za-z]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?");
 
-    /// Before the names of images that a public server offers.
+    /// The remote prefix for images on the public image server.
     private static final String PUBLISHED = "images:";
 
     private static final String GROUP = "@";
@@ -60,9 +60,9 @@ final class InstanceWorkflow extends FormWorkflow {
     private final BooleanProperty machine = new SimpleBooleanProperty();
     private final BooleanProperty starts = new SimpleBooleanProperty(true);
 
-    /// @param original what is copied; empty: it is made from an image
+    /// @param original the instance to copy; empty to create one from an image
     /// @param within the project that is shown; may be empty
-    /// @param finished gets what the user wants
+    /// @param finished receives the plan when the form is submitted
     InstanceWorkflow(
             ClusterImage cluster,
             Optional<InstanceKey> original,
@@ -108,7 +108,8 @@ final class InstanceWorkflow extends FormWorkflow {
                 .node();
     }
 
-    /// Those of the project that is chosen, or that it uses.
+    /// Returns the images of the chosen project, or of the default project if `features.images` is
+    /// off.
     private Stream<Image> usableImages() {
         var home = imageHome();
         return cluster.definitions().images().stream().filter(one -> one.project().equals(home));
@@ -221,7 +222,8 @@ final class InstanceWorkflow extends FormWorkflow {
                 : new Note(Tone.DANGER, Phrase.of("instances.name.bad"));
     }
 
-    /// What is foreseen where the server chooses.
+    /// Returns the note on placement: the predicted member if the server chooses, or a warning if
+    /// the chosen member is not online.
     private Note place() {
         if (!target.get().isEmpty() && !target.get().startsWith(GROUP)) {
             return cluster.member(target.get())
@@ -270,7 +272,7 @@ final class InstanceWorkflow extends FormWorkflow {
                 : InstanceSource.image(wanted);
     }
 
-    /// Where the stock clients find `images:`.
+    /// Returns the URL of the stock client's `images:` remote.
     private String publicServer() {
         return cluster.server().product() == Product.LXD
                 ? "https://images.lxd.canonical.com"
@@ -298,7 +300,8 @@ final class InstanceWorkflow extends FormWorkflow {
                 .orElse(machine.get() ? Instance.VIRTUAL_MACHINE : Instance.CONTAINER);
     }
 
-    /// Incus 6.0 needs it to copy to another member.
+    /// Returns the architecture of the copied instance, or an empty string. Incus 6.0 needs it to
+    /// copy to another member.
     private String architecture() {
         return original.flatMap(cluster::instance).map(Instance::architecture).orElse("");
     }

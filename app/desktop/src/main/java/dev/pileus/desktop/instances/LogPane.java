@@ -13,10 +13,10 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/// What the console of an instance has said, e.g. when it does not start, and the logs that the
-/// server keeps of it.
+/// Shows an instance's console log, which helps when it does not start, and the log files that the
+/// server keeps for it.
 final class LogPane {
-    /// Letters that are shown, from the end.
+    /// The maximum number of characters shown, counted from the end of the log.
     private static final int LONGEST = 1 << 19;
 
     private final InstanceCalls instances;
@@ -60,7 +60,7 @@ final class LogPane {
                 () -> instances.logs(instance.project(), instance.name()),
                 logs.getItems()::addAll,
                 _ -> {
-                    // the console can be read without them
+                    // Ignores the failure: the console log is readable without this list.
                 });
         read();
         var page = new VBox(8, new HBox(8, logs, refresh), text);

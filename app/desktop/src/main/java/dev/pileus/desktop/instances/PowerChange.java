@@ -16,8 +16,8 @@ import java.util.Optional;
 
 /// Starts, stops, restarts, freezes or unfreezes instances.
 ///
-/// @param force whether they are stopped at once, as by pulling the plug
-/// @param deleted names of the ephemeral ones among them, if they are stopped
+/// @param force whether to stop the instances immediately, without a clean shutdown
+/// @param deleted the names of the ephemeral instances that a stop will delete
 public record PowerChange(
         Power power,
         List<InstanceKey> instances,
@@ -49,7 +49,7 @@ public record PowerChange(
                 power, instances.stream().map(InstanceKey::of).toList(), force, deleted, commands);
     }
 
-    /// What to do.
+    /// The kind of state change.
     enum Power {
         START,
         STOP,
@@ -57,12 +57,12 @@ public record PowerChange(
         FREEZE,
         UNFREEZE;
 
-        /// As servers and texts call it.
+        /// Returns the action name used in the API and in message keys.
         String word() {
             return name().toLowerCase(Locale.ROOT);
         }
 
-        /// Whether it makes sense for an instance as it is.
+        /// Returns whether the change applies to an instance in its current state.
         boolean suits(Instance instance) {
             return switch (this) {
                 case START -> instance.statusCode() == StatusCode.STOPPED;
@@ -72,7 +72,7 @@ public record PowerChange(
             };
         }
 
-        /// Whether users of the instance notice it.
+        /// Returns whether the change interrupts the instance's workload.
         boolean interrupts() {
             return this == STOP || this == RESTART || this == FREEZE;
         }
@@ -115,7 +115,7 @@ public record PowerChange(
         return true;
     }
 
-    /// Members work side by side, and most of the time nobody does anything but wait.
+    /// Runs steps concurrently, since members work in parallel and a step mostly waits.
     @Override
     public int atOnce() {
         return AT_ONCE;
@@ -150,7 +150,8 @@ public record PowerChange(
             Task.finish(server, accepted, TIMEOUT);
         }
 
-        /// An earlier restart may have stopped it and gone no further.
+        /// Returns whether the instance is up. An earlier restart may have stopped it without
+        /// starting it again.
         private boolean isUp(ServerApi server) {
             return server.instances().get(instance.project(), instance.name()).value().isUp();
         }

@@ -20,8 +20,8 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/// The snapshots of an instance, as a page of the inspector: newest first, to go back to or to
-/// delete.
+/// The inspector tab that lists an instance's snapshots, newest first, with buttons to restore or
+/// delete them.
 public final class SnapshotTab {
     private final ClusterContext context;
 
@@ -29,7 +29,7 @@ public final class SnapshotTab {
         this.context = context;
     }
 
-    /// Adds it to the inspector while the connection lasts.
+    /// Adds the tab to the inspector for the lifetime of the connection.
     public void addTo(Inspector inspector) {
         inspector.add(
                 new DetailTab(
@@ -54,7 +54,8 @@ public final class SnapshotTab {
                         messages.text("instances.snapshots.none")));
     }
 
-    /// Whenever something was done to the instance there may be other snapshots.
+    /// Returns the IDs and status codes of the instance's operations. The list reloads when they
+    /// change, since any operation may have changed the snapshots.
     private static List<String> workOn(InstanceKey instance, ClusterImage image) {
         return image.operations().stream()
                 .filter(operation ->

@@ -31,8 +31,9 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.text.Font;
 import org.jspecify.annotations.Nullable;
 
-/// A terminal on the screen. What an input method composes (Japanese, for one) appears at the
-/// cursor until it is taken: JediTermFX 1.0.0 does not know input methods.
+/// Displays a terminal session. Draws the text that an input method is composing (Japanese, for
+/// example) at the cursor until it is committed, since JediTermFX 1.0.0 does not support input
+/// methods.
 final class TerminalPane {
     private static final double FONT_SIZE = 13;
 
@@ -43,7 +44,7 @@ final class TerminalPane {
     private final Label composed = new Label();
     private boolean started;
 
-    /// @param shown hangs up in the end
+    /// @param shown closes the session when it ends
     /// @param ended is run when the command has ended
     TerminalPane(TerminalSession session, Look look, Lifetime shown, Runnable ended) {
         this.session = session;
@@ -81,8 +82,8 @@ final class TerminalPane {
         node.heightProperty().subscribe(height -> start(height.doubleValue()));
     }
 
-    /// Once it has its size. During the first layout it is two rows high for a moment, and what is
-    /// printed then would scroll out of sight.
+    /// Starts the terminal once it has been laid out. During the first layout it is briefly two
+    /// rows high, and output printed then would scroll out of view.
     private void start(double height) {
         if (!started && height > 0) {
             started = true;
@@ -121,7 +122,7 @@ final class TerminalPane {
         composed.autosize();
     }
 
-    /// The corner of the cell that the cursor is in.
+    /// Returns the top left corner of the cursor's cell, in pixels within this pane.
     private Point2D cursor() {
         var panel = widget.getTerminalPanel();
         var size = widget.getTerminal().getSize();
@@ -149,7 +150,7 @@ final class TerminalPane {
 
         @Override
         public void cancelLatestCommittedText() {
-            // it is in the instance already
+            // Committed text has already been sent to the instance.
         }
 
         @Override
@@ -218,7 +219,7 @@ final class TerminalPane {
         }
     }
 
-    /// Text without colours of its own has none at all, so that it changes with the theme.
+    /// Resets text to a style without colours, so that default-coloured text follows theme changes.
     private static final class Styles extends StyleState {
         private final Colours colours;
 
@@ -242,7 +243,7 @@ final class TerminalPane {
         }
     }
 
-    /// Dark letters on light ground, or the other way round, as everywhere in the window.
+    /// The terminal's settings, with default colours that follow the light or dark theme.
     private static final class Colours extends DefaultSettingsProvider {
         private final ObservableValue<Theme> theme;
 
@@ -278,7 +279,7 @@ final class TerminalPane {
             return (float) FONT_SIZE;
         }
 
-        /// Ctrl+F belongs to the program in the terminal.
+        /// Binds Find to Shortcut+Shift+F, leaving Ctrl+F to the program in the terminal.
         @Override
         public TerminalActionPresentation getFindActionPresentation() {
             return new TerminalActionPresentation(

@@ -17,9 +17,9 @@ import javafx.scene.control.Tab;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
-/// The tab of a terminal: connects to a shell, and shows it or why there is none.
+/// A terminal tab: starts a shell in an instance and shows it, or the error if that fails.
 final class TerminalTab {
-    /// Whatever the instance has: a better shell, if there is one.
+    /// Starts a login shell in the home directory: bash if the instance has it, otherwise sh.
     private static final List<String> SHELL =
             List.of("sh", "-c", "cd; exec \"$(command -v bash || echo sh)\" -l");
 
@@ -34,7 +34,7 @@ final class TerminalTab {
     private final StackPane node = new StackPane();
     private Optional<TerminalSession> session = Optional.empty();
 
-    /// @param shown hangs up in the end
+    /// @param shown closes the session when it ends
     /// @param ended is run when the shell has ended
     TerminalTab(
             ClusterContext context, InstanceKey instance, Tab tab, Lifetime shown, Runnable ended) {
@@ -62,7 +62,7 @@ final class TerminalTab {
                 new InstanceExec(SHELL, environment, true, true, COLUMNS, ROWS, false, 0, 0, "");
         var started =
                 context.server().instances().terminal(instance.project(), instance.name(), command);
-        // also when the tab was closed meanwhile
+        // Closes the session even if the tab was closed while connecting.
         shown.atEnd(started::close);
         return started;
     }
@@ -80,7 +80,8 @@ final class TerminalTab {
                 });
     }
 
-    /// A shell that has ended stays to be read; the next terminal is a new one.
+    /// Marks the shell as exited. Its output stays readable, and the next terminal opens in a new
+    /// tab.
     private void showEnd() {
         var words = new Label(text("instances.terminal.ended"));
         words.setId("terminal-ended");

@@ -12,7 +12,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/// A short text of an instance, to be changed by hand.
+/// An editor for a small text file of an instance.
 final class TextEditor {
     private final VBox node;
     private final TextArea area;
@@ -24,8 +24,8 @@ final class TextEditor {
         this.settled = area.getText();
     }
 
-    /// Empty for a text that would not stay as it is: the field drops control characters, such as
-    /// those at the ends of lines of Windows.
+    /// Creates an editor; empty if the text area would alter the text. It drops control characters,
+    /// such as the CR of Windows line endings.
     static Optional<TextEditor> of(
             String path, String text, Messages messages, Runnable back, Runnable save) {
         var area = new TextArea(text);
@@ -70,7 +70,8 @@ final class TextEditor {
         area.requestFocus();
     }
 
-    /// Whether it can be left without a loss. Who asks a second time has said yes to it.
+    /// Returns whether the text is unchanged since it was opened or since the previous call. A
+    /// second attempt to leave thus confirms that the edits are discarded.
     boolean canBeLeft() {
         var typed = area.getText();
         boolean kept = typed.equals(settled);

@@ -7,14 +7,14 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.util.Optional;
 
-/// Short texts among the files of an instance. Blocks while they are on their way.
+/// Reads and writes small text files in an instance. The methods block during the transfer.
 final class TextFile {
-    /// Longer ones are no texts to edit by hand.
+    /// The maximum size of an editable file, in bytes.
     private static final long LONGEST = 1 << 20;
 
     private TextFile() {}
 
-    /// Empty for what is too long, or no text.
+    /// Reads a file; empty if it is larger than 1 MiB or not valid UTF-8.
     static Optional<String> read(FileCalls files, String path) throws IOException {
         var copy = Files.createTempFile("pileus-", ".txt");
         try {
@@ -34,9 +34,9 @@ final class TextFile {
         }
     }
 
-    /// Writes a text unless the file holds another one than before.
+    /// Writes a text unless the file's content differs from `before`.
     ///
-    /// @return what it holds then; empty when it was written
+    /// @return the current content if it differs; empty if the text was written
     static Optional<String> replace(FileCalls files, String path, String before, String text)
             throws IOException {
         var present = presentText(files, path);
@@ -47,7 +47,8 @@ final class TextFile {
         return Optional.empty();
     }
 
-    /// Nothing where somebody has deleted the file.
+    /// Returns the current content, or an empty string if the file is missing, too large or not
+    /// text.
     private static String presentText(FileCalls files, String path) throws IOException {
         try {
             return read(files, path).orElse("");

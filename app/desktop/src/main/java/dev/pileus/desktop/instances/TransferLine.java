@@ -19,8 +19,8 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 
-/// What the files tab says at its foot: how something ended, and how far a transfer is, which can
-/// be stopped. Transfers go on when the tab is closed.
+/// The status line of the files tab: shows results and the progress of transfers, with a button to
+/// cancel them. Transfers continue when the tab is closed.
 final class TransferLine {
     private static final long PER_MESSAGE = 1 << 20;
 
@@ -33,13 +33,13 @@ final class TransferLine {
     private final Button stop;
     private final HBox node;
 
-    /// Ends all transfers that are under way.
+    /// Closing this lifetime cancels all running transfers.
     private Lifetime running = new Lifetime();
 
     private int moving;
 
-    /// @param connection transfers go on as long as it lasts
-    /// @param report gets what nobody could read here any more
+    /// @param connection the lifetime of transfers
+    /// @param report receives failures once the tab is closed
     TransferLine(
             Tasks tasks,
             Messages messages,
@@ -82,7 +82,7 @@ final class TransferLine {
         said.setText(messages.text(what));
     }
 
-    /// Says why something failed, also when the tab is closed.
+    /// Shows a failure, and also passes it to `report` if the tab is closed.
     void fail(Phrase why) {
         say(why);
         if (shown.hasEnded()) {
@@ -90,7 +90,8 @@ final class TransferLine {
         }
     }
 
-    /// Says how far it is, but not with every piece.
+    /// Returns a listener for the number of bytes transferred, which updates the line at most once
+    /// per MiB.
     LongConsumer progress(String name, OptionalLong size) {
         var told = new AtomicLong();
         FxThread.later(() -> sayProgress(name, 0, size));

@@ -1,5 +1,5 @@
-/// What is done to instances and in them: creating, starting and stopping, snapshots, copies,
-/// terminal, files and logs.
+/// Instance management: creating, starting and stopping, snapshots, copies, terminals, files and
+/// logs.
 @NullMarked
 package dev.pileus.desktop.instances;
 
