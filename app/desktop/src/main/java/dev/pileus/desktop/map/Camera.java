@@ -15,7 +15,8 @@ record Camera(double zoom, double offsetX, double offsetY) {
         zoom = Math.clamp(zoom, LEAST, MOST);
     }
 
-    /// The whole map, centred across, at most at 100 %.
+    /// Returns the camera that shows the whole map, centred horizontally, at a zoom of at most 100
+    /// %.
     static Camera fit(MapLayout layout, double width, double height) {
         if (layout.width() <= 0 || layout.height() <= 0 || width <= 0 || height <= 0) {
             return START;
@@ -34,7 +35,7 @@ record Camera(double zoom, double offsetX, double offsetY) {
         return new Camera(zoom, offsetX + dx, offsetY + dy);
     }
 
-    /// Keeps the point of the map under the pivot where it is.
+    /// Zooms by a factor, keeping the map point under the pivot (in screen coordinates) in place.
     Camera zoomed(double factor, Point2D pivot) {
         var target = Math.clamp(zoom * factor, LEAST, MOST);
         var ratio = target / zoom;
@@ -56,7 +57,7 @@ record Camera(double zoom, double offsetX, double offsetY) {
                 map.getHeight() * zoom);
     }
 
-    /// The part of the map that a window of this size shows.
+    /// Returns the part of the map, in map units, that a viewport of this size shows.
     Rectangle2D visible(double width, double height) {
         return new Rectangle2D(-offsetX / zoom, -offsetY / zoom, width / zoom, height / zoom);
     }

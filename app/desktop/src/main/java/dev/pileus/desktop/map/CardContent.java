@@ -17,12 +17,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// What a card says about a member; equal contents need no repainting.
+/// The data shown on a member's card. A card with equal content is not repainted.
 ///
-/// @param status as the server words it
-/// @param home failure domain
-/// @param dots running first, then by name
-/// @param needed whether the database stops without it
+/// @param status the status string from the server
+/// @param home the failure domain
+/// @param dots the instances, ordered by tone (running first), then by name
+/// @param needed whether the database would lose quorum without this member
 record CardContent(
         String member,
         String address,
@@ -45,7 +45,7 @@ record CardContent(
         return of(image, instances, false);
     }
 
-    /// @param tight whether the database survives no further failure
+    /// @param tight whether losing one more voter would lose quorum
     private static CardContent of(
             MemberImage image, Collection<Instance> instances, boolean tight) {
         var member = image.member();
@@ -68,7 +68,8 @@ record CardContent(
                 tight && answers && member.isVoter());
     }
 
-    /// All members' contents, in the order of the image. One pass over the instances.
+    /// Returns the contents by member name, in the image's order. Makes one pass over the
+    /// instances.
     static Map<String, CardContent> allOf(ClusterImage image) {
         var byMember =
                 image.instances().stream().collect(Collectors.groupingBy(Instance::location));
@@ -87,7 +88,7 @@ record CardContent(
                                 LinkedHashMap::new));
     }
 
-    /// How many instances are in which state, by the server's words.
+    /// Returns the number of instances for each status string from the server.
     Map<String, Long> instanceCounts() {
         return dots.stream()
                 .collect(

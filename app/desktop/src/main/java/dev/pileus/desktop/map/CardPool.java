@@ -10,10 +10,10 @@ import java.util.Set;
 import java.util.function.Supplier;
 import javafx.scene.layout.Pane;
 
-/// The cards that are nodes at the moment, and spare ones. A member keeps its node as long as it is
-/// in sight: changing the text of every node on each frame is what makes such maps slow.
+/// Pools the card nodes. A member keeps its node while it is visible, since changing the text of
+/// every node on each frame would make the map slow.
 final class CardPool {
-    /// A member may stand in several lanes.
+    /// Identifies a card. Includes the lane, since a member may appear in several lanes.
     record Key(String lane, String member) {
         static Key of(MapLayout.Place place) {
             return new Key(place.lane(), place.card().member());
@@ -40,7 +40,7 @@ final class CardPool {
                 });
     }
 
-    /// Gives the cards of all others back.
+    /// Returns all cards except the wanted ones to the pool.
     void keep(Set<Key> wanted) {
         var entries = inUse.entrySet().iterator();
         while (entries.hasNext()) {

@@ -8,7 +8,7 @@ import dev.pileus.model.join.ExpectedMember;
 import java.time.Duration;
 import java.util.stream.Collectors;
 
-/// The words on cards and lanes.
+/// Provides the localized texts of cards and lanes.
 final class CardTexts {
     private final Messages messages;
 
@@ -28,7 +28,8 @@ final class CardTexts {
         return messages.text("map.needed");
     }
 
-    /// What goes when all members of a lane fail together.
+    /// Describes the impact of all members of a lane failing together; empty if it has none
+    /// computed.
     String impact(MapLayout.Lane lane) {
         return lane.impact().map(FailureTexts::of).map(messages::text).orElse("");
     }
@@ -37,7 +38,8 @@ final class CardTexts {
         return messages.text("map.arrivals", count);
     }
 
-    /// How many members stand in a lane, rest in maintenance, and vote.
+    /// Returns a lane's summary: the numbers of members, members in maintenance, voters and
+    /// expected members.
     String lane(MapLayout.Lane lane) {
         return lane.expected() == 0
                 ? members(lane)
@@ -55,7 +57,8 @@ final class CardTexts {
                 : messages.text("map.lanePartlyResting", standing, resting, lane.voters());
     }
 
-    /// How long a server may still join; empty once it has begun to.
+    /// Returns the time until the join token expires; empty once it has expired or the join has
+    /// begun.
     String timeLeft(ExpectedMember member) {
         return member.token()
                 .map(token -> Duration.between(messages.moments().now(), token.expiresAt()))
@@ -74,7 +77,7 @@ final class CardTexts {
                         .orElse("map.expected.joining"));
     }
 
-    /// The sign of a database role, alone; empty for other roles.
+    /// Returns the symbol of a database role; empty for other roles.
     String sign(RoleBadge badge) {
         return switch (badge.kind()) {
             case LEADER -> "♛";
@@ -93,7 +96,7 @@ final class CardTexts {
         };
     }
 
-    /// The state in one or two words; the server's own word where we know none.
+    /// Returns the localized status, or the server's status string if it is unknown.
     String status(CardContent card) {
         return switch (card.condition()) {
             case ONLINE -> messages.text("map.status.online");
@@ -106,7 +109,7 @@ final class CardTexts {
         };
     }
 
-    /// The state, and since when where that is known.
+    /// Returns the status; for an offline member, with the time it went offline if that is known.
     String condition(CardContent card) {
         return card.silentSince()
                 .filter(_ -> card.condition() == MemberStatus.OFFLINE)
@@ -114,7 +117,7 @@ final class CardTexts {
                 .orElseGet(() -> status(card));
     }
 
-    /// What the server says beyond the state.
+    /// Returns the server's status message, localized if it is a known one.
     String message(CardContent card) {
         return messages.text(States.remark(card.message()));
     }

@@ -12,11 +12,11 @@ import javafx.scene.layout.Pane;
 import javafx.scene.paint.Color;
 import org.jspecify.annotations.Nullable;
 
-/// One drag of a member's card or of an instance's dot, from press to drop. What is dragged stays
-/// where it is; a picture of it follows the pointer. Ended by a drop, or by Esc, which changes
-/// nothing.
+/// One drag of a member's card or an instance's dot, from press to drop. The dragged node stays in
+/// place while an image of it follows the pointer. Esc cancels the drag without any change.
 ///
-/// What is dragged from the tray goes back to the map, anything else goes elsewhere.
+/// A card from the maintenance tray is dragged back to the map; anything else is dragged away from
+/// its place on the map.
 final class DraggedItem {
     /// Pixels that the pointer must move before a press becomes a drag.
     private static final double THRESHOLD = 6;
@@ -33,8 +33,8 @@ final class DraggedItem {
     private @Nullable Node picture;
     private Point2D grip = Point2D.ZERO;
 
-    /// @param member the one that is dragged, or that holds the instance
-    /// @param lane in which the card stands; empty in the tray
+    /// @param member the dragged member, or the member that hosts the dragged instance
+    /// @param lane the lane of the card; empty for a card in the tray
     DraggedItem(Entity subject, String member, String lane, boolean fromTray, Point2D start) {
         this.subject = subject;
         this.member = member;
@@ -71,7 +71,7 @@ final class DraggedItem {
         return picture == null && start.distance(scenePoint) >= THRESHOLD;
     }
 
-    /// Lifts a picture of a card onto the layer above everything.
+    /// Adds a snapshot of the card to the topmost layer as the drag image.
     void liftCard(Optional<? extends Node> card, Pane layer) {
         var view = new ImageView();
         card.ifPresent(shown -> {
@@ -86,7 +86,8 @@ final class DraggedItem {
         lift(view, layer);
     }
 
-    /// A dot is too small to be seen under the pointer: its name is dragged.
+    /// Uses the instance's name as the drag image, since a dot is too small to see under the
+    /// pointer.
     void liftName(Pane layer) {
         grip = BESIDE_POINTER;
         lift(new Label(subject.name()), layer);
@@ -99,7 +100,7 @@ final class DraggedItem {
         picture = lifted;
     }
 
-    /// Says beside an instance's name what a drop would do.
+    /// Shows the effect of a drop in an instance's drag label; an empty sentence restores the name.
     void say(String sentence) {
         if (picture instanceof Label label) {
             label.setText(sentence.isEmpty() ? subject.name() : sentence);
@@ -114,14 +115,14 @@ final class DraggedItem {
         }
     }
 
-    /// Lets what lies under the picture be read.
+    /// Makes the drag image translucent, so that the text below it is readable, or opaque again.
     void fade(boolean faded) {
         if (picture != null) {
             picture.setOpacity(faded ? FADED : 1);
         }
     }
 
-    /// Where the picture is in the window; empty while nothing moves.
+    /// Returns the bounds of the drag image in scene coordinates; empty if there is none.
     Optional<Bounds> bounds() {
         return Optional.ofNullable(picture).map(view -> view.localToScene(view.getLayoutBounds()));
     }

@@ -13,8 +13,8 @@ final class EdgeLine extends Line {
 
     private final Edge edge;
 
-    /// @param shift sideways, in map units: edges to several members of a row would else cover each
-    ///   other
+    /// @param shift the sideways offset in map units, which keeps the edges to several members of
+    ///   one row from overlapping
     EdgeLine(Edge edge, double shift) {
         super(
                 edge.from().centreX(),
@@ -34,16 +34,16 @@ final class EdgeLine extends Line {
         return edge;
     }
 
-    /// The database is copied along this line: from the leader to a voter or a stand-by.
+    /// A database replication link from the leader to a voter or a stand-by.
     ///
-    /// @param alive false while one of the ends does not answer
+    /// @param alive false while the replica is offline
     record Edge(MapLayout.Place from, MapLayout.Place to, boolean alive) {
-        /// Whether it begins or ends at a member; null: at none.
+        /// Returns whether the edge begins or ends at a member; false for null.
         boolean joins(@Nullable String member) {
             return from.card().member().equals(member) || to.card().member().equals(member);
         }
 
-        /// One edge for each replica; none while there is no leader, or it is not on the map.
+        /// Returns one edge for each replica on the map; none if there is no leader on the map.
         static List<Edge> of(MapLayout layout) {
             var first = new LinkedHashMap<String, MapLayout.Place>();
             layout.places().forEach(place -> first.putIfAbsent(place.card().member(), place));

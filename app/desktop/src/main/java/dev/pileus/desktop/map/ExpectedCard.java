@@ -15,7 +15,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/// A server that is to join, in the lane where it will stand.
+/// The placeholder card of a server that is expected to join, shown in its future lane.
 final class ExpectedCard extends VBox {
     private final List<String> offered;
 
@@ -45,7 +45,7 @@ final class ExpectedCard extends VBox {
         setAccessibleText(member.name() + ". " + state.getText() + ". " + left.getText());
     }
 
-    /// Whether it tells and offers the same.
+    /// Returns whether another node is a card with the same text and actions.
     boolean isLike(Node other) {
         return other instanceof ExpectedCard card
                 && card.getAccessibleText().equals(getAccessibleText())

@@ -6,7 +6,7 @@ import dev.pileus.model.store.InstanceKey;
 
 /// One instance on a card.
 ///
-/// @param status as the server words it
+/// @param status the status string from the server
 record InstanceDot(String project, String name, String status, Tone tone) {
     /// The colours of dots, in the order in which a bar stacks them.
     enum Tone {
@@ -19,8 +19,8 @@ record InstanceDot(String project, String name, String status, Tone tone) {
 
     static InstanceDot of(Instance instance, boolean memberAnswers) {
         var tone = tone(instance.statusCode());
-        // The server calls every instance of a silent member faulty; what it really is nobody
-        // knows.
+        // The server reports Error for every instance of an offline member, although their real
+        // state is unknown.
         if (tone == Tone.FAULTY && !memberAnswers) {
             tone = Tone.STOPPED;
         }

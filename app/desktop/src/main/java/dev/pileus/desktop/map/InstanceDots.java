@@ -15,10 +15,10 @@ import javafx.scene.shape.Shape;
 import javafx.scene.text.Text;
 import org.jspecify.annotations.Nullable;
 
-/// One dot per instance; where they do not fit, or past [#MOST_DOTS], a bar whose parts are as long
-/// as the states are frequent, with the count behind it.
+/// Draws one dot per instance. If they do not fit or exceed [#MOST_DOTS], draws a stacked bar with
+/// one proportional segment per state, followed by the count.
 ///
-/// All dots of one tone are one shape. A canvas would keep 150 kB of pixels for each card.
+/// All dots of one tone form a single shape. A canvas would hold 150 kB of pixels for each card.
 final class InstanceDots extends Group {
     static final int MOST_DOTS = 60;
 
@@ -47,7 +47,7 @@ final class InstanceDots extends Group {
         repaint();
     }
 
-    /// Rings one dot; null: none.
+    /// Draws a ring around an instance's dot; null removes the ring.
     void mark(@Nullable InstanceKey instance) {
         if (!Objects.equals(instance, marked)) {
             var concerned = isHere(instance) || isHere(marked);
@@ -66,13 +66,13 @@ final class InstanceDots extends Group {
         getChildren().setAll(isBar() ? bar() : circles());
     }
 
-    /// Where the dots begin.
+    /// Sets the top left corner of the dots within the parent.
     void placeDots(double x, double y) {
         setLayoutX(x);
         setLayoutY(y);
     }
 
-    /// The instance under a point, measured from where the dots begin.
+    /// Returns the instance at a point relative to the top left corner; empty if a bar is shown.
     Optional<InstanceDot> at(double x, double y) {
         if (isBar()) {
             return Optional.empty();

@@ -14,10 +14,11 @@ final class LaneFrame extends Pane {
     private static final PseudoClass NEEDED = PseudoClass.getPseudoClass("needed");
     private static final double PADDING = 16;
 
-    /// Pixels of the window above a lane whose members are marks: its title stands there.
+    /// The height in screen pixels reserved for the title above a lane while members are drawn as
+    /// marks.
     static final double CAPTION_HEIGHT = 16;
 
-    /// The size of the title then, as a share of its usual one.
+    /// The on-screen size of that title, as a fraction of its normal size.
     private static final double CAPTION_SCALE = 0.72;
 
     private final String name;
@@ -55,7 +56,8 @@ final class LaneFrame extends Pane {
         requestLayout();
     }
 
-    /// Marks the lane as the place of a drop, and says what that would do.
+    /// Sets whether the lane is the drop target. If so, a non-empty sentence on the drop's effect
+    /// replaces the summary.
     void mark(boolean target, String sentence) {
         pseudoClassStateChanged(TARGET, target);
         summary.setText(target && !sentence.isEmpty() ? sentence : usual);

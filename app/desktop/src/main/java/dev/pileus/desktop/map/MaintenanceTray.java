@@ -22,8 +22,8 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
-/// Where members stand that are in maintenance, and where a card is dropped to get there. While a
-/// card is being dragged it says what the drop would do.
+/// The tray that shows the members in maintenance, and the drop target for evacuating a member.
+/// During a drag it describes the effect of the drop.
 final class MaintenanceTray extends HBox {
     private static final PseudoClass TARGET = PseudoClass.getPseudoClass("target");
     private static final PseudoClass ACTIVE = PseudoClass.getPseudoClass("active");
@@ -85,7 +85,7 @@ final class MaintenanceTray extends HBox {
         return List.copyOf(cards.values());
     }
 
-    /// Scrolls just so far that a card is in sight.
+    /// Scrolls by the minimum distance that makes a card visible.
     void reveal(TrayCard card) {
         var hidden = row.getWidth() - scroll.getViewportBounds().getWidth();
         if (hidden > 0) {
@@ -95,7 +95,7 @@ final class MaintenanceTray extends HBox {
         }
     }
 
-    /// Says what a drop would do; null: nothing is being dragged.
+    /// Shows the predicted effect of a drop; null means that nothing is being dragged.
     ///
     /// @param over whether the pointer is over the tray
     void announce(@Nullable DragForecast newForecast, boolean over) {
@@ -105,10 +105,10 @@ final class MaintenanceTray extends HBox {
         refresh();
     }
 
-    /// Keeps what is said beside the dragged card, on the side with more room.
+    /// Moves the tray's text beside the dragged card, to the side with more space.
     ///
-    /// @param card where it is in the window
-    /// @return whether all of it can be read; else the card lies over it
+    /// @param card the bounds of the drag image in scene coordinates
+    /// @return false if neither side is wide enough, so that the card covers the text
     boolean makeWay(Bounds card) {
         var tray = localToScene(getLayoutBounds());
         var left = card.getMinX() - tray.getMinX() - GAP;

@@ -6,17 +6,17 @@ import dev.pileus.model.store.InstanceKey;
 import java.util.List;
 import java.util.Map;
 
-/// What the map asks for.
+/// The callbacks through which the map changes the selection and the cluster.
 public interface MapActions {
-    /// Makes members what the window is about.
+    /// Makes members the window's selection.
     ///
     /// @param members at least one
     void select(List<String> members);
 
-    /// Makes an instance what the window is about.
+    /// Makes an instance the window's selection.
     void select(InstanceKey instance);
 
-    /// The window is about nothing on the map.
+    /// Clears the window's selection.
     void deselect();
 
     /// Selects a member and opens the inspector on it.
@@ -24,30 +24,32 @@ public interface MapActions {
 
     void inspect(InstanceKey instance);
 
-    /// Asks for a new member.
+    /// Begins the workflow that adds a member to a failure domain.
     void addMember(String failureDomain);
 
-    /// What a drop would do.
+    /// Predicts the effect of a drop without changing anything.
     DragForecast forecast(Entity dragged, DropTarget target);
 
-    /// Does it, after a plan that the user has seen where it is more than a trifle.
+    /// Performs a drop. Unless the change is trivial, shows its plan to the user first.
     void drop(Entity dragged, DropTarget target);
 
-    /// How far evacuations and restores are, by member. Asked again with every image.
+    /// Returns the progress of evacuations and restores by member name. Called for every new
+    /// cluster image.
     Map<String, TrayProgress> underway();
 
-    /// Where on the map something can be dropped.
+    /// A place on the map that accepts a drop.
     sealed interface DropTarget {
         /// The tray for members in maintenance.
         record Maintenance() implements DropTarget {}
 
-        /// What appears while a card is dragged, to remove a member from the cluster.
+        /// The area that appears while a card is dragged; a drop removes the member from the
+        /// cluster.
         record Bin() implements DropTarget {}
 
-        /// Another lane than the one that the card comes from.
+        /// A lane other than the one that the card is dragged from.
         ///
-        /// @param from the lane that the card comes from; empty for a card out of the tray
-        /// @param leaves whether a member leaves the group that it comes from (Shift)
+        /// @param from the lane that the card is dragged from; empty for a card from the tray
+        /// @param leaves whether the member also leaves its source group (Shift is held)
         record Lane(LaneMode kind, String name, String from, boolean leaves)
                 implements DropTarget {}
 
@@ -55,20 +57,20 @@ public interface MapActions {
         record OtherMember(String name) implements DropTarget {}
     }
 
-    /// What the map says while something is being dragged: the change in one sentence, what it
-    /// means for the database, and what the other members would receive.
+    /// The predicted effect of a drop, shown during the drag: the change in one sentence, its
+    /// effect on quorum, and the instances that other members would receive.
     ///
-    /// @param sentence what a drop does, or why it cannot
-    /// @param quorum what the database can survive afterwards; may be empty
-    /// @param tone of the quorum line; of the sentence where it says why not
-    /// @param arrivals member to number of instances
+    /// @param sentence what the drop does, or why it is not possible
+    /// @param quorum how many failures the database tolerates afterwards; may be empty
+    /// @param tone the tone of the quorum line, or of the sentence if the drop is not possible
+    /// @param arrivals the number of arriving instances by member name
     record DragForecast(String sentence, String quorum, Tone tone, Map<String, Integer> arrivals) {
         public DragForecast {
             arrivals = Map.copyOf(arrivals);
         }
     }
 
-    /// What the lanes of the map stand for.
+    /// How the map arranges members into lanes.
     public enum LaneMode {
         FAILURE_DOMAINS,
         GROUPS,
@@ -76,8 +78,8 @@ public interface MapActions {
         RAFT
     }
 
-    /// How far an evacuation or a restore is.
+    /// The progress of an evacuation or a restore.
     ///
-    /// @param share 0 to 1; negative while unknown
+    /// @param share the completed fraction, 0 to 1; negative while unknown
     public record TrayProgress(double share, String text) {}
 }

@@ -33,7 +33,8 @@ import javafx.scene.layout.VBox;
 import javafx.scene.paint.Color;
 import org.jspecify.annotations.Nullable;
 
-/// The map view: brings an image of the cluster onto the stage and into the tray. FX thread only.
+/// Controls the map view: renders a cluster image on the stage and in the maintenance tray. FX
+/// thread only.
 public final class MapController {
     private final Messages messages;
     private final Look look;
@@ -66,9 +67,11 @@ public final class MapController {
     @FXML private Button form;
     @FXML private VBox alone;
 
-    /// @param menu what the context menu of a card offers
-    /// @param lanes what the lanes stand for; changed here, remembered elsewhere
-    /// @param lifetime ends when the view is dropped
+    /// Creates the controller for the map's FXML view.
+    ///
+    /// @param menu the actions for the context menus of cards
+    /// @param lanes the lane mode, which this controller changes and the caller keeps
+    /// @param lifetime ends when the view is discarded
     public MapController(
             Messages messages,
             Look look,
@@ -132,7 +135,7 @@ public final class MapController {
                                                 : ExpectedMember.DEFAULT));
     }
 
-    /// Wheel and keys zoom as well: of the whole toolbar these buttons are missed least.
+    /// Hides the zoom buttons if the toolbar is too narrow, since the wheel and keys can zoom too.
     private void makeRoom() {
         zooming.setManaged(true);
         zooming.setManaged(toolbar.prefWidth(-1) <= toolbar.getWidth());
@@ -154,7 +157,7 @@ public final class MapController {
         refresh();
     }
 
-    /// By failure domain; none where there is but one.
+    /// Returns the impact of each failure domain's failure; empty if there is only one domain.
     private static Map<String, FailureImpact> impacts(ClusterImage image) {
         var domains =
                 image.members().stream()
@@ -170,9 +173,9 @@ public final class MapController {
         return impacts;
     }
 
-    /// Marks the members or the instance that the window is about.
+    /// Highlights the members or the instance that the window has selected.
     ///
-    /// @param instance null: none
+    /// @param instance null if no instance is selected
     void mark(Set<String> members, @Nullable InstanceKey instance) {
         selection.mark(members, instance);
     }
@@ -192,7 +195,7 @@ public final class MapController {
         stage.fit();
     }
 
-    /// What the map shows, read from its nodes.
+    /// Returns what the map shows, read from its nodes.
     public MapDump dump(MapDump.Pills pills) {
         return MapDump.read(stage, tray, pills);
     }

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// What the map shows, for `--dump`: read from the cards, edges and pills that stand in the scene.
+/// What the map shows, for `--dump`, as read from the cards, edges and pills in the scene.
 ///
-/// @param cards by name; a member stands once, also when it has several cards
+/// @param cards sorted by name, with one entry per member even if it has several cards
 public record MapDump(
         List<Card> cards,
         List<Expected> expected,
@@ -25,10 +25,10 @@ public record MapDump(
 
     /// One member.
     ///
-    /// @param status as the server words it
-    /// @param badges the roles that its badges stand for
+    /// @param status the status string from the server
+    /// @param badges the roles that its badges represent
     /// @param lane its failure domain
-    /// @param instances how many are in which state
+    /// @param instances the number of instances by status
     public record Card(
             String name,
             String address,
@@ -39,18 +39,18 @@ public record MapDump(
             List<String> groups,
             Map<String, Long> instances) {}
 
-    /// A server that is to join.
+    /// A server that is expected to join.
     ///
     /// @param lane its failure domain
-    /// @param expires when its token ends, by ISO 8601; empty once it has begun to join
+    /// @param expires the expiry of its join token in ISO 8601; empty once it has begun to join
     public record Expected(String name, String lane, String expires) {}
 
-    /// The database stops without it.
+    /// A member or failure domain without which the database would lose quorum.
     ///
     /// @param kind `member` or `failure-domain`
     public record Mark(String kind, String name) {}
 
-    /// The database is copied from one member to another.
+    /// A database replication edge between two members.
     public record Connection(String from, String to) {}
 
     /// The texts of the pills in the top bar.

@@ -20,9 +20,9 @@ import javafx.scene.input.ScrollEvent;
 import javafx.scene.layout.Pane;
 import org.jspecify.annotations.Nullable;
 
-/// The mouse on the map: select, drag a card to the tray, the bin or another lane, drag an instance
-/// to another member, pan, zoom. Cards are found by place, not by node, so that all of it works at
-/// every zoom.
+/// Handles the mouse on the map: selecting, panning, zooming, dragging a card to the tray, the bin
+/// or another lane, and dragging an instance to another member. Finds cards by layout position
+/// rather than by node, so that this works at every zoom.
 final class MapGestures {
     private static final double ZOOM_STEP = 1.1;
 
@@ -43,9 +43,9 @@ final class MapGestures {
     private Optional<DropTarget> target = Optional.empty();
     private @Nullable Point2D panFrom;
 
-    /// The parts of the map that the mouse moves on.
+    /// The nodes of the map that take part in mouse gestures.
     ///
-    /// @param dragLayer above everything
+    /// @param dragLayer the topmost layer, which holds the drag image
     record Places(
             Pane root, Pane dragLayer, MapStage stage, MaintenanceTray tray, RemovalBin bin) {}
 
@@ -69,7 +69,7 @@ final class MapGestures {
     }
 
     void install() {
-        // Filters: the tray's scroll pane would consume a press before it comes up here.
+        // Uses filters, since the tray's scroll pane would consume a press before it bubbles up.
         for (Node area : new Node[] {stage, tray, bin}) {
             area.addEventFilter(MouseEvent.MOUSE_PRESSED, this::pressed);
             area.addEventFilter(MouseEvent.MOUSE_DRAGGED, this::dragged);
@@ -79,7 +79,7 @@ final class MapGestures {
         stage.addEventHandler(ScrollEvent.SCROLL, this::scrolled);
         stage.addEventHandler(MouseEvent.MOUSE_MOVED, this::hovered);
         stage.addEventHandler(MouseEvent.MOUSE_EXITED, _ -> hint.hide());
-        // While dragging, Esc must win over whatever has the focus.
+        // Filters on the scene, so that Esc cancels a drag whichever node has the focus.
         root.sceneProperty()
                 .subscribe((before, now) -> {
                     if (before != null) {
@@ -104,7 +104,8 @@ final class MapGestures {
         }
     }
 
-    /// What a drag from here would move: the instance under the pointer before its member.
+    /// Returns the drag that would begin at a point, preferring an instance's dot to its member's
+    /// card; null if there is no card.
     private @Nullable DraggedItem dragAt(Point2D point) {
         var card = cardAt(point);
         if (card.isEmpty()) {
@@ -122,7 +123,7 @@ final class MapGestures {
         return new DraggedItem(subject, member, lane, false, point);
     }
 
-    /// Whoever takes one of the marked cards takes them all.
+    /// Returns all selected members if this member is among them, otherwise only this member.
     private Entity membersWith(String member) {
         return selection.members().contains(member)
                 ? Entity.ofMembers(selection.members())
@@ -163,14 +164,14 @@ final class MapGestures {
         lift(begun, true);
     }
 
-    /// Out of the tray back to the map, or off the map into the tray.
+    /// Returns the default drop target: the map for a card from the tray, otherwise the tray.
     private DropTarget usualTarget(DraggedItem begun) {
         return begun.fromTray()
                 ? new DropTarget.Lane(lanes.get(), "", "", false)
                 : new DropTarget.Maintenance();
     }
 
-    /// For its picture; what is selected is marked again with the next look.
+    /// Styles a card as selected for its drag image. The next redraw restores the real selection.
     private static void highlight(Node card) {
         switch (card) {
             case MemberCard standing -> standing.select(true);
@@ -204,7 +205,7 @@ final class MapGestures {
                 .map(lane -> new DropTarget.Lane(lanes.get(), lane, moving.lane(), shift));
     }
 
-    /// Says what a drop would do where the pointer is.
+    /// Updates the drop target and the forecasts shown for it.
     private void aim(DraggedItem moving, Optional<DropTarget> newTarget) {
         if (!newTarget.equals(target)) {
             target = newTarget;
@@ -233,7 +234,7 @@ final class MapGestures {
                 moving.say(actions.forecast(moving.subject(), other).sentence());
             }
             case DropTarget.Maintenance _, DropTarget.Bin _ -> {
-                // both say it themselves all the time
+                // The tray and the bin show their forecasts throughout the drag.
             }
             case null -> {
                 if (!moving.isOfMember()) {
@@ -272,7 +273,7 @@ final class MapGestures {
         }
     }
 
-    /// Puts everything back as it was before the press.
+    /// Ends the drag and removes all of its visual feedback.
     private void end() {
         if (drag != null) {
             drag.end();
@@ -350,7 +351,7 @@ final class MapGestures {
         return isOver(stage, point) ? stage.laneAt(local.getX(), local.getY()) : Optional.empty();
     }
 
-    /// The failure domain whose lane is there, if lanes are failure domains.
+    /// Returns the failure domain of the lane at a point; empty in other lane modes.
     private Optional<String> domainAt(Point2D point) {
         return laneAt(point)
                 .filter(_ -> lanes.get() == LaneMode.FAILURE_DOMAINS)

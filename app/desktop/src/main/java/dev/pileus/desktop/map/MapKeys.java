@@ -9,10 +9,10 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.Pane;
 
-/// The map without a mouse: arrows move between cards, those in the tray as well; Enter inspects.
-/// What can be done to the selected member has its keys in the whole window.
+/// Handles the keyboard on the map: arrow keys move between cards, including those in the tray, and
+/// Enter opens the inspector. The shortcuts for member actions are handled by the window.
 final class MapKeys {
-    /// Steps aside from the arrow's direction count more than steps along it.
+    /// The weight of distance across the arrow's direction, relative to distance along it.
     private static final double SIDEWAYS = 3;
 
     private final Pane root;
@@ -69,7 +69,8 @@ final class MapKeys {
         return member != null;
     }
 
-    /// Where a card stands in the window, in sight or not, and what brings it into sight.
+    /// A card's bounds in the scene, whether visible or not, and the action that scrolls it into
+    /// view.
     private record Spot(String member, Bounds bounds, Runnable reveal) {
         double along(Spot to, int dx, int dy) {
             return dx * across(to) + dy * down(to);
@@ -88,7 +89,8 @@ final class MapKeys {
         }
     }
 
-    /// Always an answer to the key: where the map ends, the focus shall not wander off.
+    /// Selects the nearest card in a direction. Always returns true, which consumes the key, so
+    /// that the focus stays on the map at its edge.
     private boolean step(int dx, int dy) {
         var spots = spots();
         var here = spots.stream().filter(spot -> spot.member().equals(selection.member()));

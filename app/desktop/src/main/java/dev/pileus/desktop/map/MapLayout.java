@@ -15,8 +15,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.geometry.Rectangle2D;
 
-/// Where lanes and cards stand, in map units (pixels at 100 %). Pure computation: the same members
-/// give the same places, so that the map never jumps on an update of states.
+/// The positions of lanes and cards, in map units (pixels at 100 %). Pure computation: the same
+/// members give the same positions, so that the map does not jump on a status update.
 ///
 /// @param width of the whole map
 /// @param height of the whole map
@@ -38,11 +38,11 @@ record MapLayout(
 
     /// A framed column of cards.
     ///
-    /// @param name failure domain or group; empty in the raft view
-    /// @param cards those that stand in it
-    /// @param resting those that belong here and are in maintenance
-    /// @param expected how many servers are to join and stand here
-    /// @param impact what goes when the lane fails, where it is one of several failure domains
+    /// @param name the failure domain or group
+    /// @param cards the members shown in the lane
+    /// @param resting the lane's members that are in maintenance
+    /// @param expected the number of servers expected to join this lane
+    /// @param impact the impact of the lane's failure, if it is one of several failure domains
     record Lane(
             String name,
             List<CardContent> cards,
@@ -55,7 +55,7 @@ record MapLayout(
             resting = List.copyOf(resting);
         }
 
-        /// A member in maintenance still votes.
+        /// Counts the lane's voters, including members in maintenance, which still vote.
         long voters() {
             return Stream.concat(cards.stream(), resting.stream())
                     .flatMap(card -> card.badges().stream())
@@ -66,7 +66,8 @@ record MapLayout(
         }
     }
 
-    /// One card in one lane. In the group view a member stands in the lane of each of its groups.
+    /// The position of one card. In the group view a member has one in the lane of each of its
+    /// groups; in the raft view the lane is empty.
     record Place(CardContent card, String lane, Rectangle2D bounds) {
         double centreX() {
             return bounds.getMinX() + bounds.getWidth() / 2;
@@ -77,15 +78,17 @@ record MapLayout(
         }
     }
 
-    /// The place of a server that is to join, after the members of its lane.
+    /// The position of a server that is expected to join, after the members of its lane.
     record ExpectedPlace(ExpectedMember member, String lane, Rectangle2D bounds) {}
 
-    /// @param cards all; those in maintenance have a place in the raft view only, but their lanes
-    ///   stand: they need a way back
-    /// @param expected servers that are to join; in lanes only
-    /// @param laneNames lanes that stand even when empty
-    /// @param viewWidth of the window's part that it stands in; lanes share what their cards leave
-    /// @param viewHeight lanes are at least as high
+    /// Computes the layout for a lane mode.
+    ///
+    /// @param cards all members; those in maintenance are placed only in the raft view, but their
+    ///   lanes remain as drop targets for restoring them
+    /// @param expected the servers expected to join; not shown in the raft view
+    /// @param laneNames the lanes to show even when empty
+    /// @param viewWidth the viewport's width; the lanes share the width that their cards leave
+    /// @param viewHeight the viewport's height, which is the minimum height of the lanes
     static MapLayout of(
             LaneMode mode,
             Collection<CardContent> cards,
@@ -157,7 +160,7 @@ record MapLayout(
                 height);
     }
 
-    /// With what the failure of each lane would mean.
+    /// Returns a copy in which each lane has its failure impact.
     MapLayout withImpacts(Function<Lane, Optional<FailureImpact>> impacts) {
         return new MapLayout(
                 lanes.stream()
@@ -184,8 +187,8 @@ record MapLayout(
                 CARD_HEIGHT);
     }
 
-    /// The smallest number of card columns a lane may have so that the map is no higher than the
-    /// window's shape asks for.
+    /// Returns the smallest number of card columns per lane at which the map's aspect ratio reaches
+    /// 80 % of the viewport's, or enough columns for a single row.
     private static int bestColumns(Collection<Integer> lanes, double aspect) {
         var most = lanes.stream().mapToInt(Integer::intValue).max().orElse(1);
         for (int columns = 1; columns < most; columns++) {
@@ -201,8 +204,8 @@ record MapLayout(
         return Math.max(1, most);
     }
 
-    /// What each lane gets beyond its cards, so that the lanes together are as wide as the view: a
-    /// place to drop onto, and their frame stands under the view's title and over the tray.
+    /// Returns the extra width per lane that makes the lanes fill the viewport. This enlarges the
+    /// drop targets and aligns the frames with the view's title and the tray.
     private static double spareWidth(
             Collection<Integer> lanes, int columns, double viewWidth, double viewHeight) {
         if (lanes.isEmpty() || viewWidth <= 0 || viewHeight <= 0) {
@@ -211,7 +214,7 @@ record MapLayout(
         var needed =
                 lanes.stream().mapToDouble(lane -> laneWidth(Math.clamp(lane, 1, columns))).sum()
                         + (lanes.size() - 1) * LANE_GAP;
-        // A map that is higher than the view is shown smaller, and can be wider.
+        // A map taller than the viewport is scaled down, so more width fits.
         var seen = viewWidth * Math.max(1, lanesHeight(lanes, columns) / viewHeight);
         return Math.max(0, seen - needed) / lanes.size();
     }

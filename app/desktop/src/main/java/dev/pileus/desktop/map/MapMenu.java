@@ -13,10 +13,10 @@ import javafx.scene.control.ContextMenu;
 import javafx.scene.control.MenuItem;
 import javafx.scene.input.ContextMenuEvent;
 
-/// The context menus of the map: on a card all that can be done to it, beside the cards of a lane
-/// what adds one there.
+/// The context menus of the map: a member's actions on its card, and the action that adds a member
+/// on the free area of a lane.
 final class MapMenu {
-    /// Offered in the whole window, without a lane.
+    /// The ID of the window-wide action that adds a member; it takes no lane.
     static final String ADD = "member.add";
 
     private final Messages messages;

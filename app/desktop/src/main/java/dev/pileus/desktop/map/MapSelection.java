@@ -7,8 +7,8 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The marked members, or the marked instance on one. It is the window's selection as well: keys
-/// and inspector are always about the cards that are marked.
+/// The members or the instance selected on the map. It is kept in sync with the window's selection,
+/// so that shortcuts and the inspector always apply to the highlighted cards.
 final class MapSelection {
     private final MapActions actions;
     private final Runnable changed;
@@ -24,7 +24,7 @@ final class MapSelection {
         return members;
     }
 
-    /// The only one; null where none is marked, or several.
+    /// Returns the selected member; null unless exactly one is selected.
     @Nullable String member() {
         return members.size() == 1 ? members.iterator().next() : null;
     }
@@ -33,9 +33,9 @@ final class MapSelection {
         return instance;
     }
 
-    /// Marks what was selected elsewhere.
+    /// Updates the highlight without changing the window's selection.
     ///
-    /// @param newInstance null: no instance
+    /// @param newInstance null if no instance is selected
     void mark(Set<String> newMembers, @Nullable InstanceKey newInstance) {
         if (!newMembers.equals(members) || !Objects.equals(newInstance, instance)) {
             members = newMembers;
@@ -49,7 +49,7 @@ final class MapSelection {
         actions.select(List.of(newMember));
     }
 
-    /// Adds a member to those that are marked, or takes it out.
+    /// Adds a member to the selection, or removes it if it is selected.
     void toggle(String member) {
         var now = new LinkedHashSet<>(members);
         if (!now.remove(member)) {

@@ -23,10 +23,10 @@ import javafx.scene.shape.Rectangle;
 import javafx.scene.transform.Affine;
 import org.jspecify.annotations.Nullable;
 
-/// The part of the window that shows the lanes through a camera. Only cards in sight are nodes; far
-/// away they are marks on a canvas.
+/// The viewport that shows the lanes through a camera. Only visible cards are nodes; at low zoom,
+/// members are drawn as marks on a canvas instead.
 final class MapStage extends Region {
-    /// Between edges that run side by side.
+    /// The distance between parallel edges, in map units.
     private static final double EDGE_GAP = 12;
 
     private final Function<ExpectedMember, ExpectedCard> newExpected;
@@ -48,7 +48,7 @@ final class MapStage extends Region {
     private @Nullable String lifted;
     private Map<String, Integer> arrivals = Map.of();
 
-    /// @param newExpected draws a server that is to join
+    /// @param newExpected creates the card of a server that is expected to join
     MapStage(
             Supplier<MemberCard> newCard,
             Function<ExpectedMember, ExpectedCard> newExpected,
@@ -112,15 +112,15 @@ final class MapStage extends Region {
         lookThrough(camera.zoomed(factor, new Point2D(getWidth() / 2, getHeight() / 2)));
     }
 
-    /// In other colours.
+    /// Repaints cards and marks after the palette has changed.
     void repaint() {
         pool.shown().forEach(MemberCard::repaint);
         look();
     }
 
-    /// Marks cards, or the dot of an instance.
+    /// Highlights the cards of members, or the dot of an instance.
     ///
-    /// @param instance null: none
+    /// @param instance null if no instance is selected
     void select(Set<String> members, @Nullable InstanceKey instance) {
         selected = members;
         marked = instance;
@@ -144,7 +144,7 @@ final class MapStage extends Region {
         return layout.places().stream().filter(place -> place.bounds().contains(point)).findFirst();
     }
 
-    /// The member under a point of this region, if only a mark stands for it.
+    /// Returns the member at a point of this region, if it is drawn as a mark instead of a card.
     Optional<CardContent> markAt(double x, double y) {
         return placeAt(x, y).filter(place -> cardOf(place).isEmpty()).map(MapLayout.Place::card);
     }
@@ -166,7 +166,7 @@ final class MapStage extends Region {
         return pool.find(place);
     }
 
-    /// Where a card stands in the window; outside of it when it is out of sight.
+    /// Returns a card's bounds in scene coordinates, even if they lie outside the viewport.
     Bounds boundsInScene(MapLayout.Place place) {
         var shown = camera.toScreen(place.bounds());
         return localToScene(
@@ -174,7 +174,7 @@ final class MapStage extends Region {
                         shown.getMinX(), shown.getMinY(), shown.getWidth(), shown.getHeight()));
     }
 
-    /// Moves the camera just so far that a card is in sight.
+    /// Pans by the minimum distance that makes a card visible.
     void reveal(MapLayout.Place place) {
         var shown = camera.toScreen(place.bounds());
         var dx = overlap(shown.getMinX(), shown.getMaxX(), getWidth());
@@ -253,8 +253,8 @@ final class MapStage extends Region {
                                 .toList());
     }
 
-    /// There are few, and what they say changes with every second. A card that would look the same
-    /// stays: a button that is drawn anew while it is pressed does nothing.
+    /// Rebuilds the cards of expected members, which are few and show a countdown. Keeps the node
+    /// of an unchanged card, since a button that is replaced while pressed does not fire.
     private void drawExpected() {
         var before = List.copyOf(expectedLayer.getChildren());
         var cards = new ArrayList<Node>();
@@ -279,7 +279,7 @@ final class MapStage extends Region {
         hideLiftedEdges();
     }
 
-    /// They would shine through the faded card.
+    /// Hides the edges of the dragged member, which would show through its faded card.
     private void hideLiftedEdges() {
         for (var node : edgeLayer.getChildren()) {
             if (node instanceof EdgeLine line) {
@@ -295,17 +295,17 @@ final class MapStage extends Region {
                 .toList();
     }
 
-    /// What stands on the map: what its card says, or what the mark or the card beyond the edge
-    /// stands for. Making nodes of a thousand of those would take seconds.
+    /// Returns the content of every card on the map: from its node if it has one, otherwise from
+    /// the layout. Creating nodes for a thousand marks or off-screen cards would take seconds.
     List<CardContent> contents() {
         return layout.places().stream()
                 .map(place -> cardOf(place).flatMap(MemberCard::content).orElse(place.card()))
                 .toList();
     }
 
-    /// Marks the lane that a drop would go to; null: none.
+    /// Highlights a lane as the drop target; null clears the highlight.
     ///
-    /// @param sentence what it would do there
+    /// @param sentence describes the effect of the drop
     void markLane(@Nullable String lane, String sentence) {
         for (var node : laneLayer.getChildren()) {
             if (node instanceof LaneFrame frame) {

@@ -24,8 +24,8 @@ import javafx.scene.Node;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
-/// The map as a view of the window. Outlives the nodes that draw it, which are made anew in another
-/// language; what the user has chosen on it stays.
+/// The map as a view of the window. It outlives its nodes, which are recreated when the language
+/// changes, and so preserves the chosen lane mode.
 public final class MapView implements Content {
     private final Shell shell;
     private final ShownCluster cluster;
@@ -40,7 +40,7 @@ public final class MapView implements Content {
         this.actions = actions;
     }
 
-    /// The entry of the navigation.
+    /// Returns the map's entry in the navigation.
     public View view() {
         return new View(
                 View.Place.MAP,
@@ -58,14 +58,15 @@ public final class MapView implements Content {
         var node = Screens.MAP_VIEW.open(messages, map);
         drawn = map;
         lifetime.atEnd(() -> drawn = null);
-        // a map that another view has replaced catches up when it comes back
+        // Updates pause while another view is shown, and resume with the latest image.
         lifetime.follow(cluster.image().when(node.parentProperty().isNotNull()), map::show);
         lifetime.follow(
                 shell.selection().entity(), entity -> map.mark(members(entity), instance(entity)));
         return node;
     }
 
-    /// What the map shows, read from its nodes; empty while it is not open or shows no cluster.
+    /// Returns what the map shows, read from its nodes; empty while it is not open or shows no
+    /// cluster.
     public Optional<MapDump> dump(MapDump.Pills pills) {
         return Optional.ofNullable(drawn)
                 .filter(_ -> !cluster.image().get().equals(ClusterImage.nothing()))

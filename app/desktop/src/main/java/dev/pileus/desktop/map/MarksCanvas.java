@@ -4,7 +4,7 @@ import java.util.Set;
 import javafx.scene.canvas.Canvas;
 import org.jspecify.annotations.Nullable;
 
-/// The farthest view: a coloured mark per member, nothing else. One pass over all members.
+/// Draws the map at the lowest level of detail: one coloured mark per member, in a single pass.
 final class MarksCanvas extends Canvas {
     private static final double FADED = 0.35;
     private static final double SELECTION_GAP = 2;
@@ -54,7 +54,7 @@ final class MarksCanvas extends Canvas {
         graphics.setGlobalAlpha(1);
     }
 
-    /// The gaps between lanes are no wider than a pixel here.
+    /// Outlines the lanes, since the gaps between them can shrink to a pixel at this zoom.
     private void outlineLanes(MapLayout layout, Camera camera) {
         var graphics = getGraphicsContext2D();
         graphics.setGlobalAlpha(FADED);

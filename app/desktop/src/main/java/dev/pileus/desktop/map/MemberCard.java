@@ -20,8 +20,8 @@ import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 
-/// A member on the map. Cards are pooled: [#show] gives a card another content. Places inside are
-/// those of the reference picture.
+/// The card of a member on the map. Cards are pooled: [#show] assigns new content to a card. The
+/// positions of its parts are taken from the reference picture.
 final class MemberCard extends Pane {
     private static final PseudoClass COMPACT = PseudoClass.getPseudoClass("compact");
     private static final PseudoClass SELECTED = PseudoClass.getPseudoClass("selected");
@@ -71,7 +71,7 @@ final class MemberCard extends Pane {
                         groups, needed, arrivals);
     }
 
-    /// @param newLane the lane it stands in
+    /// @param newLane the lane that contains the card
     void show(CardContent newContent, String newLane, Detail newDetail) {
         if (newContent.equals(content) && newLane.equals(lane) && newDetail == detail) {
             return;
@@ -90,7 +90,7 @@ final class MemberCard extends Pane {
                                 .toList());
         needed.setVisible(newContent.needed());
         groups.getChildren().setAll(newContent.groups().stream().map(MemberCard::chip).toList());
-        // a canvas gets its pixels when it is first painted, visible or not
+        // Builds the dots only at full detail, where they are visible.
         if (newDetail == Detail.FULL) {
             dots.show(newContent.dots());
         }
@@ -108,7 +108,8 @@ final class MemberCard extends Pane {
     private void showLoad(Optional<MemberLoad> load) {
         var shown = detail == Detail.FULL && content != null && isCalm(content.condition());
         var share = load.map(MemberLoad::processorShare).orElse(OptionalDouble.empty());
-        // An empty bar would say "idle" where the server says nothing.
+        // Hides the processor bar if the reported load has no value for it: an empty bar would
+        // suggest an idle member.
         processor.setVisible(shown && (share.isPresent() || load.isEmpty()));
         memory.setVisible(shown);
         processor.show(share.orElse(0));
@@ -124,7 +125,7 @@ final class MemberCard extends Pane {
         message.setText(texts.message(shown));
     }
 
-    /// On first use: each tooltip is a window with a scene of its own.
+    /// Installs the tooltips on first hover, since each is a window with its own scene.
     private void installTooltips() {
         if (fullText != null) {
             return;
@@ -139,7 +140,7 @@ final class MemberCard extends Pane {
         Tooltip.install(message, fullText);
     }
 
-    /// Calm states leave their room to the load bars.
+    /// Returns whether the card shows load bars; other states use that space for their status text.
     private static boolean isCalm(MemberStatus condition) {
         return condition == MemberStatus.ONLINE;
     }
@@ -161,19 +162,19 @@ final class MemberCard extends Pane {
         pseudoClassStateChanged(SELECTED, selected);
     }
 
-    /// While the card is being dragged its place stays, faded.
+    /// Sets whether the card is faded, as it is while its drag image is being moved.
     void lift(boolean lifted) {
         pseudoClassStateChanged(LIFTED, lifted);
     }
 
-    /// What the member would receive; 0 hides the mark.
+    /// Shows how many instances the member would receive from a drop; 0 hides the label.
     void showArrivals(int count) {
         arrivals.setVisible(count > 0);
         arrivals.setText(texts.arrivals(count));
         requestLayout();
     }
 
-    /// What the card shows at the moment.
+    /// Returns the content that the card currently shows.
     Optional<CardContent> content() {
         return Optional.ofNullable(content);
     }
@@ -187,7 +188,7 @@ final class MemberCard extends Pane {
         return dots.at(point.getX() - LEFT, point.getY() - DOTS_TOP);
     }
 
-    /// Rings the dot of an instance, if it is here; null: none.
+    /// Draws a ring around an instance's dot if it is on this card; null removes the ring.
     void mark(@Nullable InstanceKey instance) {
         dots.mark(instance);
     }
@@ -252,13 +253,13 @@ final class MemberCard extends Pane {
         return row;
     }
 
-    /// How much of a card can be read at a zoom.
+    /// The level of detail at which a card is drawn, which depends on the zoom.
     enum Detail {
         /// Everything.
         FULL,
         /// Name, state and badges, in a larger type.
         COMPACT,
-        /// A coloured mark; no node stands for it.
+        /// Only a coloured mark on the canvas, without a node.
         MARK;
 
         private static final double FULL_FROM = 0.6;
@@ -276,7 +277,8 @@ final class MemberCard extends Pane {
     private static final class LoadBar extends Pane {
         private static final double WIDTH = 102;
 
-        /// Two bars with short labels begin at the same place; a longer label takes from its bar.
+        /// The minimum label width in pixels, which aligns bars with short labels. A longer label
+        /// shortens its bar.
         private static final double LABEL_WIDTH = 24;
 
         private static final double GAP = 4;
@@ -312,7 +314,8 @@ final class MemberCard extends Pane {
             var left = labelWidth + GAP;
             var length = WIDTH - left;
             track.resizeRelocate(left, 0, length, TRACK_HEIGHT);
-            // A bar shorter than it is high would look like a dot of another shape.
+            // The fill is at least as wide as it is high; a narrower one would look like a
+            // misshapen dot.
             var width = share <= 0 ? 0 : Math.max(TRACK_HEIGHT, length * share);
             fill.resizeRelocate(left, 0, width, TRACK_HEIGHT);
         }

@@ -27,7 +27,7 @@ final class RaftRing {
         var centres = new LinkedHashMap<CardContent, Point2D>();
         leaders.forEach(leader -> centres.put(leader, Point2D.ZERO));
         for (int i = 0; i < others.size(); i++) {
-            // From the left, clockwise: two others stand left and right of the leader.
+            // Starts at the left and goes clockwise, so that two followers flank the leader.
             var angle = Math.PI + 2 * Math.PI * i / others.size();
             centres.put(
                     others.get(i),
@@ -36,7 +36,8 @@ final class RaftRing {
         return around(centres);
     }
 
-    /// A map just as large as its cards: two followers need no height of a ring.
+    /// Returns a layout that just encloses the cards, so that two followers do not take the height
+    /// of a full ring.
     private static MapLayout around(Map<CardContent, Point2D> centres) {
         var across = centres.values().stream().mapToDouble(Point2D::getX).summaryStatistics();
         var down = centres.values().stream().mapToDouble(Point2D::getY).summaryStatistics();
@@ -56,7 +57,7 @@ final class RaftRing {
                 down.getMax() - down.getMin() + MapLayout.CARD_HEIGHT + 2 * MARGIN);
     }
 
-    /// Large enough that neighbours on the ring and the leader do not touch.
+    /// Returns a radius at which cards touch neither their neighbours on the ring nor the leader.
     private static double radius(int others, double size) {
         if (others == 0) {
             return 0;

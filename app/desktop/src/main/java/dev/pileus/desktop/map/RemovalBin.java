@@ -33,7 +33,8 @@ final class RemovalBin extends VBox {
         announce(null, false);
     }
 
-    /// Says what a drop would do; null: nothing is being dragged.
+    /// Shows the predicted effect of a drop; null means that nothing is being dragged, and hides
+    /// the bin.
     ///
     /// @param over whether the pointer is over the bin
     void announce(@Nullable DragForecast forecast, boolean over) {

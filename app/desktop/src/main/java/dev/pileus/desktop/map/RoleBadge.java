@@ -8,8 +8,8 @@ import java.util.Set;
 
 /// A role as a card shows it.
 ///
-/// @param role the field's term (`leader`, `voter`, `stand-by`, `event-hub`, …); a role we do not
-///   know keeps the server's word
+/// @param role the usual name of the role (`leader`, `voter`, `stand-by`, `event-hub`, …); an
+///   unknown role keeps the server's name
 record RoleBadge(Kind kind, String role) {
     enum Kind {
         LEADER,
@@ -22,12 +22,13 @@ record RoleBadge(Kind kind, String role) {
     private static final Set<String> DATABASE_ROLES =
             Set.of(MemberRole.LEADER, MemberRole.VOTER, MemberRole.VOTER_LXD, MemberRole.STANDBY);
 
-    /// What it stands for. The crown stands for a vote as well: one badge, two roles.
+    /// Returns the roles that the badge represents. The leader's badge represents `voter` as well.
     List<String> roles() {
         return kind == Kind.LEADER ? List.of(role, "voter") : List.of(role);
     }
 
-    /// The database role first. The leader votes by nature, so it gets no badge for that.
+    /// Returns a member's badges, the database role first. The leader gets no voter badge, since it
+    /// always votes.
     static List<RoleBadge> of(ClusterMember member) {
         var badges = new ArrayList<RoleBadge>();
         if (member.isLeader()) {

@@ -15,7 +15,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
-/// A member in the maintenance tray: evacuated, or on the way there or back.
+/// The card of a member in the maintenance tray: evacuated, evacuating or restoring.
 final class TrayCard extends VBox {
     private static final PseudoClass LIFTED = PseudoClass.getPseudoClass("lifted");
     private static final PseudoClass SELECTED = PseudoClass.getPseudoClass("selected");
@@ -47,7 +47,7 @@ final class TrayCard extends VBox {
         HBox.setHgrow(space, Priority.ALWAYS);
         var heading = new HBox(8, dot, name, badges, space, home);
         heading.setAlignment(Pos.CENTER_LEFT);
-        // as high for a few dots as for a bar
+        // Fixes the height, so that it is the same for dots and for a bar.
         dotsRow.getChildren().add(dots);
         dotsRow.setAlignment(Pos.CENTER_LEFT);
         dotsRow.setMinHeight(16);
@@ -55,7 +55,7 @@ final class TrayCard extends VBox {
         getChildren().addAll(heading, state, dotsRow, progress);
     }
 
-    /// @param busy how far an evacuation or restore is, 0 to 1; negative: not known
+    /// @param busy the progress of a running evacuation or restore; empty if there is none
     void show(CardContent shown, Optional<TrayProgress> busy) {
         content = shown;
         setId("card-" + shown.member());
