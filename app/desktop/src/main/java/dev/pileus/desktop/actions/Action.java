@@ -9,16 +9,16 @@ import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
 import org.kordamp.ikonli.Ikon;
 
-/// Something a user can do.
+/// A user command, offered in menus, the inspector and the command palette.
 ///
 /// @param id unique, e.g. `member.evacuate`
-/// @param title a verb: "Evacuate…" (the dots when a dialog follows)
-/// @param danger when it destroys something: drawn red
-/// @param keys work while such an entity is selected; for [Entity.Console] and [Entity.Cluster]
-///   everywhere in the window
-/// @param offered whether it makes sense for that entity at this moment
-/// @param hindrance why it is offered but cannot be done at this moment; one sentence
-/// @param run only while nothing hinders
+/// @param title a verb, e.g. "Evacuate…"; ends with an ellipsis if a dialog follows
+/// @param danger whether it is destructive, and therefore drawn red
+/// @param keys the shortcut, active while a matching entity is selected; for [Entity.Console] and
+///   [Entity.Cluster] it is active in the whole window
+/// @param offered whether it currently applies to an entity
+/// @param hindrance gives the reason, in one sentence, why it is offered but currently disabled
+/// @param run performs it; to be called only while there is no hindrance
 public record Action(
         String id,
         Phrase title,
@@ -28,25 +28,25 @@ public record Action(
         Predicate<Entity> offered,
         Function<Entity, Optional<Phrase>> hindrance,
         Consumer<Entity> run) {
-    /// A harmless action without keys that nothing hinders.
+    /// Returns a non-destructive action that has no shortcut and is never disabled.
     public static Action of(
             String id, Phrase title, Ikon icon, Predicate<Entity> offered, Consumer<Entity> run) {
         return new Action(
                 id, title, icon, false, Optional.empty(), offered, _ -> Optional.empty(), run);
     }
 
-    /// The same, drawn as dangerous.
+    /// Returns a copy that is marked as destructive.
     public Action dangerous() {
         return new Action(id, title, icon, true, keys, offered, hindrance, run);
     }
 
-    /// The same with keys, e.g. `Shortcut+N`.
+    /// Returns a copy with a keyboard shortcut, e.g. `Shortcut+N`.
     public Action on(String combination) {
         var combo = Optional.of(KeyCombination.valueOf(combination));
         return new Action(id, title, icon, danger, combo, offered, hindrance, run);
     }
 
-    /// The same with the key that types something, wherever it is on the keyboard.
+    /// Returns a copy whose shortcut is the key that types a character, in any keyboard layout.
     public Action onCharacter(String typed) {
         var combo = Optional.<KeyCombination>of(new TypedKey(typed));
         return new Action(id, title, icon, danger, combo, offered, hindrance, run);
@@ -75,12 +75,13 @@ public record Action(
         }
     }
 
-    /// The same, but shown as impossible while there is a reason.
+    /// Returns a copy that is disabled while `reason` yields a value. Replaces any earlier
+    /// hindrance.
     public Action unless(Function<Entity, Optional<Phrase>> reason) {
         return new Action(id, title, icon, danger, keys, offered, reason, run);
     }
 
-    /// Why it cannot be done to that entity at this moment.
+    /// Returns why the action is currently disabled for an entity; empty if it is enabled.
     public Optional<Phrase> hindrance(Entity entity) {
         return hindrance.apply(entity);
     }

@@ -5,15 +5,16 @@ import dev.pileus.desktop.theme.Icons;
 import java.util.List;
 import javafx.scene.control.MenuItem;
 
-/// Actions as the items of a menu, the same in every view.
+/// Builds menu items from actions, so that menus look the same in every view.
 public final class ActionMenu {
     private ActionMenu() {}
 
+    /// Returns one item per action. A disabled item includes the reason in its title.
     public static List<MenuItem> items(List<Action> actions, Entity entity, Messages messages) {
         return actions.stream().map(action -> item(action, entity, messages)).toList();
     }
 
-    /// Keys are only said here. As accelerators they would work while typing in a field as well.
+    /// Shows the shortcut as text only: an accelerator would also fire while typing in a field.
     private static MenuItem item(Action action, Entity entity, Messages messages) {
         var hindrance = action.hindrance(entity);
         var title =

@@ -9,15 +9,15 @@ import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 import javafx.scene.control.Button;
 
-/// Every action that exists, in the order of menus. Features add theirs; what is not here is not
-/// shown anywhere. For the screen's thread.
+/// The registry of all actions, in menu order. Each feature adds its own; only registered actions
+/// are shown. Confined to the FX thread.
 public final class Actions {
     private final ObservableList<Action> all = FXCollections.observableArrayList();
     private final ObservableList<Action> view = FXCollections.unmodifiableObservableList(all);
 
-    /// Adds an action, until the end of `owner`.
+    /// Registers an action until `owner` ends.
     ///
-    /// @throws IllegalArgumentException when the id is taken
+    /// @throws IllegalArgumentException if the ID is already registered
     public void add(Action action, Lifetime owner) {
         if (all.stream().anyMatch(other -> other.id().equals(action.id()))) {
             throw new IllegalArgumentException("Two actions are called " + action.id());
@@ -26,7 +26,8 @@ public final class Actions {
         owner.atEnd(() -> all.remove(action));
     }
 
-    /// Lets a button run an action of the console; hides it when that is not offered now.
+    /// Binds a button to an action on [Entity.Console]; hides the button if the action is not
+    /// offered at the time of the call.
     public void offer(Button button, String id) {
         var console = new Entity.Console();
         var action = offeredFor(console).stream().filter(one -> one.id().equals(id)).findFirst();
@@ -35,12 +36,12 @@ public final class Actions {
         button.setOnAction(_ -> action.ifPresent(one -> one.run().accept(console)));
     }
 
-    /// Runs an action of the console if it is offered now.
+    /// Runs an action on [Entity.Console] if it is currently offered.
     public void run(String id) {
         run(id, new Entity.Console());
     }
 
-    /// Runs an action if it is offered now.
+    /// Runs an action if it is currently offered for the entity. Does not check its hindrance.
     public void run(String id, Entity entity) {
         all.stream()
                 .filter(one -> one.id().equals(id) && one.offered().test(entity))
@@ -52,13 +53,13 @@ public final class Actions {
         return view;
     }
 
-    /// What can be done to an entity now.
+    /// Returns the actions currently offered for an entity, including disabled ones.
     public List<Action> offeredFor(Entity entity) {
         return all.stream().filter(action -> action.offered().test(entity)).toList();
     }
 
-    /// The one entity that the window is about at the moment: views set and show it, the inspector
-    /// describes it, keys act on it.
+    /// The window's selected entity: views set and highlight it, the inspector describes it, and
+    /// shortcuts act on it.
     public static final class Selection {
         private final ReadOnlyObjectWrapper<Optional<Entity>> entity =
                 new ReadOnlyObjectWrapper<>(Optional.empty());

@@ -5,35 +5,35 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Something that can be selected and acted upon, by name: what it is like at the moment stands in
-/// the cluster image.
+/// Identifies an object that can be selected and acted upon. Holds names only; the current state is
+/// in the cluster image.
 public sealed interface Entity {
-    /// What there is of several: empty for none of them.
+    /// Returns the only entity of a list, a [Several] if there are more, or empty if there is none.
     static Optional<Entity> of(List<Entity> all) {
         return all.size() > 1 ? Optional.of(new Several(all)) : all.stream().findFirst();
     }
 
-    /// One member, or several.
+    /// Returns the entity for one or more members.
     ///
     /// @param names at least one
     static Entity ofMembers(Collection<String> names) {
         return of(names.stream().<Entity>map(Member::new).toList()).orElseThrow();
     }
 
-    /// As people call it.
+    /// Returns the display name.
     String name();
 
-    /// Where it belongs; empty for what belongs to no project.
+    /// Returns the project's name; empty if the entity belongs to no project.
     default String project() {
         return "";
     }
 
-    /// Itself, or each of several.
+    /// Returns the entities of a multiple selection, otherwise a list of this entity alone.
     default List<Entity> all() {
         return List.of(this);
     }
 
-    /// More than one, of the same kind.
+    /// A multiple selection: two or more entities of the same kind.
     record Several(List<Entity> all) implements Entity {
         public Several {
             all = List.copyOf(all);
@@ -45,7 +45,7 @@ public sealed interface Entity {
         }
     }
 
-    /// The console itself.
+    /// The application itself, the target of actions that need no selection.
     record Console() implements Entity {
         @Override
         public String name() {
@@ -69,13 +69,13 @@ public sealed interface Entity {
 
     /// A custom volume of a storage pool.
     ///
-    /// @param location the member that has it
+    /// @param location the member that stores it; empty on a shared pool or a standalone server
     record Volume(String pool, String project, String name, String location) implements Entity {}
 
     record Network(String project, String name) implements Entity {}
 
     record Image(String project, String fingerprint) implements Entity {
-        /// As much of it as people compare.
+        /// Number of fingerprint digits in the display name.
         private static final int SHOWN = 12;
 
         @Override

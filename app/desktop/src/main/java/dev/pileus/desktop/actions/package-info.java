@@ -1,4 +1,5 @@
-/// What a user can do to what: offered alike by menus, inspector, command palette and keys.
+/// User actions and the entities they apply to, shared by menus, the inspector, the command palette
+/// and keyboard shortcuts.
 @NullMarked
 package dev.pileus.desktop.actions;
 
