@@ -17,7 +17,8 @@ import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 import javafx.scene.Node;
 
-/// The pane at the bottom. Whoever knows what goes on keeps the lists. For the screen's thread.
+/// The activity pane at the bottom of the window. Callers maintain its lists of running work and
+/// past events. Confined to the FX thread.
 public final class Activity implements Content {
     private final Shell shell;
     private final ObservableList<OngoingWork> work = FXCollections.observableArrayList();
@@ -29,12 +30,12 @@ public final class Activity implements Content {
         this.shell = shell;
     }
 
-    /// What this console does in several steps; stands above the work of servers.
+    /// Returns the multi-step plans that this console is running, listed above server operations.
     public ObservableList<OngoingWork> plans() {
         return plans;
     }
 
-    /// Shows one of them, in the place of what was told of it before.
+    /// Adds a plan, or replaces the one with the same ID.
     public void tell(OngoingWork plan) {
         for (int index = 0; index < plans.size(); index++) {
             if (plans.get(index).id().equals(plan.id())) {
@@ -45,22 +46,22 @@ public final class Activity implements Content {
         plans.add(plan);
     }
 
-    /// Shows one of them no longer.
+    /// Removes the plan with the given ID, if present.
     public void forget(String id) {
         plans.removeIf(plan -> plan.id().equals(id));
     }
 
-    /// What servers do, in the order of the pane.
+    /// Returns the running server operations, in display order.
     public ObservableList<OngoingWork> work() {
         return work;
     }
 
-    /// Newest first.
+    /// Returns the past events, newest first.
     public ObservableList<PastEvent> events() {
         return events;
     }
 
-    /// Who cancels work when a user asks for it.
+    /// Sets the handler of the cancel buttons.
     public void cancelWith(Consumer<OngoingWork> canceller) {
         this.canceller = canceller;
     }
@@ -75,14 +76,15 @@ public final class Activity implements Content {
                 messages, new ActivityController(this, shell, messages, lifetime));
     }
 
-    /// Work that a server is doing.
+    /// A running server operation or console plan.
     ///
-    /// @param id tells pieces of work apart
-    /// @param title what is done: "Restoring node2"
-    /// @param detail how far: "5 of 7 instances · web-07 back from node4, 62 MB/s"; may be empty
-    /// @param share done, 0 to 1; empty where the server does not tell
-    /// @param left how long it will probably still take
-    /// @param mayCancel whether the server allows to cancel it
+    /// @param id identifies the operation or plan
+    /// @param title what is being done, e.g. "Restoring node2"
+    /// @param detail the progress, e.g. "5 of 7 instances · web-07 back from node4, 62 MB/s"; may
+    ///   be empty
+    /// @param share the completed fraction, 0 to 1; empty if unknown
+    /// @param left the estimated remaining time
+    /// @param mayCancel whether it can be cancelled
     public record OngoingWork(
             String id,
             Phrase title,
@@ -91,12 +93,12 @@ public final class Activity implements Content {
             Optional<Duration> left,
             boolean mayCancel) {}
 
-    /// Something that happened.
+    /// An entry of the event history.
     ///
-    /// @param id tells events apart
+    /// @param id identifies the event
     /// @param what the kind of event as the server calls it, e.g. `instance-started`
-    /// @param detail to what, by whom
-    /// @param problem opens when the line is clicked
+    /// @param detail further information, such as the affected entity and the requestor
+    /// @param problem shown when the line is clicked
     public record PastEvent(
             String id,
             Instant at,

@@ -21,7 +21,7 @@ import javafx.scene.layout.Priority;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
-/// One line of the pane. Cells are used again for other lines.
+/// Renders one line of the activity pane. The list view reuses cells for other lines.
 final class ActivityCell extends ListCell<ActivityLine> {
     private final Messages messages;
     private final WorkBar bar;
@@ -82,7 +82,7 @@ final class ActivityCell extends ListCell<ActivityLine> {
         setGraphic(event);
     }
 
-    /// A piece of work with its progress.
+    /// Shows a running operation or plan with its progress bar.
     private static final class WorkBar {
         private final Messages messages;
         private final Label title = new Label();

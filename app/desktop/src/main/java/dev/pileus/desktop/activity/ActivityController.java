@@ -14,7 +14,7 @@ import javafx.scene.control.ListView;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
-/// Draws the pane at the bottom.
+/// FXML controller of the activity pane.
 final class ActivityController {
     private final Activity activity;
     private final Shell shell;
@@ -65,7 +65,8 @@ final class ActivityController {
         replace(lines);
     }
 
-    /// Lines that are the same stay, so that the list keeps its scroll position and its cells.
+    /// Replaces only the changed lines if their number is the same, so that the list keeps its
+    /// scroll position and its cells.
     private void replace(List<ActivityLine> lines) {
         var items = list.getItems();
         if (items.size() != lines.size()) {
@@ -79,13 +80,13 @@ final class ActivityController {
         }
     }
 
-    /// A line of the pane: work first, then what happened.
+    /// A line of the pane. Running work is listed before past events.
     sealed interface ActivityLine {
         record Work(OngoingWork work) implements ActivityLine {}
 
         record Event(PastEvent event) implements ActivityLine {}
 
-        /// What stands there when there is nothing.
+        /// The placeholder of an empty pane.
         record Quiet(Phrase sentence) implements ActivityLine {}
     }
 }

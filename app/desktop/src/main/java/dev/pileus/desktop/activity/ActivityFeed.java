@@ -13,18 +13,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// Keeps the pane's lists in step with what a cluster does and what has happened to it.
+/// Keeps the activity pane in sync with a cluster's running operations and event history.
 public final class ActivityFeed {
     private final Activity activity;
     private final ShownCluster cluster;
 
-    /// @param cluster knows who the clients are
+    /// Creates a feed for a pane.
+    ///
+    /// @param cluster supplies the trusted certificates, from which client names are taken
     public ActivityFeed(Activity activity, ShownCluster cluster) {
         this.activity = activity;
         this.cluster = cluster;
     }
 
-    /// Feeds the pane until the end of `lifetime`, which empties it.
+    /// Updates the pane until `lifetime` ends, then clears its operations and events.
     public void follow(OperationBoard operations, History history, Lifetime lifetime) {
         var running = operations.subscribe(rows -> FxThread.run(() -> show(rows)));
         var happened =
@@ -52,9 +54,9 @@ public final class ActivityFeed {
                                 .toList());
     }
 
-    /// Names of clients: servers tell who did something by the fingerprint of a certificate.
+    /// Maps certificate fingerprints, by which servers identify a requestor, to client names.
     record Clients(Map<String, String> names) {
-        /// Hex digits of a fingerprint, and how many of them tell enough.
+        /// Length of a fingerprint in hex digits; `SHOWN` is its abbreviated length.
         private static final int FINGERPRINT = 64;
 
         private static final int SHOWN = 12;
@@ -74,8 +76,8 @@ public final class ActivityFeed {
                                             (first, _) -> first)));
         }
 
-        /// The name of its certificate; else the beginning of the fingerprint, or the user's name
-        /// as it is.
+        /// Returns the certificate's name if known, else the abbreviated fingerprint. A user name
+        /// that is not a fingerprint is returned unchanged.
         String name(String user) {
             var known = names.get(user);
             if (known != null) {

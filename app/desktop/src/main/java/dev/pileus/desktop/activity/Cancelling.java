@@ -16,8 +16,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
-/// Asks the cluster to cancel what a user no longer wants, and tells it when that is refused. What
-/// is cancelled leaves the pane by itself.
+/// Cancels plans and server operations at the user's request, and shows a refusal. Does not remove
+/// the line from the pane; that happens when the work ends.
 public final class Cancelling {
     private final Shell shell;
     private final Tasks tasks;
@@ -25,9 +25,12 @@ public final class Cancelling {
     private final Consumer<String> server;
     private final Lifetime lifetime;
 
-    /// @param plans ends what this console does under an id; false when that is not its own work
-    /// @param server cancels the operation of an id; blocks; throws with the server's words
-    /// @param lifetime of the connection
+    /// Creates the cancel handler of one connection.
+    ///
+    /// @param plans cancels the console's plan with an ID; returns false if there is no such plan
+    /// @param server cancels the operation with an ID; blocks; throws with the server's error
+    ///   message
+    /// @param lifetime the lifetime of the connection
     public Cancelling(
             Shell shell,
             Tasks tasks,
@@ -41,7 +44,7 @@ public final class Cancelling {
         this.lifetime = lifetime;
     }
 
-    /// Serves a pane until the end of the lifetime.
+    /// Handles the pane's cancel buttons until the connection ends.
     public void serve(Activity activity) {
         activity.cancelWith(unwanted -> {
             if (!plans.test(unwanted.id())) {
@@ -51,7 +54,7 @@ public final class Cancelling {
         lifetime.atEnd(() -> activity.cancelWith(_ -> {}));
     }
 
-    /// Offers it in the table of operations, too, where tokens stand as well.
+    /// Registers the cancel action for the operations table, which also lists token operations.
     public void offer(Supplier<List<Operation>> operations) {
         shell.actions()
                 .add(

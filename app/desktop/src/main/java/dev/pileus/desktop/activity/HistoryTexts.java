@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/// A line of the history, in words.
+/// Converts history entries to lines of the activity pane.
 final class HistoryTexts {
     private HistoryTexts() {}
 
@@ -55,7 +55,7 @@ final class HistoryTexts {
         };
     }
 
-    /// To what, where, by whom.
+    /// Describes a lifecycle event's subject, location and requestor.
     private static Phrase told(HistoryEntry entry, Clients clients) {
         var parts = new ArrayList<Phrase>();
         parts.add(Phrase.verbatim(entry.subject().name()));

@@ -8,11 +8,11 @@ import dev.pileus.model.operations.RunningOperation;
 import java.util.ArrayList;
 import java.util.Locale;
 
-/// What a server does, in words.
+/// Builds the display texts of server operations.
 public final class WorkTexts {
     private WorkTexts() {}
 
-    /// "Restoring node2".
+    /// Returns an operation's title, e.g. "Restoring node2".
     public static Phrase title(OperationWork work) {
         return switch (work) {
             case OperationWork.Evacuating(var member) -> Phrase.of("activity.evacuating", member);
@@ -24,7 +24,8 @@ public final class WorkTexts {
         };
     }
 
-    /// "5 of 7 instances · Migrating "web-07" to "node4" · 62 MB/s"; may be empty.
+    /// Returns the progress text, e.g. "5 of 7 instances · Migrating "web-07" to "node4" · 62
+    /// MB/s"; may be empty.
     public static Phrase detail(OperationProgress progress) {
         var parts = new ArrayList<Phrase>();
         progress.count()
@@ -38,7 +39,8 @@ public final class WorkTexts {
         return new Phrase.Joined(" · ", parts);
     }
 
-    /// An instance is restored from a snapshot, a member from maintenance: two different words.
+    /// Returns a verb's message key. Restoring an instance from a snapshot needs a different text
+    /// from restoring an evacuated member.
     private static String key(OperationWork.Verb verb) {
         return verb == OperationWork.Verb.RESTORING
                 ? "activity.restoringinstance"

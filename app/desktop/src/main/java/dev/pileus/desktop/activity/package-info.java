@@ -1,4 +1,4 @@
-/// What the cluster is doing and what happened lately.
+/// The activity pane, which lists running operations and recent events.
 @NullMarked
 package dev.pileus.desktop.activity;
 
