@@ -12,7 +12,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 public final class CertificateActions {
     private CertificateActions() {}
 
-    /// Offers it until the end of the connection.
+    /// Registers the action until the connection ends.
     public static void offer(ClusterContext context, ConnectServices services) {
         context.offer(
                 Action.of(

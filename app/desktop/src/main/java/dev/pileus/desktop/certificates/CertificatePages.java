@@ -145,7 +145,7 @@ final class CertificatePages {
         return box;
     }
 
-    /// Much of an IPv6 address is nothing.
+    /// Matches a run of zero groups in an IPv6 address, to be abbreviated as `::`.
     private static final Pattern ZEROS = Pattern.compile("(?:^|:)0(?::0)+(?::|$)");
 
     private static Label label(String text, String styleClass) {
@@ -155,7 +155,7 @@ final class CertificatePages {
         return label;
     }
 
-    /// @param clients how many stock clients have to learn of it
+    /// @param clients the number of stock client remotes that pin the current certificate
     private Node checks(ClientIdentity next, int clients) {
         var checks = new ArrayList<Check>();
         checks.add(new Check(Mark.DONE, Phrase.of("certificate.check.pair")));
@@ -206,7 +206,7 @@ final class CertificatePages {
         };
     }
 
-    /// Who does not answer.
+    /// Names the members that do not respond; empty text if the check passed.
     private static Phrase hindrance(CertificateCheck.Online check) {
         if (check.verdict() == CertificateCheck.Verdict.HOLDS) {
             return Phrase.verbatim("");
@@ -216,7 +216,7 @@ final class CertificatePages {
                 : Phrase.of("certificate.check.online.silent", String.join(", ", check.silent()));
     }
 
-    /// What stands in the way, and what to do about it.
+    /// Returns the explanation and advice for the first failed check, if any.
     private Optional<Node> verdict(ClientIdentity next) {
         return workflow.checks(next).stream()
                 .filter(check -> check.verdict() == CertificateCheck.Verdict.FAILS)
@@ -281,7 +281,7 @@ final class CertificatePages {
         };
     }
 
-    /// Updates what a stock client expects, when the user says so.
+    /// Returns a row whose button pins the new certificate in a stock client's remote.
     private Node remote(Remote remote, X509Certificate certificate) {
         var name = new Label(remote.client().command() + ": " + remote.name());
         name.setMaxWidth(Double.MAX_VALUE);

@@ -41,7 +41,8 @@ import javafx.beans.property.StringProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 
-/// From a new key pair to a cluster whose members all present it.
+/// Wizard that replaces the cluster certificate: generates or loads a key pair, checks it, installs
+/// it and reports which members present it.
 final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page> {
     private final ObservableValue<ClusterImage> cluster;
     private final ClusterConnection connection;
@@ -55,17 +56,17 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
     sealed interface Page {
         record Choose() implements Page {}
 
-        /// Both, side by side.
+        /// Compares the current and the new certificate.
         ///
-        /// @param now what the cluster presents
+        /// @param now the certificate that the cluster currently presents
         record Check(X509Certificate now, ClientIdentity next) implements Page {}
 
-        /// What came of it.
+        /// Shows the result of the replacement.
         ///
-        /// @param presented what each member presents, by its name
-        /// @param remotes of the stock clients on this computer that still expect the old one
-        /// @param unsaved why this console could not write down what to expect next time; may be
-        ///   empty
+        /// @param presented which certificate each member presents, by member name
+        /// @param remotes the local stock clients' remotes that still pin the old certificate
+        /// @param unsaved the error from updating this console's saved connections; empty on
+        ///   success
         record Done(
                 ClientIdentity next,
                 Map<String, Presented> presented,
@@ -206,7 +207,7 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
         return PemCertificates.parse(image.server().environment().certificate()).getFirst();
     }
 
-    /// For every name and address of the members.
+    /// Generates a certificate that covers the names and addresses of all members.
     private ClientIdentity create(ClusterImage image) {
         var names = image.members().stream().map(MemberImage::name);
         var hosts = image.members().stream().flatMap(one -> CertificateCheck.host(one).stream());
@@ -237,7 +238,9 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
                 this::show);
     }
 
-    /// @return why it was not written down; empty when it was
+    /// Pins the new certificate in the saved connections.
+    ///
+    /// @return the error message; empty on success
     private String remember(Fingerprint before, List<X509Certificate> now) {
         try {
             services.expect(before, now, connection);
@@ -247,7 +250,7 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
         }
     }
 
-    /// What the stock clients on this computer know the cluster by.
+    /// Returns the remotes of the local stock clients that pin a certificate.
 
     List<Remote> remotesThatExpect(Fingerprint certificate) {
         return services.remotes().get().remotes().stream()
@@ -256,7 +259,7 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
                 .toList();
     }
 
-    /// Nothing has changed, unless there was no answer.
+    /// Maps a failure to advice. The cluster is unchanged, unless the request got no response.
     @Override
     protected WizardError explain(Page page, Throwable failure) {
         var advice =
@@ -276,7 +279,7 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
                 Phrase.of("certificate.fail." + advice + ".advice"));
     }
 
-    /// What was sent cannot be given up.
+    /// Forbids cancelling the replacement, since a sent request cannot be withdrawn.
     @Override
     protected boolean canStop(Page page) {
         return !(page instanceof Page.Check);
