@@ -10,21 +10,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The certificate that the members present.
+/// Reads the cluster certificate, which all members present, from a cluster image.
 public final class ClusterCertificate {
-    /// Its type where it stands among those that the cluster trusts.
+    /// The type given to the cluster certificate when it is listed with the trusted certificates.
     public static final String TYPE = "cluster";
 
     private ClusterCertificate() {}
 
-    /// Until when it is good; empty where the server does not show it.
+    /// Returns when the cluster certificate expires; empty if the server does not report it.
     public static Optional<Instant> expiry(ClusterImage image) {
         return expiry(image.server().environment().certificate());
     }
 
-    /// Until when a certificate is good.
+    /// Returns when a certificate expires; empty if it is blank or cannot be parsed.
     ///
-    /// @param pem may be empty
+    /// @param pem PEM text, of which only the first certificate counts
     public static Optional<Instant> expiry(String pem) {
         if (pem.isBlank()) {
             return Optional.empty();
@@ -39,7 +39,8 @@ public final class ClusterCertificate {
         }
     }
 
-    /// The cluster's own, named like its file, then those that it trusts: of members and clients.
+    /// Returns the server's or cluster's own certificate, named after its file, followed by the
+    /// trusted certificates of members and clients.
     public static List<Certificate> withTrusted(ClusterImage image) {
         return Stream.concat(own(image).stream(), image.certificates().stream()).toList();
     }

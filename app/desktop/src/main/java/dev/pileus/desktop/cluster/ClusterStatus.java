@@ -19,8 +19,8 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
-/// Keeps what the window says about the whole cluster: the verdicts, the line in the picker and,
-/// while nobody answers, a notice.
+/// Updates the window's cluster-wide status: the quorum and certificate pills, the cluster picker's
+/// entry, and a notice while the connection or the quorum is lost.
 public final class ClusterStatus {
     /// Id of the action that repairs the database.
     public static final String REPAIR = "cluster.repair";
@@ -40,6 +40,7 @@ public final class ClusterStatus {
         this.expiry = new ExpiryNotice(shell, time);
     }
 
+    /// Updates the status from each new cluster image until `lifetime` ends.
     public void follow(ShownCluster cluster, Lifetime lifetime) {
         lifetime.follow(cluster.image(), this::show);
     }
@@ -77,7 +78,7 @@ public final class ClusterStatus {
         };
     }
 
-    /// One notice for one trouble, however many images tell of it.
+    /// Shows a notice for a lost connection or quorum once, however many images report it.
     private void tellOf(ClusterImage image) {
         var met =
                 image.link() instanceof Link.Interrupted lost
@@ -117,20 +118,20 @@ public final class ClusterStatus {
         return Notice.Choice.of(shell.actions(), REPAIR).stream().toList();
     }
 
-    /// The top bar's verdicts on a cluster.
+    /// Builds the top bar's status pills for a cluster.
     public static final class ClusterVerdicts {
         private static final long SOON = 30;
         private static final long NOW = 7;
 
         private ClusterVerdicts() {}
 
-        /// Empty for a server that is no cluster.
+        /// Returns the quorum pill; empty for a standalone server.
         public static Optional<Pill> quorum(ClusterImage image) {
             var quorum = Quorum.of(image);
             return switch (quorum.state()) {
                 case SAFE -> Optional.of(quorum("safe", Tone.OK, quorum));
                 case NONE_TO_SPARE -> Optional.of(quorum("tight", Tone.CAUTION, quorum));
-                // members that answer without a leader are no majority, whatever they count
+                // without a leader there is no quorum, even if a majority of voters responds
                 case LOST ->
                         Optional.of(
                                 quorum(
@@ -142,7 +143,8 @@ public final class ClusterStatus {
             };
         }
 
-        /// Empty where the server does not show its certificate.
+        /// Returns the pill with the days until the certificate expires; empty if the server does
+        /// not report its certificate.
         public static Optional<Pill> certificate(ClusterImage image, Instant now) {
             return ClusterCertificate.expiry(image).map(expiry -> certificate(expiry, now));
         }

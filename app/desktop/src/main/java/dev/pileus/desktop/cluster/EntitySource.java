@@ -30,43 +30,46 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
-/// Finds things by name, and what can be done to them: `evac node3`.
+/// Search source that finds entities by name, and actions on them, e.g. `evac node3`.
 public final class EntitySource implements SearchSource {
-    /// So that actions on something found stand after the thing itself.
+    /// Distance added to an action, so that it ranks after the entity itself.
     private static final int FURTHER = 1;
 
-    /// Those whose thing was named only in part, after those of the selection.
+    /// Distance added if the query does not name the entity in full, so that the action ranks after
+    /// those of the selection.
     private static final int PARTLY_NAMED = 5;
 
-    /// And those whose thing was not named, after all else.
+    /// Distance added if the query does not name the entity at all, so that the action ranks last.
     private static final int NAMELESS = 100;
 
     private final Shell shell;
     private final Function<Messages, Stream<Thing>> things;
 
-    /// @param things what there is to find, from memory
+    /// Creates a source for the given entities.
+    ///
+    /// @param things supplies the searchable entities from memory; must not block
     public EntitySource(Shell shell, Function<Messages, Stream<Thing>> things) {
         this.shell = shell;
         this.things = things;
     }
 
-    /// Finds everything that the image of a cluster tells of.
+    /// Returns a source for the members, instances, groups and definitions in the cluster image.
     public static EntitySource of(Shell shell, ShownCluster cluster) {
         return new EntitySource(shell, messages -> things(cluster.image().get(), messages));
     }
 
-    /// A thing that can be found.
+    /// A searchable entity, with the name that is matched and the detail text of its hit.
     public record Thing(Entity entity, String name, String detail) {
         public Thing(Entity entity, String detail) {
             this(entity, entity.name(), detail);
         }
     }
 
-    /// What things of a kind have in common.
+    /// The icon and view of a kind of entity.
     ///
-    /// @param home where they are listed
+    /// @param home the view that lists entities of this kind
     public record Kind(Ikon icon, View.Place home) {
-        /// Of anything that has a name.
+        /// Returns an entity's kind; entities without a view of their own get the kind of a member.
         public static Kind of(Entity entity) {
             return switch (entity) {
                 case Entity.Instance _ ->
@@ -162,14 +165,15 @@ public final class EntitySource implements SearchSource {
         return Stream.of(pools, networks, images, profiles, projects).flatMap(things -> things);
     }
 
-    /// One pass over all things for one query. Some words may name the thing, the others the
-    /// action.
+    /// One pass over all entities for one query. Words that occur in an entity's name select the
+    /// entity; the remaining words select the action.
     private final class Scan {
         private final SearchQuery query;
         private final Messages messages;
         private final Ranking ranking = new Ranking();
 
-        /// By the words that a thing's name leaves over, which are the same for most things.
+        /// Caches matching actions by the query's remaining words, which are the same for most
+        /// entities.
         private final Map<SearchQuery, List<Match>> matches = new HashMap<>();
 
         private record Match(Action action, String title, int distance) {}
@@ -205,7 +209,8 @@ public final class EntitySource implements SearchSource {
             }
         }
 
-        /// Whether an action is offered is asked last: that takes a look at the cluster.
+        /// Adds a hit for an action. Checks the ranking first, since testing whether the action is
+        /// offered reads the cluster image.
         private void addAction(Thing thing, Match match, int distance) {
             var action = match.action();
             var entity = thing.entity();
@@ -220,7 +225,8 @@ public final class EntitySource implements SearchSource {
             }
         }
 
-        /// Each pool and member may have a volume of the same name.
+        /// Returns the qualified name. A volume's includes pool and member, since its name is
+        /// unique only there.
         private String subject(Thing thing) {
             var name = shell.projects().qualify(thing.name(), thing.entity().project());
             return thing.entity() instanceof Entity.Volume ? name + " · " + thing.detail() : name;
@@ -231,7 +237,7 @@ public final class EntitySource implements SearchSource {
             var found = new ArrayList<Match>();
             for (var action : shell.actions().all()) {
                 var title = messages.text(action.title());
-                // nobody types the dots that announce a dialog
+                // ignore the ellipsis that announces a dialog
                 rest.distance(title.replace("…", ""))
                         .ifPresent(distance ->
                                 found.add(new Match(action, title, distance + further)));
@@ -240,12 +246,13 @@ public final class EntitySource implements SearchSource {
         }
     }
 
-    /// Other kinds may belong to the default project and be used by the chosen one.
+    /// Filters only instances by project: other kinds may belong to the default project and be used
+    /// by the chosen one.
     private boolean isInChosenProject(Entity entity) {
         return !(entity instanceof Entity.Instance) || shell.projects().shows(entity.project());
     }
 
-    /// What is selected is found with its actions elsewhere already.
+    /// Returns whether the entity is selected; its actions then come from another search source.
     private boolean isSelected(Thing thing) {
         return shell.selection().entity().get().equals(Optional.of(thing.entity()));
     }
@@ -265,7 +272,8 @@ public final class EntitySource implements SearchSource {
                 || (isOnMap && view.place() == View.Place.MAP);
     }
 
-    /// Selects something, in its own view unless the map shows it.
+    /// Selects an entity and opens the inspector, first switching project and view if they do not
+    /// show it.
     public static void show(Entity entity, Shell shell) {
         // images, profiles, networks and volumes of the default project may serve the chosen one
         boolean mayBeShared =

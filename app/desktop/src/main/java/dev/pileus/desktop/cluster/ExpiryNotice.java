@@ -15,7 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// Says in time that a certificate is about to expire: of the cluster, of a member or of a client.
+/// Warns when a cluster, member or client certificate expires within 30 days.
 final class ExpiryNotice {
     private static final Duration IN_TIME = Duration.ofDays(30);
 
@@ -32,8 +32,8 @@ final class ExpiryNotice {
 
     private record Ending(Certificate certificate, Instant at) {}
 
-    /// Looks again when certificates came or went, and once a day: whoever has dismissed the notice
-    /// knows for today.
+    /// Refreshes the notice only when the certificates or the UTC date change, so that a dismissed
+    /// notice stays away for the day.
     void show(ClusterImage image) {
         var certificates = ClusterCertificate.withTrusted(image);
         var now = time.instant();
@@ -48,7 +48,8 @@ final class ExpiryNotice {
         told.ifPresent(shell.notices()::add);
     }
 
-    /// The cluster's own first, even when it is over already.
+    /// Returns the certificate to warn about: the cluster's if it expires soon or has expired,
+    /// otherwise the next to expire.
     private static Optional<Ending> soonest(List<Certificate> certificates, Instant now) {
         return certificates.stream()
                 .flatMap(one ->

@@ -5,10 +5,11 @@ import dev.pileus.model.plan.FailureImpact;
 import java.util.ArrayList;
 import java.util.stream.Collectors;
 
-/// "What if it fails?", answered in some sentences.
+/// Builds the text that answers "What if it fails?".
 public final class FailureTexts {
     private FailureTexts() {}
 
+    /// Describes a failure's impact on the quorum, instances and images.
     public static Phrase of(FailureImpact impact) {
         var sentences = new ArrayList<Phrase>();
         if (impact.stopsDatabase()) {

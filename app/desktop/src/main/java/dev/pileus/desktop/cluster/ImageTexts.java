@@ -5,19 +5,19 @@ import dev.pileus.desktop.i18n.Phrase;
 import dev.pileus.model.store.ClusterImage;
 import java.util.stream.Collectors;
 
-/// How images are called everywhere.
+/// Builds the display texts of instance images, shared by all views.
 public final class ImageTexts {
     private ImageTexts() {}
 
-    /// Its aliases, or what it says of itself.
+    /// Returns the image's aliases, comma-separated, or its description if it has none.
     public static String name(Image image) {
         return image.aliases().isEmpty()
                 ? image.properties().getOrDefault("description", "")
                 : image.aliases().stream().map(Image.Alias::name).collect(Collectors.joining(", "));
     }
 
-    /// Members that have it on their disks. Servers tell that only by their own socket, but for
-    /// ours.
+    /// Lists the members that store an image, or states that they are unknown. Incus and LXD,
+    /// unlike the Pileus engine, report them only over their Unix socket.
     public static Phrase copies(Image image, ClusterImage cluster) {
         var holders = String.join(", ", cluster.definitions().holders(image));
         if (holders.isEmpty() && cluster.members().size() > 1) {
@@ -28,7 +28,7 @@ public final class ImageTexts {
                 : Phrase.verbatim(holders);
     }
 
-    /// Whether it is lost with a single member of several.
+    /// Returns whether exactly one member of a multi-member cluster stores the image.
     public static boolean isOnlyCopy(Image image, ClusterImage cluster) {
         return cluster.members().size() > 1 && cluster.definitions().holders(image).size() == 1;
     }

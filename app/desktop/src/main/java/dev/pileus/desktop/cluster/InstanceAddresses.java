@@ -3,7 +3,8 @@ package dev.pileus.desktop.cluster;
 import dev.pileus.api.Instance;
 import java.util.List;
 
-/// The addresses of an instance that others can reach, as the stock client lists them.
+/// Lists an instance's global addresses, sorted and without loopback, as the stock client does. The
+/// lists are empty if the instance's state has not been read.
 public final class InstanceAddresses {
     private InstanceAddresses() {}
 

@@ -19,9 +19,9 @@ import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.value.ObservableValue;
 
-/// Adds addresses and usage to the instances that are in sight. For the FX thread.
+/// Adds polled addresses and resource usage to the visible instances. Confined to the FX thread.
 public final class InstanceStates {
-    /// For each view.
+    /// Maximum number of instances polled per view.
     public static final int MOST_WATCHED = 100;
 
     private final ObservableValue<ClusterImage> source;
@@ -65,13 +65,13 @@ public final class InstanceStates {
 
     /// Registers a view until the end of `owner`.
     ///
-    /// @param inSight returns what it shows, the most important first
+    /// @param inSight returns the view's visible entities, the most important first
     public void watch(Supplier<Stream<Entity>> inSight, Lifetime owner) {
         views.add(inSight);
         owner.atEnd(() -> views.remove(inSight));
     }
 
-    /// Asks the views again what they show.
+    /// Recomputes which instances are polled from the entities visible in the registered views.
     public void update() {
         watch.accept(
                 views.stream()

@@ -4,13 +4,13 @@ import dev.pileus.desktop.i18n.Phrase;
 import dev.pileus.model.plan.Reason;
 import java.util.Optional;
 
-/// "Can it move?", answered in some words.
+/// Builds the text that says whether an instance can be migrated.
 public final class MobilityTexts {
     private MobilityTexts() {}
 
-    /// What stands in the table.
+    /// Returns the text for the instance table.
     ///
-    /// @param hindrance what stops it; empty when it can move
+    /// @param hindrance what prevents the migration; empty if the instance can move
     public static Phrase of(Optional<Reason> hindrance) {
         return hindrance.map(MobilityTexts::of).orElse(Phrase.of("views.movable.yes"));
     }

@@ -7,15 +7,16 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.jspecify.annotations.Nullable;
 
-/// The image that the window shows. Images may come faster than the screen takes them: then only
-/// the newest is shown.
+/// Holds the cluster image that the window shows. If images arrive faster than the FX thread
+/// applies them, only the newest is shown.
 public final class ShownCluster {
     private final ReadOnlyObjectWrapper<ClusterImage> image =
             new ReadOnlyObjectWrapper<>(ClusterImage.nothing());
     private final AtomicReference<@Nullable ClusterImage> next = new AtomicReference<>();
     private final InstanceStates states = new InstanceStates(image.getReadOnlyProperty());
 
-    /// Changes on the screen's thread only. [ClusterImage#nothing()] until something is known.
+    /// Returns the current image, which changes only on the FX thread; [ClusterImage#nothing()]
+    /// until the first one arrives.
     public ReadOnlyObjectProperty<ClusterImage> image() {
         return image.getReadOnlyProperty();
     }
@@ -24,14 +25,14 @@ public final class ShownCluster {
         return states;
     }
 
-    /// Takes a new image; on any thread.
+    /// Publishes a new image; may be called from any thread.
     public void show(ClusterImage newest) {
         if (next.getAndSet(newest) == null) {
             FxThread.later(this::showNewest);
         }
     }
 
-    /// Forgets the cluster that was shown; on any thread.
+    /// Resets to the empty image; may be called from any thread.
     public void clear() {
         show(ClusterImage.nothing());
     }

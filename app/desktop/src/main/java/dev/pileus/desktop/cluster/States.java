@@ -28,7 +28,7 @@ public final class States {
         };
     }
 
-    /// A word that we do not know is shown as the server sent it.
+    /// Returns a member's status text. An unknown status is shown as the server sent it.
     public static Phrase name(MemberImage member) {
         var status = member.condition();
         return status == MemberStatus.UNKNOWN
@@ -36,10 +36,10 @@ public final class States {
                 : Phrase.of("status.member." + status.name().toLowerCase(Locale.ROOT));
     }
 
-    /// The colour of an instance.
+    /// Returns the colour of an instance's status.
     ///
-    /// @param silent whether its member does not answer: then it counts as unknown, whatever was
-    ///   last said of it
+    /// @param silent whether its member is offline; the status then counts as unknown, whatever was
+    ///   last reported
     public static Tone tone(Instance instance, boolean silent) {
         return silent ? Tone.NEUTRAL : tone(instance);
     }
@@ -53,7 +53,7 @@ public final class States {
         };
     }
 
-    /// The colour of a storage pool or network, which every member has to create.
+    /// Returns the colour of a storage pool's or network's creation status, e.g. `Pending`.
     public static Tone defined(String status) {
         return switch (status) {
             case "Created" -> Tone.OK;
@@ -63,8 +63,8 @@ public final class States {
         };
     }
 
-    /// What a storage pool or network is like. A word that we do not know is shown as the server
-    /// sent it.
+    /// Returns the text of a storage pool's or network's creation status. An unknown status is
+    /// shown as the server sent it.
     public static Phrase definition(String status) {
         return switch (status) {
             case "Created" -> Phrase.of("status.defined.created");
@@ -93,9 +93,9 @@ public final class States {
         return operation.isFinished() ? Tone.OK : Tone.ACCENT;
     }
 
-    /// What an instance does.
+    /// Returns an instance's status text.
     ///
-    /// @param silent whether its member does not answer
+    /// @param silent whether its member is offline; the status then counts as unknown
     public static Phrase name(Instance instance, boolean silent) {
         if (silent) {
             return Phrase.of("status.instance.unknown");
@@ -109,7 +109,7 @@ public final class States {
         };
     }
 
-    /// How far an operation has come.
+    /// Returns an operation's status text.
     public static Phrase name(Operation operation) {
         return switch (operation.statusCode()) {
             case StatusCode.PENDING -> Phrase.of("status.operation.pending");
@@ -126,7 +126,8 @@ public final class States {
                 instance.isVirtualMachine() ? "status.type.machine" : "status.type.container");
     }
 
-    /// What the server says of a member.
+    /// Returns a member's status message, with a missing-heartbeat message replaced by the text of
+    /// [#silence].
     public static Phrase message(MemberImage member) {
         var message = member.member().message();
         return silence(member)
@@ -134,7 +135,8 @@ public final class States {
                 .orElseGet(() -> remark(message));
     }
 
-    /// What the server says of a member beyond its state: nothing where that is only its silence.
+    /// Localises a member's status message if it is a known one. A missing-heartbeat message yields
+    /// an empty text.
     public static Phrase remark(String message) {
         if (message.equals("Fully operational")) {
             return Phrase.of("status.operational");
@@ -145,7 +147,7 @@ public final class States {
         return Phrase.verbatim(HeartbeatMessage.isOne(message) ? "" : message);
     }
 
-    /// The members that do not answer.
+    /// Returns the names of the offline members.
     public static Set<String> silent(ClusterImage image) {
         return image.members().stream()
                 .filter(member -> member.condition() == MemberStatus.OFFLINE)
@@ -153,7 +155,8 @@ public final class States {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /// "node6 does not answer; last seen 15:41."
+    /// Returns a text such as "node6 does not answer; last seen 15:41."; empty unless the member is
+    /// offline.
     public static Optional<Phrase> silence(MemberImage member) {
         if (member.condition() != MemberStatus.OFFLINE) {
             return Optional.empty();

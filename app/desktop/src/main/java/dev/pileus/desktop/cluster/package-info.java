@@ -1,5 +1,5 @@
-/// The open cluster on the screen's thread: its newest image, and how states are coloured and named
-/// everywhere.
+/// The open cluster on the FX thread: its newest image, and the status colours and texts that all
+/// views share.
 @NullMarked
 package dev.pileus.desktop.cluster;
 
