@@ -36,13 +36,12 @@ import org.fxmisc.richtext.LineNumberFactory;
 import org.fxmisc.richtext.model.StyleSpans;
 import org.fxmisc.richtext.model.StyleSpansBuilder;
 
-/// Shows a document of a server, checks what the user makes of it, and sends it. When somebody else
-/// was faster, both versions are shown. What was typed and not sent yet is there again when the
-/// editor is opened once more.
+/// Edits a server object as YAML, validates it and sends it. After a concurrent change (HTTP 412)
+/// both versions are shown. Unsent edits are restored when the editor is reopened.
 public final class ConfigEditor implements Content {
     private static final int CHANGED_MEANWHILE = 412;
 
-    /// Pixels that two versions need beside each other; else one is above the other.
+    /// Width in pixels above which the two versions are shown side by side instead of stacked.
     private static final int SIDE_BY_SIDE = 520;
 
     private final YamlDocument<?> document;
@@ -50,7 +49,9 @@ public final class ConfigEditor implements Content {
     private final Supplier<Optional<Phrase>> question;
     private Optional<Draft> draft = Optional.empty();
 
-    /// @param question what the user has to say yes to before it is sent
+    /// Creates an editor for a document.
+    ///
+    /// @param question supplies the confirmation, if any, that the user must tick before sending
     public ConfigEditor(
             YamlDocument<?> document, Tasks tasks, Supplier<Optional<Phrase>> question) {
         this.document = document;
@@ -58,10 +59,10 @@ public final class ConfigEditor implements Content {
         this.question = question;
     }
 
-    /// What was typed and not sent.
+    /// Unsent edits.
     ///
-    /// @param present what it was made from
-    /// @param conflict whether somebody else was faster
+    /// @param present the server's version that the text is compared with
+    /// @param conflict whether the object was changed concurrently
     private record Draft(String text, Versioned<String> present, boolean conflict) {}
 
     boolean isChanged() {
@@ -158,7 +159,7 @@ public final class ConfigEditor implements Content {
             versions.getItems().remove(other);
             if (wanted) {
                 versions.getItems().add(other);
-                // the pane places its divider anew when it lays out what was added
+                // lay out first: the split pane resets its divider when it lays out a new item
                 versions.applyCss();
                 versions.layout();
                 versions.setDividerPositions(0.5);
@@ -170,7 +171,7 @@ public final class ConfigEditor implements Content {
             return versions.getItems().contains(other);
         }
 
-        /// With every letter.
+        /// Updates the draft, the difference marks and the validation; runs on every edit.
         private void check() {
             var text = mine.getText();
             draft =
@@ -234,7 +235,8 @@ public final class ConfigEditor implements Content {
             }
         }
 
-        /// What was typed stays; applied once more, it replaces the other version.
+        /// Shows the server's newer version and keeps the edits. Applying again overwrites that
+        /// version.
         private void conflict(Versioned<String> newest) {
             present = newest;
             theirs.show(newest.value());
@@ -278,7 +280,7 @@ public final class ConfigEditor implements Content {
             moveTo(0);
         }
 
-        /// Marks the lines that another text does not have.
+        /// Highlights the non-blank lines that do not occur in another text.
         void markUnlike(String other) {
             var known = other.lines().collect(Collectors.toSet());
             for (int line = 0; line < getParagraphs().size(); line++) {
@@ -310,13 +312,14 @@ public final class ConfigEditor implements Content {
     public static final class ConfigLines {
         private ConfigLines() {}
 
+        /// Formats a configuration as one `KEY=VALUE` line per entry.
         public static String write(Map<String, String> config) {
             return config.entrySet().stream()
                     .map(entry -> entry.getKey() + "=" + entry.getValue())
                     .collect(Collectors.joining("\n"));
         }
 
-        /// The keys that have a value, in the order of their lines.
+        /// Parses the lines in order, skipping malformed ones and those with a blank value.
         public static Map<String, String> read(String text) {
             var config = new LinkedHashMap<String, String>();
             for (var line : text.lines().toList()) {
@@ -329,7 +332,7 @@ public final class ConfigEditor implements Content {
             return config;
         }
 
-        /// The first line that is no `KEY=VALUE`.
+        /// Returns the first non-blank line that is not of the form `KEY=VALUE`.
         public static Optional<String> firstWrong(String text) {
             return text.lines()
                     .filter(line -> !line.isBlank() && line.indexOf('=') < 1)

@@ -21,7 +21,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// The configuration of whatever has one, as a page of the inspector.
+/// Provides the inspector's YAML configuration tab for members, instances, storage pools, networks,
+/// profiles, projects and images.
 public final class ConfigTabs {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
@@ -35,8 +36,8 @@ public final class ConfigTabs {
         this.context = context;
     }
 
-    /// Adds them to the inspector while the connection lasts. What was typed and not sent outlives
-    /// the page.
+    /// Adds the tab to the inspector until `lifetime` ends. Unsent edits are kept when the tab
+    /// closes.
     public void addTo(Inspector inspector, Lifetime lifetime) {
         inspector.add(
                 new DetailTab(

@@ -21,16 +21,16 @@ import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
 import tools.jackson.core.JacksonException;
 
-/// The writable part of something on a server, as YAML and back.
+/// Converts the writable part of a server object to and from YAML.
 ///
 /// @param type a record, whose components are the keys
-/// @param read gets it with its ETag; blocks
-/// @param write replaces it, unless it has changed since the ETag; blocks
+/// @param read fetches the object with its ETag; blocks
+/// @param write replaces the object if the given ETag still matches; blocks
 public record YamlDocument<T extends Record>(
         Class<T> type, Supplier<Versioned<T>> read, BiConsumer<T, String> write) {
     private static final Pattern CAPITAL = Pattern.compile("([A-Z])");
 
-    /// A text does not say what it should.
+    /// Thrown if a text is not valid YAML or does not match the document's type.
     public static final class MalformedException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -47,7 +47,7 @@ public record YamlDocument<T extends Record>(
             return fault;
         }
 
-        /// Counted from 1; 0 where it is none in particular.
+        /// Returns the line of the error, counted from 1; 0 if unknown.
         public int line() {
             return line;
         }
@@ -58,7 +58,7 @@ public record YamlDocument<T extends Record>(
         return new Versioned<>(yaml(present.value()), present.etag());
     }
 
-    /// What the API takes as JSON, as people write it.
+    /// Formats an API object as block-style YAML with the keys of its JSON form.
     public static String yaml(Object value) {
         Map<?, ?> tree = Json.mapper().convertValue(value, LinkedHashMap.class);
         var options = new DumperOptions();
@@ -67,7 +67,7 @@ public record YamlDocument<T extends Record>(
         return new Yaml(options).dump(tree);
     }
 
-    /// Checks a text before anything is sent.
+    /// Parses a text locally, rejecting invalid YAML, unknown top-level keys and mistyped values.
     T parse(String text) throws MalformedException {
         try {
             var tree = new Yaml(new SafeConstructor(new LoaderOptions())).<Object>load(text);

@@ -1,4 +1,4 @@
-/// Edits what a server keeps of something, as YAML.
+/// Edits the configuration of server objects as YAML.
 @NullMarked
 package dev.pileus.desktop.config;
 
