@@ -9,11 +9,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/// What a cluster is for, as the user has said.
+/// Builds the texts for the mark that the user gave a connection: its purpose, such as production,
+/// and whether it is read-only.
 public final class MarkTexts {
     private MarkTexts() {}
 
-    /// In its colour; empty where nobody has said so.
+    /// Returns the mark's pill, coloured by purpose; empty for an unmarked connection.
     public static Optional<Pill> pill(ConnectionMark mark) {
         var purpose = of(mark.purpose());
         var readOnly = Phrase.of("connect.mark.readOnly");

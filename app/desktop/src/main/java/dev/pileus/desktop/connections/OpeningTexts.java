@@ -8,8 +8,8 @@ import dev.pileus.trust.Fingerprint;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/// Why a connection did not open, in one or two sentences that name the server, keep its own words
-/// and say what to do next.
+/// Explains why a connection failed to open, in one or two sentences that name the server, quote
+/// the original error and say what to do next.
 public final class OpeningTexts {
     private final Messages messages;
 
@@ -17,7 +17,7 @@ public final class OpeningTexts {
         this.messages = messages;
     }
 
-    /// Why a connection did not open.
+    /// Returns why a connection failed to open.
     ///
     /// @throws IllegalArgumentException for an opening that succeeded
     public String of(Opening opening) {
@@ -54,14 +54,15 @@ public final class OpeningTexts {
         };
     }
 
-    /// The same without the system's words where ours say it all.
+    /// Explains why a server cannot be read, omitting the system's error message if the server is
+    /// unreachable.
     public String briefly(String server, Trouble trouble) {
         return trouble instanceof Trouble.Unreachable(var cause, var _)
                 ? messages.text("opening.brief." + cause.name().toLowerCase(Locale.ROOT), server)
                 : of(server, trouble);
     }
 
-    /// Why a server cannot be read.
+    /// Explains why a server cannot be read, including the original error message.
     public String of(String server, Trouble trouble) {
         return switch (trouble) {
             case Trouble.Unreachable(var cause, var words) ->
@@ -81,9 +82,9 @@ public final class OpeningTexts {
         };
     }
 
-    /// Why a target means nothing.
+    /// Returns why a target could not be resolved to a connection.
     ///
-    /// @throws IllegalArgumentException for one that was found
+    /// @throws IllegalArgumentException if the target was resolved
     public String of(Resolution resolution) {
         return switch (resolution) {
             case Resolution.Found _ -> throw new IllegalArgumentException("It was found");

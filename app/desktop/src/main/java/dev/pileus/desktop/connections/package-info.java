@@ -1,4 +1,4 @@
-/// Connections in words: what keeps one from being opened, and what to do about it.
+/// Display texts for connections: their marks, and why one failed to open and what to do about it.
 @NullMarked
 package dev.pileus.desktop.connections;
 
