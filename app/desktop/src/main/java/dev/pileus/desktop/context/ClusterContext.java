@@ -20,10 +20,10 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// What the features of a connected cluster work with. For the FX thread.
+/// The services shared by the features of a connected cluster. Confined to the FX thread.
 ///
 /// @param remote name of the cluster in the stock client, for commands; may be empty
-/// @param lifetime of the connection
+/// @param lifetime the lifetime of the connection
 public record ClusterContext(
         Shell shell,
         ShownCluster cluster,
@@ -32,35 +32,37 @@ public record ClusterContext(
         Tasks tasks,
         String remote,
         Lifetime lifetime) {
-    /// The cluster as it is known now.
+    /// Returns the latest known state of the cluster.
     public ClusterImage image() {
         return cluster.image().get();
     }
 
-    /// The API of the server that answers.
+    /// Returns the API client of the connection.
     public ServerApi server() {
         return connection.api();
     }
 
-    /// The project that new things belong to: the one that is shown.
+    /// Returns the project for new objects: the chosen one, or the default project if none is
+    /// chosen.
     public String project() {
         var chosen = shell.projects().chosen().get();
         return chosen.isEmpty() ? Project.DEFAULT : chosen;
     }
 
-    /// Writes the commands of its stock client.
+    /// Returns a builder of the equivalent stock client commands for this cluster.
     public StockCommands commands() {
         return new StockCommands(image().server().product(), remote);
     }
 
-    /// Offers something as long as the connection lasts.
+    /// Registers an action until the connection ends.
     public void offer(Action action) {
         shell.actions().add(action, lifetime);
     }
 
-    /// Opens a wizard that changes the cluster.
+    /// Opens a wizard that changes the cluster; shows a notice instead if the connection is
+    /// read-only.
     ///
-    /// @param workflow gets what closes it
+    /// @param workflow creates the wizard from a callback that closes it
     public void open(Function<Runnable, WizardWorkflow<?>> workflow) {
         if (plans.refuseIfReadOnly()) {
             return;
@@ -75,18 +77,18 @@ public record ClusterContext(
                 });
     }
 
-    /// Opens a wizard that closes when it is finished. While a plan for its result is shown, the
-    /// user can go back to it.
+    /// Opens a wizard that closes when it is finished; shows a notice instead if the connection is
+    /// read-only. While a plan for its result is shown, the user can go back to it.
     ///
-    /// @param workflow gets what takes its result
-    /// @param finished gets the result
+    /// @param workflow creates the wizard from a callback that accepts its result
+    /// @param finished receives the result
     public <T> void ask(Function<Consumer<T>, WizardWorkflow<?>> workflow, Consumer<T> finished) {
         ask(workflow, (result, _) -> finished.accept(result));
     }
 
-    /// The same for what can be refused later.
+    /// Opens a wizard like the other overload, for a result that the server may reject later.
     ///
-    /// @param finished gets the result, and what opens the wizard once more as it was filled in
+    /// @param finished receives the result, and a callback that reopens the wizard with its input
     public <T> void ask(
             Function<Consumer<T>, WizardWorkflow<?>> workflow, BiConsumer<T, Runnable> finished) {
         if (!plans.refuseIfReadOnly()) {
@@ -94,7 +96,7 @@ public record ClusterContext(
         }
     }
 
-    /// A wizard that can be opened again with all that was typed.
+    /// A wizard dialog that can be reopened with its input preserved.
     private final class FormDialog<T> {
         private final WizardWorkflow<?> workflow;
         private final BiConsumer<T, Runnable> finished;
@@ -127,7 +129,7 @@ public record ClusterContext(
         }
     }
 
-    /// Says that something has failed.
+    /// Shows a failure's message as an error notice.
     public void report(Throwable failure) {
         shell.notices()
                 .add(Notice.of(Tone.DANGER, Phrase.verbatim(String.valueOf(failure.getMessage()))));
