@@ -30,28 +30,30 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignD;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
-/// What menus, inspector, command palette and keys offer for storage pools, networks, images,
-/// profiles and projects.
+/// Registers the actions on storage pools, networks, images, profiles and projects.
 public final class DefinitionActions {
-    /// Members that are asked at the same time.
+    /// Maximum number of members queried concurrently.
     private static final int AT_ONCE = 8;
 
     private final ClusterContext context;
     private final ConnectionBook book;
     private final Connector connector;
 
-    /// The newest request for each pool and network: a server keeps little of what is unfinished.
+    /// The latest request for each pool and network, since a server keeps few settings of an
+    /// unfinished one.
     private final Map<Entity, DefinitionRequest> requests = new HashMap<>();
 
-    /// @param book the other clusters, from which images can be copied
-    /// @param connector opens them
+    /// Creates the actions of a connected cluster.
+    ///
+    /// @param book the saved connections, from whose clusters images can be copied
+    /// @param connector opens those connections
     public DefinitionActions(ClusterContext context, ConnectionBook book, Connector connector) {
         this.context = context;
         this.book = book;
         this.connector = connector;
     }
 
-    /// Offers them as long as the connection lasts.
+    /// Registers the actions until the connection ends.
     public void offer() {
         create("pool.create", "pool", () -> define(Kind.POOL, Optional.empty()));
         create("network.create", "network", () -> define(Kind.NETWORK, Optional.empty()));
@@ -65,7 +67,7 @@ public final class DefinitionActions {
                         MaterialDesignP.PLAY,
                         this::isUnfinished,
                         this::finish));
-        // beside a list of volumes, "Delete" alone would mean those
+        // own title: next to the pool's volume list, "Delete" would seem to mean the volumes
         offerDeletion(
                 "pool.delete", "definitions.do.deletePool", Entity.StoragePool.class::isInstance);
         offerDeletion(
@@ -180,9 +182,9 @@ public final class DefinitionActions {
         };
     }
 
-    /// What is known before the form opens.
+    /// The data read from the server before the form opens.
     ///
-    /// @param shares what members have of it that answer, by their names
+    /// @param shares the pool's or network's state on each responding member, by member name
     private record Known(ConfigKeys keys, Map<String, Share> shares) {}
 
     private Known look(Optional<DefinitionRequest> begun, ClusterImage image) {
@@ -206,7 +208,7 @@ public final class DefinitionActions {
                 .isPresent();
     }
 
-    /// Empty where the member does not answer.
+    /// Reads the pool's or network's state on a member; empty if the request fails.
     private Optional<Map.Entry<String, Share>> look(DefinitionRequest request, String member) {
         try {
             return Optional.of(Map.entry(member, request.shareOf(context.server(), member)));
@@ -242,7 +244,8 @@ public final class DefinitionActions {
                         context::report);
     }
 
-    /// What failed on some members is computed anew, and so only that is tried again.
+    /// Proposes the plan. It is recomputed for each attempt, so a retry repeats only the failed
+    /// steps.
     private void propose(DefinitionRequest wanted, Runnable edit) {
         var entity = wanted.entity();
         requests.put(entity, wanted);

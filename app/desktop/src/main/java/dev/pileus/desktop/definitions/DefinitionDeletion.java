@@ -17,15 +17,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/// Deletes storage pools, networks, images, profiles or projects. Servers keep what is in use.
+/// Deletes storage pools, networks, images, profiles or projects. Servers refuse to delete those in
+/// use.
 ///
-/// @param users how many use each of them
+/// @param users for each entity, the number of objects that use it
 record DefinitionDeletion(Map<Entity, Integer> users, StockCommands commands) implements StepPlan {
     DefinitionDeletion {
         users = Map.copyOf(users);
     }
 
-    /// Leaves out what is gone by now, so that only what has failed is tried again.
+    /// Returns a plan that omits entities already deleted, unless all are, so that a retry repeats
+    /// only the failures.
     static DefinitionDeletion of(
             List<Entity> entities, ClusterDefinitions now, StockCommands commands) {
         var users = new LinkedHashMap<Entity, Integer>();
@@ -47,7 +49,7 @@ record DefinitionDeletion(Map<Entity, Integer> users, StockCommands commands) im
     private static int users(Entity entity, ClusterDefinitions now) {
         return switch (entity) {
             case Entity.StoragePool(var name) ->
-                    // copies of images go with the pool
+                    // cached images are deleted with the pool and do not count
                     now.pool(name)
                             .map(pool ->
                                     (int)
@@ -73,7 +75,8 @@ record DefinitionDeletion(Map<Entity, Integer> users, StockCommands commands) im
         };
     }
 
-    /// Whether it is there as long as the server, or its project, is.
+    /// Returns whether the entity is the default project or a default profile, which cannot be
+    /// deleted.
     static boolean isKept(Entity entity) {
         return (entity instanceof Entity.Profile || entity instanceof Entity.Project)
                 && entity.name().equals(Project.DEFAULT);

@@ -21,12 +21,12 @@ import java.util.TreeMap;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
-/// Creates a storage pool or network: defined on each member that lacks it, then created on all.
-/// Made anew from what the cluster has by now, it does only what is left.
+/// Creates a storage pool or network: defines it on each member that lacks it, then creates it
+/// cluster-wide. A plan computed from the current state holds only the remaining steps.
 ///
-/// @param missing members where it is still to be defined; none on a server that stands alone
+/// @param missing members where it is still to be defined; empty on a standalone server
 /// @param wrong members where it is defined with other settings
-/// @param silent members that do not answer: while there are some, it cannot be created
+/// @param silent offline members; it cannot be created while there are any
 record DefinitionPlan(
         DefinitionRequest wanted,
         Presence presence,
@@ -60,7 +60,8 @@ record DefinitionPlan(
                 commands);
     }
 
-    /// The controllers of OVN know all members.
+    /// Returns whether it must be defined per member. OVN networks need not be: the OVN controllers
+    /// span all members.
     private static boolean needsMembers(DefinitionRequest wanted) {
         return !wanted.type().equals("ovn");
     }
@@ -144,8 +145,9 @@ record DefinitionPlan(
                                         .toList()));
     }
 
-    /// A server that stands alone has no members with settings of their own. And what failed on
-    /// some members has its settings already: servers refuse them a second time.
+    /// Returns the configuration for the final request. On a standalone server it includes the
+    /// member-specific keys. It is empty in the `Errored` state, since servers refuse the settings
+    /// a second time.
     private Map<String, String> common() {
         if (presence.isErrored()) {
             return Map.of();
@@ -171,7 +173,7 @@ record DefinitionPlan(
     private record Define(DefinitionRequest wanted, String member) implements Task {
         private static final String THERE_ALREADY = "already defined";
 
-        /// The cluster may know more than its last image told.
+        /// Ignores an "already defined" error, since the cluster image may be stale.
         @Override
         public void run(ServerApi server) {
             try {
@@ -209,7 +211,8 @@ record DefinitionPlan(
             }
         }
 
-        /// The refusal does not always say which member it came from.
+        /// Queries each member to list those where creation failed, since the error does not always
+        /// name the member.
         private Phrase resultByMember(ServerApi server) {
             var unready =
                     members.stream()

@@ -13,14 +13,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// A storage pool or network as the user wants it.
+/// The requested settings of a storage pool or network.
 ///
-/// @param project of a network; pools belong to none
+/// @param project a network's project; empty for a pool
 /// @param type driver of a pool, type of a network
-/// @param config the same on all members
-/// @param members what each member has for itself
-/// @param corrects whether members where it is defined, but not created, get their settings anew
-/// @param wiped disks that creating it erases, also by settings that members have already
+/// @param config the configuration common to all members
+/// @param members the member-specific configuration, by member name
+/// @param corrects whether to update the settings of members where it is defined but not created
+/// @param wiped disks that creating it erases, including those that members have configured already
 record DefinitionRequest(
         Kind kind,
         String project,
@@ -37,21 +37,21 @@ record DefinitionRequest(
         wiped = List.copyOf(wiped);
     }
 
-    /// Returns the request to finish what the cluster knows already.
+    /// Returns a request to finish a pending or errored pool or network.
     static DefinitionRequest begun(Kind kind, String project, String name, String type) {
         return new DefinitionRequest(
                 kind, project, name, type, "", Map.of(), Map.of(), true, List.of());
     }
 
-    /// What is defined on each member first, and then created on all.
+    /// The kinds of object that are first defined on each member and then created cluster-wide.
     enum Kind {
         POOL("pool", "storage"),
         NETWORK("network", "network");
 
-        /// In the keys of texts.
+        /// The segment used in message keys.
         final String word;
 
-        /// Of the stock client.
+        /// The stock client's subcommand.
         final String command;
 
         Kind(String word, String command) {
@@ -60,10 +60,10 @@ record DefinitionRequest(
         }
     }
 
-    /// How far the cluster is with it.
+    /// The cluster-wide creation state of a pool or network.
     ///
-    /// @param status empty: it does not know it
-    /// @param members where it is defined
+    /// @param status the server's status; empty if the pool or network does not exist
+    /// @param members the members where it is defined
     record Presence(String status, List<String> members) {
         static final String CREATED = "Created";
         static final String PENDING = "Pending";
@@ -74,7 +74,8 @@ record DefinitionRequest(
             return status.equals(PENDING) || status.equals(ERRORED);
         }
 
-        /// Its last step has failed on some members: its settings are as they are.
+        /// Returns whether the final step failed on some members; the common settings are then
+        /// fixed.
         boolean isErrored() {
             return status.equals(ERRORED);
         }
@@ -84,13 +85,13 @@ record DefinitionRequest(
         }
     }
 
-    /// What one member has of it.
+    /// The state of a pool or network on one member.
     ///
-    /// @param isCreated whether it is ready there
-    /// @param config also what all members share
+    /// @param isCreated whether it is created on that member
+    /// @param config the member-specific and the common configuration
     record Share(boolean isCreated, Map<String, String> config) {}
 
-    /// Asks for what a member has of it.
+    /// Reads the state of the pool or network on a member; blocks.
     Share shareOf(ServerApi server, String member) {
         if (kind == Kind.POOL) {
             var pool = server.storagePools().getAt(member, name);
@@ -124,7 +125,7 @@ record DefinitionRequest(
         };
     }
 
-    /// First step: what it is on one member.
+    /// Defines it on one member with the member-specific configuration, as the first step.
     void define(ServerApi server, String member) {
         var own = members.getOrDefault(member, Map.of());
         if (kind == Kind.POOL) {
@@ -134,7 +135,7 @@ record DefinitionRequest(
         }
     }
 
-    /// Where the first step was wrong: what it is to be on one member.
+    /// Updates the member-specific configuration on a member where it is already defined.
     void correct(ServerApi server, String member) {
         var changes = new ConfigUpdate("", members.getOrDefault(member, Map.of()));
         if (kind == Kind.POOL) {
@@ -144,7 +145,7 @@ record DefinitionRequest(
         }
     }
 
-    /// Last step: all members create it.
+    /// Creates it on all members, as the final step.
     void create(ServerApi server, Map<String, String> common) {
         if (kind == Kind.POOL) {
             server.storagePools().create(new NewStoragePool(name, type, description, common));
@@ -159,12 +160,14 @@ record DefinitionRequest(
         return settings.entrySet().stream().map(one -> one.getKey() + "=" + one.getValue());
     }
 
+    /// Returns the command for a correction, such as
     /// `incus storage set fast source=/dev/sdb --target node1`.
     String correction(StockCommands commands, String member) {
         var more = Stream.concat(settings(member), Stream.of("--target", member));
         return commands.of(kind.command + " set", name, project, more.toArray(String[]::new));
     }
 
+    /// Returns the command for a step, such as
     /// `incus storage create fast zfs source=/dev/sdb --target node1`.
     ///
     /// @param member empty for the last step

@@ -36,21 +36,23 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/// Further pages on storage pools, images and networks.
+/// Provides the additional inspector tabs of storage pools, images and networks.
 public final class DefinitionTabs {
-    /// Members that are asked at the same time.
+    /// Maximum number of members queried concurrently.
     private static final int AT_ONCE = 8;
 
     private final ClusterContext context;
     private final VolumeTab volumes;
 
-    /// @param history of the same cluster
+    /// Creates the tabs of a connected cluster.
+    ///
+    /// @param history the cluster's event history, whose volume events reload the volume list
     public DefinitionTabs(ClusterContext context, History history) {
         this.context = context;
         this.volumes = new VolumeTab(context, history);
     }
 
-    /// Adds them to the inspector while the connection lasts.
+    /// Adds the tabs to the inspector and registers the volume actions, until the connection ends.
     public void addTo(Inspector inspector) {
         volumes.offer();
         inspector.add(
@@ -79,13 +81,13 @@ public final class DefinitionTabs {
         new NetworkTabs(context).addTo(inspector);
     }
 
-    /// How full a pool is on a member.
+    /// A pool's space usage on one member.
     ///
-    /// @param usage empty: unknown
-    /// @param own what differs there: its status, unless all is well, and its settings
+    /// @param usage empty if unknown
+    /// @param own the pool's status there, unless it is `Created`, and its member-specific settings
     private record Fill(String member, Tone tone, Optional<Usage> usage, List<Phrase> own) {}
 
-    /// What a pool is on each member, read once for each state of the pool as a whole.
+    /// Caches a pool's status and settings per member until its cluster-wide state changes.
     private final class OwnSettings {
         private final Map<List<?>, List<Phrase>> known = new ConcurrentHashMap<>();
 
@@ -213,7 +215,7 @@ public final class DefinitionTabs {
         return usage.total() == 0 ? 0 : (double) usage.used() / usage.total();
     }
 
-    /// A list that is read again whenever something was done to what it belongs to.
+    /// Returns a list that is reloaded whenever `cause` yields a new value for the cluster image.
     private <T> Node list(
             Function<ClusterImage, ?> cause,
             Supplier<List<T>> read,

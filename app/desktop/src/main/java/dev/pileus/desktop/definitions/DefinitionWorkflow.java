@@ -39,7 +39,8 @@ import javafx.scene.Node;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 
-/// A new storage pool or network: what it is for all members, then for each of them.
+/// Wizard for a storage pool or network: asks for the common settings, then the member-specific
+/// ones.
 final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
     /// How many keys fit side by side into a wizard of the usual width.
     private static final int NARROW_COLUMNS = 4;
@@ -59,7 +60,7 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
     private final ConfigKeys told;
     private Optional<MemberGrid> grid = Optional.empty();
 
-    /// What members have that are listed there.
+    /// The member-specific configuration already stored for the grid's members, by member name.
     private Map<String, Map<String, String>> defined = Map.of();
 
     enum Page {
@@ -67,11 +68,11 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
         MEMBERS
     }
 
-    /// @param begun what the cluster knows of it already, to be finished; empty for a new one
-    /// @param shares what members have of it, by their names
+    /// @param begun the unfinished pool or network to complete; empty for a new one
+    /// @param shares its state on each member, by member name
     /// @param within the project of a new network
-    /// @param told what the server says of its configuration keys
-    /// @param finished gets what the user wants
+    /// @param told the server's metadata on its configuration keys
+    /// @param finished receives the request
     DefinitionWorkflow(
             Kind kind,
             Optional<DefinitionRequest> begun,
@@ -103,7 +104,7 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
         observe(edits);
     }
 
-    /// Those first that keep containers in little space.
+    /// Returns the network types or storage drivers, with the space-efficient drivers first.
     private List<String> types() {
         if (kind == Kind.NETWORK) {
             return image.server().product() == Product.PILEUS
@@ -124,11 +125,11 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
         return !image.members().isEmpty();
     }
 
-    /// On a server that stands alone nothing differs per member.
+    /// Returns the member-specific or the common keys. On a standalone server all keys are common.
     private List<ConfigOption> options(boolean perMember) {
         return ConfigOptions.of(told, kind.command, type.get()).stream()
                 .filter(option -> (option.perMember() && isCluster()) == perMember)
-                // our engine copies without rsync
+                // the Pileus engine does not use rsync
                 .filter(option ->
                         image.server().product() != Product.PILEUS
                                 || !option.key().startsWith("rsync."))
@@ -143,7 +144,7 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
         return Phrase.of("definitions." + kind.word + (begun.isPresent() ? ".finish" : ".new"));
     }
 
-    /// The plan's dialog shows the last two.
+    /// Returns four steps, of which the last two take place in the plan dialog.
     @Override
     protected List<Phrase> steps() {
         return List.of(
@@ -204,7 +205,8 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
         return form.node();
     }
 
-    /// Every key that the type has, with what it means.
+    /// Returns a menu of the type's common keys with their summaries; choosing one appends it to
+    /// the settings.
     private Node keys(Messages messages) {
         var menu = new MenuButton(messages.text("definitions.addKey"));
         menu.setId("definition-add-key");
@@ -239,7 +241,7 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
         return begun.isEmpty() && !definition(wanted, Map.of()).in(image).equals(Presence.NONE);
     }
 
-    /// Networks are interfaces of the hosts.
+    /// Validates the name. A network's must also be a valid host interface name.
     private boolean isName(String wanted) {
         return wanted.matches(kind == Kind.POOL ? "[^/\\s]+" : "[A-Za-z0-9][A-Za-z0-9_.-]{1,14}");
     }
@@ -339,7 +341,8 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
                 otherPools);
     }
 
-    /// Members where it is not created, as far as they tell.
+    /// Returns the members where it is not created. A member whose state was not read counts as
+    /// ready if it is defined there.
     private List<MemberImage> unready() {
         var present = definition(name.get().strip(), Map.of()).in(image).members();
         return image.members().stream()
@@ -350,7 +353,7 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
                 .toList();
     }
 
-    /// Back and forth again keeps what was typed, unless the type is another.
+    /// Shows the member grid, keeping earlier input for the keys that the chosen type also has.
     private void showMembers(Map<String, MemberDevices> devices) {
         var wanted = new MemberGrid(type.get(), options(true), unready(), devices);
         grid.map(MemberGrid::values)
@@ -379,7 +382,8 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
                 wiped());
     }
 
-    /// A server that stands alone has its disk among the common settings.
+    /// Returns the disks that `source.wipe` erases, as `MEMBER:SOURCE`. A standalone server's disk
+    /// is in the common settings and has no prefix.
     private List<String> wiped() {
         var settings = new TreeMap<>(grid.map(MemberGrid::values).orElse(Map.of()));
         settings.put("", common());
@@ -391,7 +395,8 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
                 .toList();
     }
 
-    /// What members have already is not sent again, and what they are to lose is sent empty.
+    /// Submits the request. Unchanged members are omitted, and removed keys are sent with empty
+    /// values.
     private void finish(Map<String, Map<String, String>> members) {
         var changed = new LinkedHashMap<>(members);
         changed.entrySet().removeAll(defined.entrySet());

@@ -13,17 +13,17 @@ import java.util.stream.Stream;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 
-/// What a member has for itself, as it is typed in a [MemberGrid].
+/// One member's configuration, as entered in a [MemberGrid].
 ///
-/// @param values by their keys
-/// @param told empty where the member does not tell
+/// @param values the values by configuration key
+/// @param told the member's devices; empty if they could not be read
 record GridRow(
         MemberImage member, Map<String, StringProperty> values, Optional<MemberDevices> told) {
     Optional<HostDevices> devices() {
         return told.map(MemberDevices::devices);
     }
 
-    /// Returns whether another storage pool was made of a disk or folder.
+    /// Returns whether a disk or directory is the source of another storage pool.
     boolean isInPool(String source) {
         return told.filter(known -> known.poolSources().contains(source)).isPresent();
     }
@@ -40,7 +40,7 @@ record GridRow(
         return member.condition() == MemberStatus.OFFLINE;
     }
 
-    /// What the member has that can be the value of a key.
+    /// Returns the member's disks or interfaces to suggest as values of a key.
     ///
     /// @param type driver of a pool, type of a network
     List<String> offered(String type, String key) {

@@ -28,11 +28,12 @@ import java.util.function.DoubleConsumer;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
-/// Brings an image into the cluster, and names it.
+/// Imports an image into the cluster and adds an alias.
 ///
-/// @param source a file of this computer, or `SERVER/ALIAS` of a public server
+/// @param source a local file, a public image server or another cluster
 /// @param alias may be empty
-/// @param uploaded the fingerprint, once the image has arrived: a retry then only names it
+/// @param uploaded holds the fingerprint once the image is uploaded, so that a retry only adds the
+///   alias
 record ImageImport(
         Source source,
         String project,
@@ -53,10 +54,10 @@ record ImageImport(
     sealed interface Source {
         /// An archive with `metadata.yaml` and `rootfs`.
         ///
-        /// @param rootfs where the root file system has a file of its own
+        /// @param rootfs the separate root file system of a split image
         record File(Path path, Optional<Path> rootfs) implements Source {}
 
-        /// An image of a server that offers them to everybody.
+        /// An image on a public image server.
         ///
         /// @param machine whether it is for virtual machines
         record Published(String server, String alias, boolean machine) implements Source {}
@@ -125,7 +126,7 @@ record ImageImport(
         return alias.isEmpty() ? new String[0] : new String[] {"--alias", alias};
     }
 
-    /// The one of that name, else the only one whose fingerprint begins so.
+    /// Returns the image with that alias, else the only one with that fingerprint prefix.
     static Optional<Image> meant(List<Image> images, String wanted) {
         var named =
                 images.stream()
@@ -138,8 +139,7 @@ record ImageImport(
         return named.or(() -> begun.size() == 1 ? begun.stream().findFirst() : Optional.empty());
     }
 
-    /// What the images of another cluster are called: by their aliases, else by the beginning of
-    /// their fingerprints.
+    /// Lists another cluster's images by alias, or by short fingerprint if they have none; blocks.
     static List<String> names(SavedConnection cluster, Connector connector) {
         try (var opened = open(cluster, connector)) {
             return imagesOf(opened).stream()
@@ -207,7 +207,8 @@ record ImageImport(
             }
         }
 
-        /// Of bytes, told once for each percent.
+        /// Returns a listener that converts a byte count to a fraction from 0 to 1, reported once
+        /// per percent.
         private static LongConsumer percent(long size, DoubleConsumer share) {
             var told = new AtomicLong();
             return done -> {
@@ -256,7 +257,8 @@ record ImageImport(
                             published.machine() ? Instance.VIRTUAL_MACHINE : ""));
         }
 
-        /// A server that takes the file tells only then which image it is.
+        /// Waits for the upload's operation, whose result holds the fingerprint, then adds the
+        /// alias.
         private void name(ServerApi server, Accepted accepted) {
             var ended = Task.finish(server, accepted, TIMEOUT);
             if (ended.isPresent() && !alias.isEmpty()) {

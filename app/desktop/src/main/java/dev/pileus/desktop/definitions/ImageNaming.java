@@ -9,7 +9,7 @@ import dev.pileus.desktop.plan.StepPlan;
 import dev.pileus.model.plan.StockCommands;
 import java.util.List;
 
-/// Gives an image a further alias, or takes one away.
+/// Adds or removes an image alias.
 record ImageNaming(Entity.Image image, String alias, boolean isRemoval, StockCommands commands)
         implements StepPlan {
     @Override

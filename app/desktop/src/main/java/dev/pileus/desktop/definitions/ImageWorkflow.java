@@ -30,7 +30,7 @@ import javafx.beans.property.StringProperty;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 
-/// Which image to bring into the cluster.
+/// Form that asks for the source, alias and project of an image to import.
 final class ImageWorkflow extends FormWorkflow {
     private final ClusterImage image;
     private final StockCommands commands;
@@ -58,9 +58,9 @@ final class ImageWorkflow extends FormWorkflow {
     }
 
     /// @param within the project of a new image
-    /// @param others the clusters that this console knows besides
-    /// @param connector opens them
-    /// @param finished gets what the user wants
+    /// @param others the saved connections to other clusters
+    /// @param connector opens those connections
+    /// @param finished receives the import plan
     ImageWorkflow(
             ClusterImage image,
             String within,
@@ -110,7 +110,7 @@ final class ImageWorkflow extends FormWorkflow {
         return others.stream().filter(one -> one.name().equals(other.get())).findFirst();
     }
 
-    /// Where the stock clients find `images:`.
+    /// Returns the URL of the stock client's `images:` remote.
     static String publicServer(Product product) {
         return product == Product.LXD
                 ? "https://images.lxd.canonical.com"
@@ -185,7 +185,7 @@ final class ImageWorkflow extends FormWorkflow {
         return ways;
     }
 
-    /// @param about what is said while nothing is wrong
+    /// @param about the message key of the hint shown while the path is blank or names a file
     private static Note note(StringProperty typed, String about) {
         return typed.get().isBlank() || file(typed).isPresent()
                 ? new Note(Tone.NEUTRAL, Phrase.of(about))

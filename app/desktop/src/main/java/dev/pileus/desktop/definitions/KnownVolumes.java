@@ -18,14 +18,14 @@ import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyLongProperty;
 import javafx.beans.property.ReadOnlyLongWrapper;
 
-/// The custom volumes that have been read. The image of the cluster has none: there are many, and
-/// they are rarely asked for.
+/// Caches the custom volumes read so far. The cluster image omits volumes, since they are numerous
+/// and rarely needed.
 final class KnownVolumes {
     private final ClusterContext context;
     private final ReadOnlyLongWrapper lastEvent = new ReadOnlyLongWrapper();
     private volatile Map<Entity.Volume, StorageVolume> known = Map.of();
 
-    /// What was done in the cluster when somebody last searched.
+    /// The change token at the last search.
     private List<?> work = List.of();
 
     KnownVolumes(ClusterContext context, History history) {
@@ -45,7 +45,7 @@ final class KnownVolumes {
         return lastEvent.getReadOnlyProperty();
     }
 
-    /// Changes whenever there may be other volumes.
+    /// Returns a change token, which differs whenever the set of volumes may have changed.
     List<?> work() {
         var image = context.image();
         return List.of(
@@ -55,14 +55,15 @@ final class KnownVolumes {
                 image.operations().stream().map(one -> one.id() + one.statusCode()).toList());
     }
 
-    /// For the search, which has them read again after something was done.
+    /// Returns the cached volumes for the search, and reloads them in the background if the change
+    /// token differs.
     Stream<Thing> things() {
         readAfterWork();
         return known.keySet().stream()
                 .map(volume -> new Thing(volume, place(volume.pool(), volume.location())));
     }
 
-    /// Tells volumes of one name apart.
+    /// Returns the pool and member as a label that distinguishes volumes of the same name.
     static String place(String pool, String member) {
         return member.isEmpty() ? pool : pool + " · " + member;
     }
@@ -92,7 +93,8 @@ final class KnownVolumes {
                         _ -> {});
     }
 
-    /// Those of a pool, of the project that is shown or of all; blocks.
+    /// Reads and caches a pool's custom volumes for the chosen project, or for all projects;
+    /// blocks.
     List<StorageVolume> read(String pool) {
         var image = context.image();
         var shown = context.shell().projects();
@@ -118,7 +120,8 @@ final class KnownVolumes {
         known = all;
     }
 
-    /// The project that has the volumes of the one that is shown.
+    /// Returns the project that holds the chosen project's volumes, according to
+    /// `features.storage.volumes`.
     String home(ClusterImage image) {
         return image.definitions().home(context.project(), "features.storage.volumes");
     }

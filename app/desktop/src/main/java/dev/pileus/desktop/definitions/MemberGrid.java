@@ -39,8 +39,8 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
-/// What each member has for itself: a row for each member, a column for each key. The values
-/// outlive the page.
+/// Editor for member-specific configuration, with a row per member and a column per key. The values
+/// are kept when the page closes.
 final class MemberGrid {
     private static final double NAME_WIDTH = 96;
     private static final double SWITCH_WIDTH = 44;
@@ -60,7 +60,7 @@ final class MemberGrid {
 
     /// @param type driver of a pool, type of a network
     /// @param columns the keys that differ per member
-    /// @param devices of the members that tell
+    /// @param devices the devices by member name; omits members that could not be read
     MemberGrid(
             String type,
             List<ConfigOption> columns,
@@ -81,12 +81,12 @@ final class MemberGrid {
         }
     }
 
-    /// Changes with every value.
+    /// Returns an observable that changes on every edit.
     ObservableValue<?> edits() {
         return edits;
     }
 
-    /// What is set, by member.
+    /// Returns the non-blank values, by member name and key.
     Map<String, Map<String, String>> values() {
         var all = new LinkedHashMap<String, Map<String, String>>();
         rows.forEach((member, row) -> {
@@ -102,7 +102,7 @@ final class MemberGrid {
         return all;
     }
 
-    /// Takes over what was typed before.
+    /// Sets earlier values, ignoring members and keys that are not in the grid.
     void restore(Map<String, Map<String, String>> before) {
         before.forEach((member, values) -> {
             var row = rows.get(member);
@@ -114,7 +114,7 @@ final class MemberGrid {
         });
     }
 
-    /// Whether a server would refuse none of the values.
+    /// Returns whether the server is expected to accept all values.
     boolean isRight() {
         return rows.values().stream()
                 .flatMap(row -> columns.stream().map(column -> check(row, column.key())))
@@ -126,7 +126,7 @@ final class MemberGrid {
         var value =
                 MemberValue.check(
                         type, key, row.value(key), row.devices(), row.value(WIPE).equals(ON));
-        // not refused: disks may have other names since that pool was made
+        // only a warning: device names may have changed since that pool was created
         return key.equals(SOURCE)
                         && row.isInPool(row.value(key))
                         && value.filter(MemberValue::isRefused).isEmpty()
@@ -220,7 +220,7 @@ final class MemberGrid {
         return button;
     }
 
-    /// Every edit has all rows checked again.
+    /// Triggers validation of all rows, except during a bulk fill, which validates once at its end.
     private void edited() {
         if (!filling) {
             edits.set(edits.get() + 1);
@@ -234,7 +234,7 @@ final class MemberGrid {
         edited();
     }
 
-    /// All get what the first one has.
+    /// Copies the first row's non-blank values to all rows.
     private void fillDown() {
         rows.values().stream()
                 .findFirst()
@@ -253,7 +253,7 @@ final class MemberGrid {
                         row.largestEmptyDisk().ifPresent(disk -> row.at(SOURCE).set(disk.path())));
     }
 
-    /// Cells are used for one member after the other.
+    /// Renders a member's row. The list view reuses cells for other members.
     private final class RowCell extends ListCell<GridRow> {
         private final Messages messages;
         private final Lifetime shown;
@@ -336,7 +336,7 @@ final class MemberGrid {
             return box;
         }
 
-        /// What a server would refuse has a red frame.
+        /// Gives an input a red border while the server would reject its value.
         private void mark(Node input, GridRow row, String key) {
             drawn.follow(
                     edits,
@@ -353,7 +353,7 @@ final class MemberGrid {
         }
     }
 
-    /// The worst that is to be said of a row.
+    /// Returns a row's most severe validation message, or that its member is offline.
     private Note note(GridRow row) {
         var worst =
                 columns.stream()
@@ -380,7 +380,7 @@ final class MemberGrid {
         };
     }
 
-    /// Runs something with the members that do not answer.
+    /// Passes the names of the offline members to `listener`, if there are any.
     void silent(Consumer<List<String>> listener) {
         var silent =
                 rows.values().stream()

@@ -36,12 +36,12 @@ import javafx.util.Duration;
 /// The inspector's pages of a network: its state on each member, and its leases. No event reports a
 /// change of either, so they are polled while they are shown.
 final class NetworkTabs {
-    /// Members that are asked at the same time.
+    /// Maximum number of members queried concurrently.
     private static final int AT_ONCE = 8;
 
     private static final Duration POLL_INTERVAL = Duration.seconds(2);
 
-    /// Added to the interval: each member is asked for each reading.
+    /// Added to the interval per member, since each poll queries every member.
     private static final Duration PER_MEMBER = Duration.millis(50);
 
     private final ClusterContext context;
@@ -84,7 +84,8 @@ final class NetworkTabs {
         return ticks;
     }
 
-    /// Servers list only the instances of the project that is asked for.
+    /// Reads the leases of every project that uses the network, since servers list only those of
+    /// the requested project.
     private List<NetworkLease> leases(Entity.Network network) {
         var users =
                 context.image().definitions().network(network.project(), network.name()).stream()
@@ -109,7 +110,7 @@ final class NetworkTabs {
                 new VBox(new Label(lease.hostname()), DetailPage.remark(where)), address);
     }
 
-    /// What a network does on a member.
+    /// A network's link state and traffic counters on one member.
     private record LinkState(String member, Tone tone, List<Phrase> lines) {}
 
     private List<LinkState> states(Entity.Network network) {
@@ -128,7 +129,7 @@ final class NetworkTabs {
                 : read(network, member.name(), member.name());
     }
 
-    /// @param target empty on a server that stands alone
+    /// @param target empty on a standalone server
     private LinkState read(Entity.Network network, String member, String target) {
         try {
             var state =

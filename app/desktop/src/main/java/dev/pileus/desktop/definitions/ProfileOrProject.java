@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Makes an empty profile, or a project.
+/// Creates an empty profile, or a project.
 record ProfileOrProject(
         Entity wanted, String description, Map<String, String> config, StockCommands commands)
         implements StepPlan {

@@ -20,7 +20,7 @@ import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 
-/// A new profile or project: its name, and what a project has for itself.
+/// Form for a new profile or project: its name, its description and a project's features.
 final class ProfileOrProjectWorkflow extends FormWorkflow {
     private final boolean ofProject;
     private final ClusterDefinitions present;
@@ -33,7 +33,7 @@ final class ProfileOrProjectWorkflow extends FormWorkflow {
 
     /// @param ofProject whether it is a project, else a profile
     /// @param within the project of a new profile
-    /// @param finished gets what the user wants
+    /// @param finished receives the creation plan
     ProfileOrProjectWorkflow(
             boolean ofProject,
             ClusterImage image,
@@ -50,7 +50,7 @@ final class ProfileOrProjectWorkflow extends FormWorkflow {
         this.commands = commands;
         this.finished = finished;
         project.set(within);
-        // what the stock servers turn on by themselves
+        // the features that Incus and LXD enable by default
         for (var feature : List.of("images", "profiles", "storage.volumes", "storage.buckets")) {
             features.put(feature, new SimpleBooleanProperty(true));
         }

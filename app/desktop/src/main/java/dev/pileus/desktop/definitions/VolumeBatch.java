@@ -6,7 +6,7 @@ import dev.pileus.desktop.plan.Remark;
 import dev.pileus.desktop.plan.StepPlan;
 import java.util.List;
 
-/// The same change of several volumes, with a result for each.
+/// Applies the same change to several volumes, with a result for each.
 record VolumeBatch(VolumeChange.Kind kind, List<VolumeChange> changes) implements StepPlan {
     VolumeBatch {
         changes = List.copyOf(changes);
@@ -22,7 +22,8 @@ record VolumeBatch(VolumeChange.Kind kind, List<VolumeChange> changes) implement
         return List.of(changes.size());
     }
 
-    /// Each names its member: several can have a volume of the same name.
+    /// Returns one step per volume, labelled with its member, since members can have volumes of the
+    /// same name.
     @Override
     public List<Step> steps() {
         return changes.stream().map(VolumeBatch::step).toList();

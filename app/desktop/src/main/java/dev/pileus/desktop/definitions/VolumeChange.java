@@ -23,12 +23,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/// Creates a custom volume, or does something with one.
+/// A plan for one operation on a custom volume, including its creation.
 ///
-/// @param volume as it is, or as it is to be
-/// @param target the member that gets it, the instance that gets it as `PROJECT/NAME`, the name of
-///   a snapshot, or the new size
-/// @param path where the instance finds it, or of a copy `POOL/NAME`
+/// @param volume the existing volume, or the one to create
+/// @param target depending on the kind: the destination member, the instance as `PROJECT/NAME`, a
+///   snapshot's name, or the new size
+/// @param path the mount path in the instance, or a copy's destination as `POOL/NAME`
 record VolumeChange(
         Kind kind,
         String pool,
@@ -45,7 +45,7 @@ record VolumeChange(
         DETACH,
         RESIZE,
         SNAPSHOT,
-        /// Takes it back to a snapshot.
+        /// Restores a snapshot.
         REVERT,
         /// Deletes a snapshot.
         FORGET,
@@ -57,8 +57,8 @@ record VolumeChange(
             return name().toLowerCase(Locale.ROOT);
         }
 
-        /// A volume moves only while it is unused and lies on one member of several. LXD 5.0 moves
-        /// none.
+        /// Returns whether the operation applies to a volume. A move requires an unused volume that
+        /// is local to one of several members; LXD 5.0 cannot move volumes.
         boolean isPossible(StorageVolume volume, ClusterImage image) {
             return switch (this) {
                 case MOVE ->
@@ -91,7 +91,7 @@ record VolumeChange(
                 KnownVolumes.place(pool, volume.location()));
     }
 
-    /// With its project, where others may have one of the same name.
+    /// Returns the display name, qualified by project since other projects may use the same name.
     static String title(StorageVolume volume) {
         return new InstanceKey(volume.project(), volume.name()).title();
     }
@@ -149,7 +149,7 @@ record VolumeChange(
         };
     }
 
-    /// @param member empty on a shared pool, and on a server that stands alone
+    /// @param member empty on a shared pool or a standalone server
     private String command(String verbs, String member, List<String> arguments) {
         var words = new ArrayList<>(arguments);
         if (!member.isEmpty()) {
@@ -168,7 +168,8 @@ record VolumeChange(
         return command("create", target, words);
     }
 
-    /// In the project of the instance, which may use the volumes of the default one.
+    /// Returns the attach or detach command. It names the instance's project, which may use the
+    /// default project's volumes.
     private String deviceCommand() {
         var instance = instance(target);
         var words = new ArrayList<>(List.of(volume.name(), instance.name()));
@@ -200,7 +201,7 @@ record VolumeChange(
         return new InstanceKey(target.substring(0, slash), target.substring(slash + 1));
     }
 
-    /// Whether a device of an instance is a volume.
+    /// Returns whether an instance's device refers to the volume.
     static boolean isOf(String pool, StorageVolume volume, Map<String, String> device) {
         return pool.equals(device.get("pool")) && volume.name().equals(device.get("source"));
     }
@@ -247,7 +248,8 @@ record VolumeChange(
             }
         }
 
-        /// Devices of profiles count as well: the instance's own would hide them.
+        /// Returns an unused device name. `taken` must include the profiles' devices, which an
+        /// instance device of the same name would override.
         private static String free(String wanted, Set<String> taken) {
             var name = wanted;
             for (int number = 1; taken.contains(name); number++) {
@@ -278,7 +280,7 @@ record VolumeChange(
             var devices = new LinkedHashMap<>(present.value().devices());
             var device =
                     new HashMap<>(Map.of("type", "disk", "pool", pool, "source", volume.name()));
-            // others are whole disks for virtual machines
+            // block volumes are attached to virtual machines as whole disks, without a path
             if (volume.hasFiles()) {
                 device.put("path", path);
             }

@@ -26,7 +26,7 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignD;
 
-/// The volumes that are ticked on the page of a pool, and what can be done to all of them at once.
+/// Tracks the ticked volumes on a pool's page and provides the bulk actions on them.
 final class VolumeSelection {
     private static final Entity CONSOLE = new Entity.Console();
 
@@ -42,13 +42,13 @@ final class VolumeSelection {
         actions = Stream.of(Kind.SNAPSHOT, Kind.MOVE, Kind.DELETE).map(this::action).toList();
     }
 
-    /// Offers the actions in the palette, while the pool stays selected.
+    /// Registers the bulk actions, and clears the ticks whenever the window's selection changes.
     void offer() {
         actions.forEach(context::offer);
         context.lifetime().follow(context.shell().selection().entity(), _ -> ticked.clear());
     }
 
-    /// @param shown until the page is closed
+    /// @param shown the lifetime of the page
     Node checkBox(Entity.Volume volume, Lifetime shown) {
         var box = new CheckBox();
         box.setId("select-volume-" + volume.name());
@@ -75,7 +75,8 @@ final class VolumeSelection {
         return box;
     }
 
-    /// Takes the Delete key on the page, which would otherwise mean the pool.
+    /// Consumes the Delete key while volumes are ticked, so that it deletes them instead of the
+    /// pool.
     void handleKey(KeyEvent key) {
         if (key.getCode() == KeyCode.DELETE && !ticked.isEmpty()) {
             key.consume();
@@ -97,7 +98,7 @@ final class VolumeSelection {
         return menu;
     }
 
-    /// Takes the volumes that the page lists now, and unticks all others.
+    /// Sets the volumes that the page lists, and unticks all others.
     void list(List<Entity.Volume> now) {
         listed.setAll(now);
         ticked.retainAll(new HashSet<>(now));

@@ -32,7 +32,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignD;
 
-/// The volumes of a storage pool, and what can be done to each.
+/// The inspector tab that lists a storage pool's custom volumes, with their actions.
 final class VolumeTab {
     private final ClusterContext context;
     private final KnownVolumes volumes;
@@ -44,7 +44,7 @@ final class VolumeTab {
         this.selection = new VolumeSelection(context, volumes);
     }
 
-    /// Offers new volumes, and what can be done to those that there are.
+    /// Registers the volume actions and the search source for volumes.
     void offer() {
         context.offer(
                 Action.of(
@@ -193,7 +193,7 @@ final class VolumeTab {
         }
     }
 
-    /// @param snapshots to choose from
+    /// @param snapshots the snapshot names to choose from
     private void ask(Kind kind, String pool, StorageVolume volume, List<String> snapshots) {
         if (kind.isOfSnapshot() && snapshots.isEmpty()) {
             context.shell().tell(Notice.of(Tone.CAUTION, Phrase.of("instances.snapshots.none")));

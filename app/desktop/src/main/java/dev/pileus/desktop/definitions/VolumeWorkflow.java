@@ -25,7 +25,8 @@ import java.util.stream.Stream;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 
-/// What a volume is called, who gets it, or where an instance finds it.
+/// Form for a volume operation. Depending on the kind it asks for a name, size, member, instance,
+/// snapshot or mount path.
 final class VolumeWorkflow extends FormWorkflow {
     private static final String NAME = "[^/\\s]+";
     private static final String SIZE = "[1-9]\\d*([kMGTPE]i?B)?";
@@ -44,9 +45,9 @@ final class VolumeWorkflow extends FormWorkflow {
     private final StringProperty path = new SimpleStringProperty("");
     private final StringProperty other = new SimpleStringProperty("");
 
-    /// @param volume that something is done with; for a new one what [#fresh] makes
-    /// @param snapshots of the volume, where one of them is meant
-    /// @param finished gets what the user wants
+    /// @param volume the volume to change; for a new one, a placeholder from [#fresh]
+    /// @param snapshots the volume's snapshot names, if the operation applies to a snapshot
+    /// @param finished receives the plan
     VolumeWorkflow(
             Kind kind,
             String pool,
@@ -113,7 +114,8 @@ final class VolumeWorkflow extends FormWorkflow {
         };
     }
 
-    /// Incus lists the instances of an offline member without their devices.
+    /// Returns whether the volume is attached to an instance. Uses `used_by` if the member is
+    /// offline, since Incus then lists its instances without devices.
     private boolean hasVolume(Instance instance) {
         if (isOffline(instance.location())) {
             return volume.usedBy().stream()
@@ -139,7 +141,7 @@ final class VolumeWorkflow extends FormWorkflow {
         return instances.map(instance -> instance.project() + "/" + instance.name()).toList();
     }
 
-    /// Those that can have the volume.
+    /// Returns the instances to which the volume can be attached.
     private Stream<Instance> instances() {
         return image.instances().stream()
                 .filter(instance ->
@@ -189,7 +191,7 @@ final class VolumeWorkflow extends FormWorkflow {
         if (kind == Kind.DETACH && targets().isEmpty()) {
             form.note(Phrase.of("definitions.volume.detach.none"));
         }
-        // virtual machines find their disks without a path
+        // block volumes need no mount path
         if (kind == Kind.ATTACH && volume.hasFiles()) {
             form.section(Phrase.of("definitions.volume.path"))
                     .code("volume-path", path, Phrase.verbatim("/srv/data"))
@@ -202,7 +204,7 @@ final class VolumeWorkflow extends FormWorkflow {
         return new Note(Tone.DANGER, valid ? Phrase.verbatim("") : Phrase.of(key));
     }
 
-    /// What is chosen.
+    /// Returns the message key suffix for the label of the target selector.
     private String meant() {
         return switch (kind) {
             case ATTACH, DETACH -> "instance";

@@ -1,5 +1,5 @@
-/// Storage pools, networks, images, profiles and projects: making them, finishing what was begun,
-/// deleting them.
+/// Creates and deletes storage pools, volumes, networks, images, profiles and projects, and
+/// completes pending pools and networks.
 @NullMarked
 package dev.pileus.desktop.definitions;
 
