@@ -35,18 +35,19 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
-/// Finds the members, instances and definitions of all saved clusters by name. Each cluster is
-/// asked by itself when somebody searches, so that a dead one delays nobody.
+/// Finds the members, instances and definitions of the other saved clusters by name. A search
+/// queries each cluster in its own background task, so that an unreachable one does not delay the
+/// rest.
 public final class OtherClusters implements SearchSource {
     private static final Duration FRESH = Duration.ofMinutes(1);
 
-    /// Whoever types less means something of the open cluster.
+    /// Length in characters that one query word must reach before other clusters are searched.
     private static final int SHORTEST = 3;
 
-    /// After all that was found.
+    /// Distance that ranks the hit for an unreachable cluster after all matches.
     private static final int LAST = 1_000;
 
-    /// Of equally near ones, what is here stands before what is elsewhere.
+    /// Distance added to every hit, so that an equal match in the open cluster ranks first.
     private static final int FURTHER = 1;
 
     private final Shell shell;
@@ -59,10 +60,12 @@ public final class OtherClusters implements SearchSource {
     private final Consumer<Target> opener;
     private final Map<String, Known> clusters = new HashMap<>();
 
-    /// What is to be selected once its cluster is open; one at a time.
+    /// Lifetime of the pending selection, which waits for its cluster to open; at most one exists.
     private Lifetime waiting;
 
-    /// @param opener opens one of the clusters instead of the one that is shown
+    /// Creates a search source over the saved connections.
+    ///
+    /// @param opener switches the window to another cluster
     public OtherClusters(
             Shell shell,
             ShownCluster cluster,
@@ -83,12 +86,12 @@ public final class OtherClusters implements SearchSource {
         this.waiting = lifetime.child();
     }
 
-    /// What a cluster had when it last answered.
+    /// The cached entities from a cluster's last successful query.
     ///
-    /// @param silent whether it has not answered since
+    /// @param silent whether the latest query failed
     private record Known(Instant asked, List<Named> things, boolean silent) {}
 
-    /// What can be found, and how it is called.
+    /// A searchable entity and its display name.
     private record Named(Entity entity, String name) {
         Named(Entity entity) {
             this(entity, entity.name());
@@ -117,7 +120,8 @@ public final class OtherClusters implements SearchSource {
                 });
     }
 
-    /// Otherwise what it has would look as if it were nowhere.
+    /// Returns a hit that reports an unreachable cluster, whose entities would otherwise seem not
+    /// to exist.
     private SearchHit silence(String home, Messages messages) {
         return new SearchHit(
                 MaterialDesignC.CLOUD_OFF_OUTLINE,
@@ -158,7 +162,7 @@ public final class OtherClusters implements SearchSource {
                 _ -> clusters.put(saved.name(), new Known(now, before, true)));
     }
 
-    /// Empty for a cluster that does not answer, or does not trust us.
+    /// Reads a cluster's entities; empty if it is unreachable or does not trust this client.
     private Optional<List<Named>> read(SavedConnection saved) {
         if (!(connector.open(saved) instanceof Opening.Opened(var opened))) {
             return Optional.empty();
@@ -180,7 +184,8 @@ public final class OtherClusters implements SearchSource {
         }
     }
 
-    /// Clients that are limited to projects do not see everything.
+    /// Returns an empty stream if the request fails, since clients restricted to projects cannot
+    /// read everything.
     private static Stream<Named> ifTold(Supplier<Stream<Named>> part) {
         try {
             return part.get();
@@ -249,7 +254,7 @@ public final class OtherClusters implements SearchSource {
                 .map(project -> new Named(new Entity.Project(project.name())));
     }
 
-    /// It is selected as soon as its cluster is read.
+    /// Opens a cluster and selects the entity as soon as the cluster image contains it.
     private void open(String home, Entity entity) {
         opener.accept(Target.parse(home));
         waiting.close();

@@ -1,4 +1,4 @@
-/// The saved clusters that are not open: what they have is found from here as well.
+/// Extends the search to the saved clusters that are not open.
 @NullMarked
 package dev.pileus.desktop.elsewhere;
 
