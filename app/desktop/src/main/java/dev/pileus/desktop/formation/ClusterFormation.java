@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/// Forms a cluster.
+/// Bootstraps a cluster on a standalone server.
 ///
-/// @param presented gets the certificate (PEM) that the server presents from then on
+/// @param presented receives the new cluster certificate as PEM
 record ClusterFormation(NewCluster wanted, Consumer<String> presented) implements StepPlan {
     private static final String PROJECT = "default";
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
@@ -53,7 +53,8 @@ record ClusterFormation(NewCluster wanted, Consumer<String> presented) implement
                 subject, Phrase.of("formation.step." + action), Phrase.verbatim(""), "", task);
     }
 
-    /// From then on, the server may answer at this address alone.
+    /// Sets the server's addresses. Registers the new address with the client first, since the
+    /// server may then listen only there.
     private record Listen(NewCluster wanted) implements Task {
         @Override
         public void run(ServerApi server) {
@@ -76,7 +77,7 @@ record ClusterFormation(NewCluster wanted, Consumer<String> presented) implement
         }
     }
 
-    /// New instances get these devices.
+    /// Adds devices to the default profile, so that new instances get them.
     private record Offer(Map<String, Map<String, String>> devices) implements Task {
         @Override
         public void run(ServerApi server) {
@@ -84,8 +85,8 @@ record ClusterFormation(NewCluster wanted, Consumer<String> presented) implement
         }
     }
 
-    /// Asks at once for the new certificate, over the connection that is still open: a new one
-    /// would not trust it.
+    /// Enables clustering, then reads the new certificate at once over the connection that is still
+    /// open: a new connection would not trust it.
     private record Form(String name, Consumer<String> presented) implements Task {
         @Override
         public void run(ServerApi server) {

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignG;
 
-/// Offers to form a cluster while the open server stands alone.
+/// Provides the action that forms a cluster, offered while the open server is standalone.
 public final class FormationActions {
     private static final String PROJECT = "default";
 
@@ -29,7 +29,7 @@ public final class FormationActions {
         this.services = services;
     }
 
-    /// Offers it as long as the connection lasts.
+    /// Registers the action until the connection ends.
     public void offer() {
         context.offer(
                 Action.of(
@@ -81,7 +81,8 @@ public final class FormationActions {
         context.plans().propose(new Entity.Cluster(wanted.name()), plan);
     }
 
-    /// The server presents another certificate from now on: the cluster's.
+    /// Pins the cluster certificate, which replaces the server's, in the open and the saved
+    /// connections.
     private void expect(String before, String now) {
         try {
             var next = PemCertificates.parse(now);

@@ -18,13 +18,14 @@ import java.util.function.Consumer;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 
-/// Name, addresses, storage and network of a new cluster's first member.
+/// Form for the name, addresses, storage and network of a new cluster's first member.
 final class FormationWorkflow extends FormWorkflow {
     private static final String ADDRESS = "core.https_address";
     private static final String PORT = ":8443";
     private static final String NONE = "—";
 
-    /// With a port, and without a wildcard: the other members have to reach it.
+    /// Matches a host and port, excluding wildcard addresses, which other members could not connect
+    /// to.
     private static final String CONCRETE =
             "(?!0\\.0\\.0\\.0:|\\[::]:)(\\[[0-9A-Fa-f:.]+]|[^\\s/:]+):\\d{1,5}";
 
@@ -36,10 +37,10 @@ final class FormationWorkflow extends FormWorkflow {
     private final StringProperty pool = new SimpleStringProperty(NONE);
     private final StringProperty bridge = new SimpleStringProperty("");
 
-    /// What the server has already.
+    /// The server's existing configuration.
     ///
-    /// @param asked where this console reaches it
-    /// @param unused a pool that the default profile should put instances on, for it names none
+    /// @param asked the endpoint at which this console reaches the server
+    /// @param unused an existing pool for the default profile's root disk, if the profile has none
     record Present(
             Server server,
             Endpoint asked,
@@ -47,7 +48,7 @@ final class FormationWorkflow extends FormWorkflow {
             Optional<String> unused,
             boolean hasNetwork) {}
 
-    /// @param finished gets what the user wants
+    /// @param finished receives the settings of the new cluster
     FormationWorkflow(Present present, Tasks tasks, Consumer<NewCluster> finished) {
         super(tasks, Phrase.of("formation.form"), Phrase.of("formation.next"));
         this.present = present;
@@ -60,7 +61,8 @@ final class FormationWorkflow extends FormWorkflow {
         watch(List.of(name, address, clusterAddress, pool, bridge));
     }
 
-    /// The address that this console uses comes first: the server stops listening on others.
+    /// Returns the address to suggest: the configured one unless it is a wildcard, else preferably
+    /// the one this console uses, since the server stops listening on the others.
     private static String address(Server server, Endpoint asked) {
         var set = server.config().getOrDefault(ADDRESS, "");
         var known =
@@ -76,7 +78,7 @@ final class FormationWorkflow extends FormWorkflow {
                         .orElse(server.environment().serverName() + PORT);
     }
 
-    /// Those of the server first that keep containers in little space.
+    /// Returns the supported local storage drivers, space-efficient ones first, and a "none" entry.
     private List<String> drivers() {
         var drivers = new ArrayList<String>();
         var supported =
@@ -152,7 +154,7 @@ final class FormationWorkflow extends FormWorkflow {
                         bridge);
     }
 
-    /// The kernel takes no longer names.
+    /// Accepts an empty name or an interface name within the kernel's limit of 15 characters.
     private static boolean isInterface(String name) {
         return name.matches("|[A-Za-z0-9][A-Za-z0-9._-]{1,14}");
     }

@@ -1,4 +1,4 @@
-/// A server that stands alone becomes the first member of a cluster.
+/// Turns a standalone server into the first member of a new cluster.
 @NullMarked
 package dev.pileus.desktop.formation;
 
