@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignD;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 
-/// What menus, inspector, command palette and keys offer for groups.
+/// Registers the actions that create, edit and delete cluster groups.
 public final class GroupActions {
     private final ClusterContext context;
 
@@ -17,7 +17,7 @@ public final class GroupActions {
         this.context = context;
     }
 
-    /// Offers them as long as the connection lasts.
+    /// Registers the actions until the connection ends.
     public void offer() {
         context.offer(
                 Action.of(
@@ -68,7 +68,8 @@ public final class GroupActions {
                 wanted -> run(before, Optional.of(wanted)));
     }
 
-    /// What can be taken back with a click is not asked.
+    /// Applies an edit without confirmation, since it can be undone, unless it affects restricted
+    /// projects.
     private void run(Optional<ClusterGroup> before, Optional<ClusterGroup> after) {
         var edit = GroupEdit.of(context.image(), before, after, context.commands());
         after.or(() -> before)

@@ -21,14 +21,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// Makes, changes or deletes a group of members. Can be taken back.
+/// Creates, changes or deletes a cluster group. Can be undone.
 ///
-/// @param before empty for a new one
-/// @param after empty when it is deleted
-/// @param only the members that are, on the side where the group is, in no other: a member always
-///   has one, so they go to `default` when they leave it
-/// @param projects those that may use only certain groups, this one among them
-/// @param undoes whether it takes another one back
+/// @param before empty for a new group
+/// @param after empty if the group is deleted
+/// @param only the members that had no other group before the original edit; a member needs at
+///   least one, so they move to `default` when they leave it
+/// @param projects the projects whose `restricted.cluster.groups` names the group being deleted
+/// @param undoes whether this edit reverts another one
 record GroupEdit(
         Optional<ClusterGroup> before,
         Optional<ClusterGroup> after,
@@ -63,7 +63,8 @@ record GroupEdit(
                 .toList();
     }
 
-    /// Whoever uses these projects could place nothing there any more.
+    /// Returns whether restricted projects are affected: they could no longer place instances in
+    /// the group.
     @Override
     public boolean isNoticed() {
         return !projects.isEmpty();
@@ -189,7 +190,7 @@ record GroupEdit(
             }
         }
 
-        /// @param gone gets the members that have left the group
+        /// @param gone collects the members removed from the group so far
         private void run(ServerApi server, List<String> gone) {
             var before = edit.before();
             var after = edit.after();
@@ -218,7 +219,7 @@ record GroupEdit(
             }
         }
 
-        /// All of them when the group is deleted.
+        /// Returns the members to remove: all current ones if the group is deleted.
         private static Set<String> leaving(
                 Optional<ClusterGroup> before, Optional<ClusterGroup> after, ClusterGroup present) {
             return after.isEmpty()
@@ -226,7 +227,7 @@ record GroupEdit(
                     : without(members(before), members(after));
         }
 
-        /// Others may have changed the rest meanwhile.
+        /// Applies only the edit's differences to the current group, preserving concurrent changes.
         private static ClusterGroup merged(
                 ClusterGroup before, ClusterGroup after, ClusterGroup present) {
             var members = new TreeSet<>(present.members());
@@ -242,7 +243,8 @@ record GroupEdit(
                     present.usedBy());
         }
 
-        /// The server would keep a member in the only group that it has.
+        /// Removes members by updating each one's groups, with `default` as the fallback: the
+        /// server would not remove a member from its only group.
         private void letGo(
                 ServerApi server, ClusterGroup group, Set<String> leaving, List<String> gone) {
             for (var member : leaving) {
@@ -263,7 +265,7 @@ record GroupEdit(
         }
     }
 
-    /// A group that does not exist yet.
+    /// Returns a blank placeholder for a group that does not exist yet.
     static ClusterGroup empty() {
         return new ClusterGroup("", "", List.of(), Map.of(), List.of());
     }

@@ -22,7 +22,7 @@ import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import javafx.beans.value.ObservableValue;
 
-/// Name, description and members of a group.
+/// Form for the name, description and members of a cluster group.
 final class GroupWorkflow extends FormWorkflow {
     private final ClusterImage image;
     private final ClusterGroup before;
@@ -32,7 +32,7 @@ final class GroupWorkflow extends FormWorkflow {
     private final Map<String, BooleanProperty> members = new LinkedHashMap<>();
 
     /// @param before empty for a new one
-    /// @param finished gets the group as it is to be
+    /// @param finished receives the edited group
     GroupWorkflow(
             ClusterImage image,
             Optional<ClusterGroup> before,
@@ -79,7 +79,8 @@ final class GroupWorkflow extends FormWorkflow {
                         members.values().toArray(ObservableValue<?>[]::new));
     }
 
-    /// A member that would have no group left: who leaves another one goes to `default`.
+    /// Returns a member that would be left without a group. Applies only to `default`, since
+    /// members leaving any other group fall back to it.
     private Optional<String> stuck() {
         return before.name().equals(GroupEdit.DEFAULT)
                 ? before.members().stream()

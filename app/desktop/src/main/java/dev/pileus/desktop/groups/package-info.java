@@ -1,4 +1,4 @@
-/// Groups of members come, change and go.
+/// Creates, edits and deletes cluster groups.
 @NullMarked
 package dev.pileus.desktop.groups;
 
