@@ -7,7 +7,7 @@ import dev.pileus.model.plan.Caution;
 import dev.pileus.model.plan.Destination.Obstacle;
 import java.util.Optional;
 
-/// What speaks against a plan, in words.
+/// Formats the cautions and obstacles of a plan as localized text.
 final class CautionTexts {
     private final Messages messages;
     private final InstanceTexts instances;
@@ -17,7 +17,7 @@ final class CautionTexts {
         this.instances = new InstanceTexts(messages);
     }
 
-    /// Empty for what the dialog says elsewhere already.
+    /// Returns the remark for a caution; empty if the dialog already shows it elsewhere.
     Optional<Remark> remark(String member, Caution caution) {
         return switch (caution) {
             case Caution.NoTarget noTarget -> Optional.of(noTarget(member, noTarget));
@@ -130,7 +130,7 @@ final class CautionTexts {
         return Optional.of(new Remark(Tone.CAUTION, headline, detail));
     }
 
-    /// Why the plan cannot run.
+    /// Returns the text that explains why the plan cannot run.
     String obstacle(Obstacle obstacle) {
         return switch (obstacle) {
             case Obstacle.NotClustered() -> messages.text("plan.obstacle.notClustered");

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What selecting and dragging on the map do to the cluster.
+/// Turns selection and drag and drop on the cluster map into actions on members and instances.
 public final class ClusterMapActions implements MapActions {
     private final Shell shell;
     private final ShownCluster cluster;
@@ -89,7 +89,8 @@ public final class ClusterMapActions implements MapActions {
         };
     }
 
-    /// Several can only be arranged anew: what else is done to members is seen one by one.
+    /// Describes dropping several members. Only their failure domain or groups can be changed
+    /// together; other changes are reviewed one member at a time.
     private DragForecast forecast(List<Entity> members, DropTarget target) {
         return target instanceof DropTarget.Lane lane
                 ? said(
@@ -163,7 +164,7 @@ public final class ClusterMapActions implements MapActions {
             case Entity.Several(var members) when target instanceof DropTarget.Lane lane ->
                     arrange(members.stream().map(Entity::name).toList(), lane);
             default -> {
-                // nothing else is dragged
+                // no other entity can be dragged
             }
         }
     }
@@ -176,7 +177,7 @@ public final class ClusterMapActions implements MapActions {
                     maintenance.restore(member, isOtherDomain(member, lane) ? lane.name() : "");
             case DropTarget.Lane lane -> arrange(List.of(member), lane);
             case DropTarget.OtherMember _ -> {
-                // members do not go onto members
+                // dropping a member on another member does nothing
             }
         }
     }
@@ -186,7 +187,7 @@ public final class ClusterMapActions implements MapActions {
             case FAILURE_DOMAINS -> changes.toDomain(members, lane.name());
             case GROUPS -> changes.toGroup(members, lane.name(), lane.leaves() ? lane.from() : "");
             case RAFT -> {
-                // roles are the cluster's own affair
+                // the cluster assigns database roles itself
             }
         }
     }

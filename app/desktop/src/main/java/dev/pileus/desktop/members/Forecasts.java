@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// A plan in one sentence, while a card is being dragged.
+/// Summarizes a plan in one sentence, shown while a member's card is being dragged.
 public final class Forecasts {
     private final Messages messages;
     private final QuorumTexts quorum;
@@ -25,6 +25,7 @@ public final class Forecasts {
         this.cautions = new CautionTexts(messages);
     }
 
+    /// Summarizes an evacuation and its effect on the quorum, or gives its first obstacle.
     public DragForecast of(EvacuationPlan plan) {
         if (!plan.canRun()) {
             var why = cautions.obstacle(plan.obstacles().getFirst());
@@ -38,6 +39,7 @@ public final class Forecasts {
                 plan.arrivals());
     }
 
+    /// Summarizes a restore, or gives its first obstacle.
     public DragForecast of(RestorePlan plan) {
         if (!plan.canRun()) {
             var why = cautions.obstacle(plan.obstacles().getFirst());
@@ -89,7 +91,7 @@ public final class Forecasts {
                 case Destination.OneOf(var members) ->
                         targets.merge(members.getFirst(), 1, Integer::sum);
                 default -> {
-                    // stays, or nobody knows
+                    // the instance does not move, or its target is unknown
                 }
             }
         }

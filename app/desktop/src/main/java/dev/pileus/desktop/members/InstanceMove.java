@@ -24,12 +24,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Moves instances to another member: live where that can be, else they stop meanwhile. Can be
-/// taken back.
+/// Moves instances to another member: by live migration where possible, otherwise stopped for the
+/// duration of the move. Can be undone.
 ///
-/// @param targets where they go: one member, or several when they go back to where they were
-/// @param hindrances why it cannot be done; empty when it can
-/// @param undone the moves that it takes back; empty when it takes back none
+/// @param targets the target member; several when an undo returns instances to their sources
+/// @param hindrances the reasons why the move cannot run; empty if it can
+/// @param undone the moves that this one undoes; empty if it is not an undo
 record InstanceMove(
         List<Move> moves,
         List<String> targets,
@@ -47,10 +47,10 @@ record InstanceMove(
     }
 
     enum Manner {
-        /// It was stopped and stays so.
+        /// The instance is stopped and stays stopped.
         STOPPED,
         LIVE,
-        /// It stops, moves and starts again.
+        /// The instance is stopped, moved and started again.
         RESTARTS;
 
         private Phrase text() {
@@ -58,11 +58,11 @@ record InstanceMove(
         }
     }
 
-    /// One instance, where it is now and where it goes.
+    /// The move of one instance from its current member to the target.
     ///
-    /// @param disk bytes that it uses, as far as the server tells; else 0
+    /// @param disk the instance's disk usage in bytes; 0 if the server does not report it
     record Move(InstanceKey instance, String from, String target, Manner manner, long disk) {
-        /// Over a network of 1 Gbit/s.
+        /// The assumed transfer rate, that of a 1 Gbit/s network.
         private static final long BYTES_PER_SECOND = 100_000_000;
 
         private static final Duration RESTART = Duration.ofSeconds(10);
@@ -82,8 +82,8 @@ record InstanceMove(
                     disk);
         }
 
-        /// The way back; empty when the instance has gone elsewhere since, or when the member that
-        /// it came from has left the cluster.
+        /// Returns the reverse move; empty if the instance is no longer on the target, or if the
+        /// source member has left the cluster.
         Optional<Move> back(ClusterImage image) {
             return image.instance(instance)
                     .filter(now -> now.location().equals(target))
@@ -91,7 +91,8 @@ record InstanceMove(
                     .map(now -> of(now, from));
         }
 
-        /// What is seen of it from outside.
+        /// Describes the downtime, with an estimated duration if the instance restarts and its disk
+        /// usage is known.
         Phrase pause() {
             return manner == Manner.RESTARTS && disk > 0
                     ? Phrase.of(
@@ -102,11 +103,12 @@ record InstanceMove(
         }
     }
 
-    /// Names a text, and the member or instance that it is about.
+    /// A reason why a move cannot run: the suffix of a message key, and the member or instance
+    /// concerned.
     record Hindrance(String kind, String subject) {
         private static final String EPHEMERAL = "ephemeral";
 
-        /// Whether it holds for every target.
+        /// Returns whether the instance itself is the cause, so that no other target would help.
         boolean isOfInstance() {
             return kind.equals(EPHEMERAL);
         }
@@ -130,11 +132,12 @@ record InstanceMove(
         return of(image, moves, List.of(target), commands, List.of());
     }
 
-    /// The members to which a move of these instances is possible, without a whole plan for each.
+    /// Returns the members that these instances can move to, without computing a full plan for each
+    /// member.
     static List<MemberImage> candidates(
             ClusterImage image, List<InstanceKey> instances, StockCommands commands) {
-        // one instance stands for its member, and two members for all: one of them is not the
-        // target
+        // A sample suffices: one instance per source member, from two sources, since at least one
+        // of the two differs from the target.
         var free = new HashMap<String, InstanceKey>();
         var hindered = new HashMap<String, InstanceKey>();
         for (var move : of(image, instances, "", commands).moves()) {
@@ -148,7 +151,7 @@ record InstanceMove(
                 .toList();
     }
 
-    /// Each instance goes back to where it came from.
+    /// Plans the undo, which returns each instance to its source member.
     private static InstanceMove back(
             ClusterImage image, List<Move> undone, StockCommands commands) {
         var moves = undone.stream().flatMap(move -> move.back(image).stream()).toList();
@@ -206,7 +209,7 @@ record InstanceMove(
         return !moves.isEmpty() && hindrances.isEmpty();
     }
 
-    /// What a drop does, in a few words.
+    /// Returns the short description shown while an instance is dragged over the target.
     Phrase summary() {
         if (moves.isEmpty()) {
             return Phrase.of("members.move.summary", destination());
@@ -224,8 +227,9 @@ record InstanceMove(
         return String.join(", ", targets);
     }
 
-    /// What cannot be done, or takes back only a part, is shown before as well. Right after a move
-    /// the image may still have an instance where it was, or stopped; the dialog follows the next.
+    /// Also requires confirmation if the move cannot run or undoes only a part. Right after a move,
+    /// the cluster image may still show an instance on its source, or stopped; the dialog updates
+    /// with the next image.
     @Override
     public boolean isNoticed() {
         return !hindrances.isEmpty()
@@ -264,7 +268,7 @@ record InstanceMove(
                 : Optional.empty();
     }
 
-    /// What could not move is where it was, and is left out by itself.
+    /// Offers the undo after a partial failure too; it skips the instances that did not move.
     @Override
     public Optional<FollowUp> followUp(Set<Step> done) {
         return done.isEmpty() ? Optional.empty() : followUp();
@@ -296,7 +300,8 @@ record InstanceMove(
                 : carry;
     }
 
-    /// Stops a running instance only as long as it moves, also when it could not move.
+    /// Moves one instance. If it is stopped for the move, it is started again even if the move
+    /// fails.
     private record Carry(Move move) implements Task {
         private static final Duration TIMEOUT = Duration.ofHours(6);
         private static final int SECONDS_TO_STOP = 30;
@@ -323,12 +328,14 @@ record InstanceMove(
             }
         }
 
-        /// Also when the user wants to stop: it would be left stopped.
+        /// Starts the instance even if the user has cancelled, since it would otherwise stay
+        /// stopped.
         private void start(ServerApi server) {
             ScopedValue.where(STOPPED, () -> false).run(() -> change(server, "start", false));
         }
 
-        /// What could not move goes on where it was; if it does not, that has to be said.
+        /// Starts the instance on its source after a failed move and returns the exception to
+        /// throw, which also reports a failed start.
         private RuntimeException startedAgain(ServerApi server, RuntimeException failure) {
             try {
                 start(server);
@@ -355,7 +362,8 @@ record InstanceMove(
             Task.finish(server, accepted, TIMEOUT);
         }
 
-        /// As an evacuation does it: what does not stop in time is stopped by force.
+        /// Stops the instance, by force if a clean shutdown fails or times out, as an evacuation
+        /// does.
         private void stop(ServerApi server) {
             try {
                 change(server, "stop", false);

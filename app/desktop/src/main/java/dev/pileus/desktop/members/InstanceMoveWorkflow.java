@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 
-/// Where to move instances.
+/// The form that asks for the member to move instances to.
 final class InstanceMoveWorkflow extends FormWorkflow {
     private static final int NAMES_IN_TITLE = 3;
 
@@ -25,7 +25,7 @@ final class InstanceMoveWorkflow extends FormWorkflow {
     private final Consumer<String> finished;
     private final StringProperty target = new SimpleStringProperty("");
 
-    /// @param finished gets the member
+    /// @param finished receives the name of the chosen member
     InstanceMoveWorkflow(
             ClusterImage image,
             List<InstanceKey> instances,
@@ -49,7 +49,7 @@ final class InstanceMoveWorkflow extends FormWorkflow {
         watch(List.of(target));
     }
 
-    /// Those with most memory to spare first.
+    /// Returns the possible targets, those with the lowest share of used memory first.
     private List<String> targets() {
         return InstanceMove.candidates(image, instances, commands).stream()
                 .sorted((one, other) -> Double.compare(used(one), used(other)))
@@ -85,7 +85,7 @@ final class InstanceMoveWorkflow extends FormWorkflow {
                 .orElseGet(() -> new Note(Tone.DANGER, reason()));
     }
 
-    /// Why no member takes them.
+    /// Explains why no member can take the instances.
     private Phrase reason() {
         return InstanceMove.of(image, instances, "", commands).hindrances().stream()
                 .filter(InstanceMove.Hindrance::isOfInstance)

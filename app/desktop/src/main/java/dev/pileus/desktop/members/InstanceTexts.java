@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/// What a plan says about one instance, in words.
+/// Formats a plan's forecast for an instance as localized text.
 final class InstanceTexts {
     private static final int NAMES_SHOWN = 5;
 
@@ -19,7 +19,7 @@ final class InstanceTexts {
         this.messages = messages;
     }
 
-    /// A few names, and how many more there are.
+    /// Lists the first few names, followed by the number of the remaining ones.
     String names(List<InstanceKey> instances) {
         var shown =
                 instances.stream()
@@ -47,7 +47,7 @@ final class InstanceTexts {
         return messages.text("plan.meanwhile." + word(meanwhile));
     }
 
-    /// Why it gets its action or, where nobody can take it, why not.
+    /// Explains why an instance gets its action or, if it has no known target, why not.
     String why(Reason reason, Destination destination) {
         return switch (destination) {
             case Destination.NoMemberFits(var misfits) when !misfits.isEmpty() ->
@@ -82,7 +82,7 @@ final class InstanceTexts {
                 "plan.misfit." + word(misfit.obstruction()), misfit.member(), misfit.detail());
     }
 
-    /// `STAYS_UP` is `staysUp` in keys.
+    /// Converts an enum constant to its form in message keys: `STAYS_UP` becomes `staysUp`.
     static String word(Enum<?> value) {
         var words = value.name().toLowerCase(Locale.ROOT).split("_", -1);
         var key = new StringBuilder(words[0]);

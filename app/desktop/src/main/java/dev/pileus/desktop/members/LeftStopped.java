@@ -21,13 +21,13 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Instances that an evacuation or restore has left stopped: tells of them once that is no passing
-/// state, and starts them again when the user says so. For the screen's thread.
+/// Tracks the instances that an evacuation or restore has left stopped. Once they have stayed
+/// stopped for 30 s, shows a notice that offers to start them. Use on the FX thread only.
 public final class LeftStopped {
     private static final Logger LOG = LoggerFactory.getLogger(LeftStopped.class);
 
-    /// A member that boots starts its instances one after the other; what stays the same for so
-    /// long is none that is still to come.
+    /// How long the list of stopped instances must stay unchanged before it is reported, since a
+    /// booting member starts its instances one after the other.
     static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Shell shell;
@@ -39,15 +39,17 @@ public final class LeftStopped {
     private Optional<Notice> notice = Optional.empty();
     private boolean told;
 
-    /// What stood still at a moment.
+    /// The instances left stopped at one point in time, by member.
     private record Sight(Instant at, Map<String, List<InstanceKey>> byMember) {
         List<InstanceKey> stopped() {
             return byMember.values().stream().flatMap(List::stream).toList();
         }
     }
 
-    /// @param starter starts instances and tells how that went
-    /// @param lifetime of the connection
+    /// Starts watching the cluster.
+    ///
+    /// @param starter starts instances and reports the result to the user
+    /// @param lifetime the lifetime of the connection
     public LeftStopped(
             Shell shell,
             ShownCluster cluster,
@@ -76,7 +78,7 @@ public final class LeftStopped {
         return new Sight(image.takenAt(), byMember);
     }
 
-    /// Those of one member, as far as known.
+    /// Returns the instances last seen left stopped on a member.
     List<InstanceKey> on(String member) {
         return byMember.getOrDefault(member, List.of());
     }

@@ -53,7 +53,7 @@ public final class Maintenance {
         restore(member, "");
     }
 
-    /// @param domain where it stands from then on; empty: where it was
+    /// @param domain the member's new failure domain; empty to keep the current one
     void restore(String member, String domain) {
         context.plans()
                 .propose(
@@ -94,7 +94,7 @@ public final class Maintenance {
         return RestorePlan.of(context.image(), member, mode, context.remote());
     }
 
-    /// How far evacuations and restores are, by member.
+    /// Returns the progress of running evacuations and restores, by member name.
     Map<String, TrayProgress> underway() {
         var underway = new HashMap<String, TrayProgress>();
         for (var row : operations.operations()) {

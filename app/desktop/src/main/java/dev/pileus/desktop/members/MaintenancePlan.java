@@ -19,10 +19,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// The evacuation or the restore of a member. Its rows are instances; the server does all in one
-/// operation, which stands in the activity pane by itself.
+/// The evacuation or restore of a member, with one row per instance. The server runs it as a single
+/// operation, which the activity pane already shows.
 ///
-/// @param domain in which the member stands from then on; empty: where it was
+/// @param domain the member's new failure domain; empty to keep the current one
 record MaintenancePlan(Plan plan, StockCommands commands, String domain) implements PlannedChange {
     MaintenancePlan(Plan plan, StockCommands commands) {
         this(plan, commands, "");

@@ -21,9 +21,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Puts plans into words.
+/// Builds the localized plan sheet of an evacuation or restore.
 final class MaintenanceTexts {
-    /// With more members than this only those are named whose count changes.
+    /// In larger clusters, only the members whose instance count changes are listed.
     private static final int MEMBERS_NAMED = 6;
 
     private final Messages messages;
@@ -100,7 +100,7 @@ final class MaintenanceTexts {
                 deleted.map(messages::text).orElse(""));
     }
 
-    /// What the user has to know before something is lost.
+    /// Returns the statement that the user must confirm if the plan deletes instances.
     static Optional<Phrase> acknowledgement(Plan plan) {
         return deleted(plan)
                 .map(lost ->
@@ -127,7 +127,7 @@ final class MaintenanceTexts {
                 .toList();
     }
 
-    /// What becomes of each instance.
+    /// Returns one row per instance, with its action and destination.
     List<PlanSheet.Row> rows(EvacuationPlan plan) {
         return plan.instances().stream().map(one -> row(plan.member(), one)).toList();
     }
@@ -218,7 +218,7 @@ final class MaintenanceTexts {
         return remarks;
     }
 
-    /// What the user should know before saying yes.
+    /// Returns the warnings to show before the user confirms the plan.
     List<Remark> cautions(Plan plan) {
         return plan.cautions().stream()
                 .flatMap(caution -> cautions.remark(plan.member(), caution).stream())

@@ -18,7 +18,8 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignR;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
-/// What menus, inspector, command palette and keys offer for a member.
+/// The actions on members, and the move of instances, for menus, the inspector, the command palette
+/// and keyboard shortcuts.
 public final class MemberActions {
     private final ShownCluster cluster;
     private final Maintenance maintenance;
@@ -36,7 +37,7 @@ public final class MemberActions {
         this.leftStopped = leftStopped;
     }
 
-    /// Offers them until the end of `lifetime`.
+    /// Registers the actions until `lifetime` ends.
     public void offer(Actions actions, Lifetime lifetime) {
         actions.add(
                 Action.of(
@@ -98,7 +99,8 @@ public final class MemberActions {
                 lifetime);
     }
 
-    /// A member evacuates itself.
+    /// Returns the reason to disable the action for an offline member: a member runs its own
+    /// evacuation and restore.
     private Optional<Phrase> silence(Entity entity) {
         return member(entity)
                 .filter(member -> member.condition() == MemberStatus.OFFLINE)
@@ -109,7 +111,7 @@ public final class MemberActions {
         return entity instanceof Entity.Member(var name) ? leftStopped.on(name) : List.of();
     }
 
-    /// The members that are selected; none when something else is as well.
+    /// Returns the names of the selected members; empty if the selection holds anything else.
     private List<String> named(Entity entity) {
         return entity.all().stream().allMatch(one -> member(one).isPresent())
                 ? entity.all().stream().map(Entity::name).toList()

@@ -29,9 +29,9 @@ public final class MemberChanges {
         this.context = context;
     }
 
-    /// What the removal of a member would do.
+    /// Plans the removal of a member.
     ///
-    /// @param volumes that lie there; empty when the cluster does not tell them
+    /// @param volumes the custom volumes and buckets on the member; empty if they could not be read
     MemberRemoval removal(String member, Optional<List<VolumeMove>> volumes) {
         var definitions = context.image().definitions();
         return new MemberRemoval(
@@ -47,7 +47,7 @@ public final class MemberChanges {
                 context.commands());
     }
 
-    /// Looks first which volumes lie there: the cluster's image does not hold them.
+    /// Proposes the removal of a member after listing its volumes, which the cluster image lacks.
     void remove(String member) {
         context.tasks()
                 .start(
@@ -61,7 +61,7 @@ public final class MemberChanges {
                         });
     }
 
-    /// @param volumes empty when the cluster does not tell them
+    /// @param volumes the volumes by pool name; empty if they could not be read
     private void proposeRemoval(String member, Optional<Map<String, List<StorageVolume>>> volumes) {
         context.plans()
                 .propose(
@@ -80,7 +80,7 @@ public final class MemberChanges {
                                         Optional.of(_ -> remove(member)))));
     }
 
-    /// With the buckets, by the name of their pool.
+    /// Lists the volumes and buckets, by pool name; blocks.
     private Map<String, List<StorageVolume>> volumes() {
         var volumes = new PoolVolumes(context.server(), context.image());
         return context.server().storagePools().list().stream()
@@ -88,7 +88,7 @@ public final class MemberChanges {
                 .collect(Collectors.toMap(pool -> pool, volumes::all));
     }
 
-    /// Starts what a failed evacuation or restore has left stopped.
+    /// Starts the instances that a failed evacuation or restore has left stopped.
     public void startAgain(List<InstanceKey> instances) {
         context.plans()
                 .run(
@@ -100,7 +100,7 @@ public final class MemberChanges {
         edit(members, List.of());
     }
 
-    /// @param filledIn what an earlier attempt has asked for
+    /// @param filledIn the changes of a failed attempt, which prefill the form
     private void edit(List<String> members, List<MemberEdit.Change> filledIn) {
         context.<MemberEdit>ask(
                 done ->
@@ -123,12 +123,13 @@ public final class MemberChanges {
         run(members, MemberEdit.toDomain(context.image(), members, domain, context.commands()));
     }
 
-    /// @param left the group that the members leave for it; empty: none
+    /// @param left the group to remove the members from; empty for none
     void toGroup(List<String> members, String group, String left) {
         run(members, MemberEdit.toGroup(context.image(), members, group, left, context.commands()));
     }
 
-    /// What can be taken back with a click is not asked.
+    /// Runs an edit without confirmation, except on a production cluster, since one click undoes
+    /// it.
     private void run(List<String> members, MemberEdit edit) {
         if (!edit.changes().isEmpty()) {
             context.plans().run(new Entity.Member(members.getFirst()), edit);
@@ -140,7 +141,7 @@ public final class MemberChanges {
         return InstanceMove.of(image, instances, target, context.commands());
     }
 
-    /// Asks where to.
+    /// Asks for the target member, then moves the instances.
     void move(List<InstanceKey> instances) {
         context.<String>ask(
                 done ->
@@ -153,7 +154,7 @@ public final class MemberChanges {
                 target -> moveTo(instances, target));
     }
 
-    /// Asks first where somebody would notice, and tells why where it cannot be done.
+    /// Moves instances. Shows the plan first if the move causes downtime or cannot run.
     void moveTo(List<InstanceKey> instances, String target) {
         var move = move(instances, target);
         var first = instances.getFirst();

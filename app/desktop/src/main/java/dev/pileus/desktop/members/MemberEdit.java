@@ -21,16 +21,18 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Gives members another failure domain, other groups, roles or settings. Can be taken back.
+/// Changes the failure domain, groups, roles, description or configuration of members. Can be
+/// undone.
 ///
-/// @param undoes whether it takes another one back
+/// @param undoes whether this edit undoes an earlier one
 record MemberEdit(List<Change> changes, StockCommands commands, boolean undoes)
         implements StepPlan {
     MemberEdit {
         changes = List.copyOf(changes);
     }
 
-    /// Of one member. Only what differs is sent: others may change the rest meanwhile.
+    /// The change of one member. Only the differences are applied, which preserves concurrent
+    /// changes to the other values.
     record Change(String member, MemberUpdate before, MemberUpdate after) {
         private Change reversed() {
             return new Change(member, after, before);
@@ -55,7 +57,8 @@ record MemberEdit(List<Change> changes, StockCommands commands, boolean undoes)
                     merged(present.groups(), before.groups(), after.groups()));
         }
 
-        /// Whether what this takes back is no longer so.
+        /// Returns whether the failure domain, description or a key that this change sets no longer
+        /// has the value that the change expects.
         boolean isOverwrittenIn(MemberUpdate present) {
             return isOverwritten(
                             before.failureDomain(), after.failureDomain(), present.failureDomain())
@@ -96,7 +99,7 @@ record MemberEdit(List<Change> changes, StockCommands commands, boolean undoes)
 
     /// Adds members to a group.
     ///
-    /// @param left the group that they leave for it; empty: none
+    /// @param left the group to remove them from; empty for none
     static MemberEdit toGroup(
             ClusterImage image,
             Collection<String> members,
@@ -115,7 +118,7 @@ record MemberEdit(List<Change> changes, StockCommands commands, boolean undoes)
                 });
     }
 
-    /// Changes members in the same way; those that are so already are left out.
+    /// Applies the same change to each member, skipping those for which it changes nothing.
     static MemberEdit of(
             ClusterImage image,
             Collection<String> members,
@@ -197,7 +200,7 @@ record MemberEdit(List<Change> changes, StockCommands commands, boolean undoes)
         return differences;
     }
 
-    /// "groups + gpu − edge"
+    /// Describes the added and removed names, e.g. "groups + gpu − edge".
     private static List<Phrase> differences(String key, List<String> before, List<String> after) {
         var signed =
                 Stream.concat(
@@ -217,7 +220,8 @@ record MemberEdit(List<Change> changes, StockCommands commands, boolean undoes)
         return update.config().getOrDefault(key, "");
     }
 
-    /// LXD's client edits properties of members in an editor only.
+    /// Returns the equivalent CLI commands. LXD's client can change a member's properties only in
+    /// an editor.
     private List<String> commands(Change change) {
         var member = change.member();
         var before = change.before();
@@ -252,7 +256,7 @@ record MemberEdit(List<Change> changes, StockCommands commands, boolean undoes)
         return lines;
     }
 
-    /// @param undoes whether it refuses to touch what somebody else has changed meanwhile
+    /// @param undoes whether this is an undo, which fails rather than overwrite a later change
     private record Update(Change change, boolean undoes) implements Task {
         @Override
         public void run(ServerApi server) {

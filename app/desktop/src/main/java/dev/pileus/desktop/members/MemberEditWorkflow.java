@@ -34,7 +34,7 @@ import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
 import javafx.scene.layout.FlowPane;
 
-/// All that can be set of a member, or of several at once.
+/// The form that edits the properties and configuration of one or several members.
 final class MemberEditWorkflow extends FormWorkflow {
     private static final List<String> MANUAL_ROLES =
             List.of(MemberRole.EVENT_HUB, MemberRole.OVN_CHASSIS);
@@ -55,8 +55,8 @@ final class MemberEditWorkflow extends FormWorkflow {
     private final Map<String, ObjectProperty<Tick>> roles = new LinkedHashMap<>();
 
     /// @param members at least one
-    /// @param filledIn what an earlier attempt has asked for
-    /// @param finished gets what is to be changed
+    /// @param filledIn the changes of a failed attempt, which prefill the form
+    /// @param finished receives the resulting edit
     MemberEditWorkflow(
             ClusterImage image,
             List<String> members,
@@ -98,7 +98,7 @@ final class MemberEditWorkflow extends FormWorkflow {
         watch(inputs);
     }
 
-    /// What both have; empty where they differ.
+    /// Returns the values that both members share; those that differ are empty or left out.
     private static MemberUpdate common(MemberUpdate one, MemberUpdate other) {
         var config = new LinkedHashMap<>(one.config());
         config.entrySet().retainAll(other.config().entrySet());
@@ -187,7 +187,7 @@ final class MemberEditWorkflow extends FormWorkflow {
         return new Note(wrong ? Tone.DANGER : Tone.NEUTRAL, Phrase.of(key));
     }
 
-    /// The failure domains that there are.
+    /// Returns the failure domains in use, sorted.
     static List<String> domains(ClusterImage image) {
         return image.members().stream()
                 .map(one -> one.member().failureDomain())
@@ -196,11 +196,11 @@ final class MemberEditWorkflow extends FormWorkflow {
                 .toList();
     }
 
-    /// How a box stands that speaks for several members.
+    /// The state of a check box that applies to several members.
     private enum Tick {
         ON,
         OFF,
-        /// Some have it, and it stays so.
+        /// Only some of the members have the group or role; each is left unchanged.
         MIXED;
 
         private static Tick of(CheckBox box) {
@@ -208,7 +208,7 @@ final class MemberEditWorkflow extends FormWorkflow {
         }
     }
 
-    /// Boxes that can be left as they are, where members differ; each has the id `ID-NAME`.
+    /// Creates the check boxes, tri-state where members differ; each has the id `ID-NAME`.
     private static Node ticks(String id, Map<String, ObjectProperty<Tick>> boxes) {
         var row = new FlowPane(16, 8);
         boxes.forEach((name, tick) -> {
@@ -232,14 +232,14 @@ final class MemberEditWorkflow extends FormWorkflow {
                 case ON -> names.add(name);
                 case OFF -> names.remove(name);
                 case MIXED -> {
-                    // as each has it
+                    // each member keeps its current value
                 }
             }
         });
         return List.copyOf(names);
     }
 
-    /// Whether a setting can be edited here: values of several lines are left alone.
+    /// Returns whether the form can edit a setting: only `user.` keys with a single-line value.
     private static boolean isLine(Map.Entry<String, String> setting) {
         return setting.getKey().startsWith(USER) && !setting.getValue().contains("\n");
     }
@@ -273,8 +273,8 @@ final class MemberEditWorkflow extends FormWorkflow {
         finished.accept(edit());
     }
 
-    /// What the form says holds for each of the members; where it says nothing, each stays as it
-    /// is.
+    /// Builds the edit: the values in the form apply to every member, and those that it leaves open
+    /// stay unchanged.
     private MemberEdit edit() {
         return MemberEdit.of(image, members, commands, this::changed);
     }
@@ -304,7 +304,7 @@ final class MemberEditWorkflow extends FormWorkflow {
                 ticked(groups, present.groups()));
     }
 
-    /// Of all of them.
+    /// Returns the scheduler setting that all members share, or a dash if they differ.
     private static String scheduler(Stream<MemberUpdate> members) {
         var values =
                 members.map(one -> one.config().getOrDefault(ClusterMember.SCHEDULER, "all"))

@@ -23,13 +23,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Takes a member out of the cluster: first what lives there, then the member. One that does not
-/// answer is forgotten together with what lies on it.
+/// Removes a member from the cluster after moving its instances and volumes away. An offline member
+/// is removed by force, and everything stored on it is lost.
 ///
-/// @param volumes custom volumes and buckets there, which no evacuation moves
-/// @param volumesKnown whether the cluster tells them
-/// @param images names of those that lie nowhere else, as far as the server tells
-/// @param imagesKnown whether it tells
+/// @param volumes the member's custom volumes and buckets, which an evacuation does not move
+/// @param volumesKnown whether the volumes could be read
+/// @param images the names of the images stored only on this member, as far as reported
+/// @param imagesKnown whether the server reports which members store each image
 record MemberRemoval(
         RemovalForecast removal,
         List<VolumeMove> volumes,
@@ -48,7 +48,8 @@ record MemberRemoval(
         return removal.answers() ? "members.remove." : "members.forget.";
     }
 
-    /// Name, number of instances that leave or are lost, and what to do on the server afterwards.
+    /// Returns the member's name, the number of instances evacuated or lost, and the init command
+    /// and state directory for resetting the server afterwards.
     @Override
     public List<Object> arguments() {
         int count =
@@ -87,7 +88,8 @@ record MemberRemoval(
         if (done.stream().anyMatch(step -> step.task() instanceof Evacuate)) {
             left.add(Phrase.of("members.remove.evacuated", removal.member()));
         }
-        // servers take the member's part in the database first
+        // servers take away the member's database role first, so a failed removal may have done
+        // that
         if (done.size() == steps().size() - 1) {
             left.add(Phrase.of("members.remove.half", removal.member()));
         }
@@ -200,12 +202,12 @@ record MemberRemoval(
         return cautions;
     }
 
-    /// What becomes of images that lie nowhere else.
+    /// Returns a remark on the images stored only on this member; empty if there are none.
     Optional<Remark> onlyCopies() {
         return name(removal.answers() ? Tone.NEUTRAL : Tone.DANGER, key() + "images", images);
     }
 
-    /// A sentence about some things; none about nothing.
+    /// Returns a remark that lists the given names; empty if there are none.
     private static Optional<Remark> name(Tone tone, String sentence, List<String> things) {
         return things.isEmpty()
                 ? Optional.empty()
@@ -215,7 +217,7 @@ record MemberRemoval(
                                 Phrase.of(sentence, String.join(", ", things), things.size())));
     }
 
-    /// Instead of the evacuation, all that it moves.
+    /// Shows one row per evacuated instance in place of the single evacuation step.
     @Override
     public List<PlanSheet.Row> rows(Messages messages) {
         var rows = new ArrayList<PlanSheet.Row>();
@@ -235,7 +237,7 @@ record MemberRemoval(
         for (var step : steps()) {
             switch (step.task()) {
                 case Evacuate _ -> {
-                    // that are the rows before
+                    // shown as the instance rows above
                 }
                 case Carry(var _, var target) -> rows.add(row(step, target, messages));
                 default -> rows.add(step.row(messages));

@@ -27,7 +27,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/// Further pages on a member: its instances, and how it is.
+/// The inspector tabs of a member: its instances and its state.
 public final class MemberTabs {
     private final ClusterContext context;
 
@@ -35,7 +35,7 @@ public final class MemberTabs {
         this.context = context;
     }
 
-    /// Adds the list of its instances while the connection lasts.
+    /// Adds the tab that lists a member's instances, for the lifetime of the connection.
     public void addInstances(Inspector inspector) {
         inspector.add(
                 new DetailTab(
@@ -46,7 +46,8 @@ public final class MemberTabs {
                 context.lifetime());
     }
 
-    /// Adds how it is while the connection lasts.
+    /// Adds the tab with a member's uptime, load and resource usage, for the lifetime of the
+    /// connection.
     public void addState(Inspector inspector) {
         inspector.add(
                 new DetailTab(
@@ -89,7 +90,7 @@ public final class MemberTabs {
         return rows;
     }
 
-    /// Read when the tab is opened.
+    /// Creates the state tab, which queries the member when it is opened.
     private Node state(String member, Messages messages, Lifetime shown) {
         return DetailPage.of(
                 DetailPage.list(

@@ -12,7 +12,8 @@ import dev.pileus.model.plan.RestorePlan;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What a plan came to, in words: what was done, what was not, and what to do now.
+/// Formats the result of an evacuation or restore: what was done, what was not, and what to do
+/// next.
 final class OutcomeTexts {
     private final Messages messages;
     private final InstanceTexts instances;
@@ -96,7 +97,7 @@ final class OutcomeTexts {
         };
     }
 
-    /// The server's own words where it said any.
+    /// Returns the failure's own error message, or a localized one if it has none.
     private String failure(Failure failure) {
         return switch (failure) {
             case Failure.Refused(var _, var text) -> text;

@@ -7,7 +7,7 @@ import dev.pileus.desktop.theme.Tone;
 import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.plan.Quorum.QuorumForecast;
 
-/// What a plan means for the database, in words.
+/// Formats the effect of a plan on the database quorum as localized text.
 public final class QuorumTexts {
     private final Messages messages;
 
@@ -51,7 +51,7 @@ public final class QuorumTexts {
                         messages.text("plan.quorum.down", member, down.online(), down.voters()));
     }
 
-    /// Where leadership is; empty when that cannot be told.
+    /// Describes what happens to the database leadership; empty if unknown.
     String leadership(String member, QuorumForecast forecast) {
         return switch (forecast.leadership()) {
             case ELSEWHERE -> messages.text("plan.leadership.elsewhere");
@@ -61,8 +61,8 @@ public final class QuorumTexts {
         };
     }
 
-    /// What a change of the members does to the database, e.g. "◆ Afterwards the database has 3
-    /// voters and survives 1 failure, as now."
+    /// Describes how adding or removing a member changes the quorum, e.g. "◆ Afterwards the
+    /// database has 3 voters and survives 1 failure, as now."
     public static Remark change(Quorum before, Quorum after) {
         int gain = Integer.compare(after.survives(), before.survives());
         var kind = gain == 0 ? "same" : gain > 0 ? "more" : "less";

@@ -1,4 +1,4 @@
-/// What can be done to the members of a cluster: evacuate and restore, add, edit and remove them.
+/// Actions on cluster members: evacuate, restore, add, edit and remove.
 @NullMarked
 package dev.pileus.desktop.members;
 

@@ -11,23 +11,24 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// How far an invited server has come, as the images of the cluster show it one after the other.
+/// Tracks the progress of an invited server's join across successive cluster images.
 final class InvitationProgress {
-    /// Parts of an image are read one after the other.
+    /// How long a token must be missing before it counts as gone, since the parts of a cluster
+    /// image are read at different times.
     private static final Duration CERTAIN = Duration.ofSeconds(6);
 
-    /// Longer than a server needs from being trusted to being a member.
+    /// An upper bound on the time a server normally takes from being trusted to being a member.
     private static final Duration USUAL = Duration.ofSeconds(15);
 
     private final Invitation invitation;
     private final Map<JoinStep, Instant> reached = new EnumMap<>(JoinStep.class);
     private Optional<Instant> missed = Optional.empty();
 
-    /// What has become of an invitation.
+    /// The state of an invitation.
     enum Life {
-        /// The server can still join, or does.
+        /// The server can still join, or is joining.
         OPEN,
-        /// The token is no longer good for anything.
+        /// The token has expired, or was revoked or replaced.
         OVER,
         ARRIVED
     }
@@ -40,13 +41,13 @@ final class InvitationProgress {
         return invitation;
     }
 
-    /// When each step was seen to be done.
+    /// Updates and returns the completed steps, each with the time at which it was first seen.
     Map<JoinStep, Instant> reached(ClusterImage image) {
         var now = JoinStep.reached(image, invitation.placement());
         for (var step : now) {
             reached.putIfAbsent(step, image.takenAt());
         }
-        // another member may get the role after all
+        // this step can be reverted: the database role may go to another member
         if (!now.contains(JoinStep.BALANCED)) {
             reached.remove(JoinStep.BALANCED);
         }
@@ -64,7 +65,8 @@ final class InvitationProgress {
         return detectEnd(image) ? Life.OVER : Life.OPEN;
     }
 
-    /// A token that is used up is no longer listed either, a moment before its server is trusted.
+    /// Returns whether the token has expired or is gone. Allows a delay, since a used token also
+    /// leaves the list shortly before its server appears as trusted.
     private boolean detectEnd(ClusterImage image) {
         boolean isListed = JoinTokenCalls.among(image.operations()).stream().anyMatch(this::isOurs);
         if (hasReached(JoinStep.TRUSTED, image) || isListed) {
@@ -79,14 +81,15 @@ final class InvitationProgress {
         return token.expiresAt().equals(invitation.token().expiresAt());
     }
 
-    /// Whether somebody has made another token for that name.
+    /// Returns whether another token was issued for the same server name.
     boolean isReplaced(ClusterImage image) {
         return JoinTokenCalls.among(image.operations()).stream()
                 .filter(other -> other.serverName().equals(invitation.token().serverName()))
                 .anyMatch(other -> !isOurs(other));
     }
 
-    /// Of a join that fails on the new server nobody hears here: it was trusted, and no more comes.
+    /// Returns whether the server was trusted but has not become a member in the usual time. This
+    /// is the only sign of a join that failed on the new server.
     boolean isStuck(ClusterImage image) {
         return !hasReached(JoinStep.ACCEPTED, image)
                 && Optional.ofNullable(reached.get(JoinStep.TRUSTED))

@@ -30,16 +30,17 @@ import java.util.concurrent.Callable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Invites servers into the cluster, and gives each its failure domain and groups once it has
-/// joined: a token cannot carry them. Every console does so, whoever made the token, so that the
-/// one that did may be closed meanwhile.
+/// Issues join tokens, and assigns each server its failure domain and groups once it has joined,
+/// since a token cannot carry them. Every console assigns them, so the one that issued the token
+/// may be closed meanwhile.
 public final class InvitationService {
     private static final Logger LOG = LoggerFactory.getLogger(InvitationService.class);
 
-    /// After its token has expired, a server that has not joined will not do so any more.
+    /// How long a placement is kept after its token has expired; its server can no longer join.
     private static final Duration FORGOTTEN = Duration.ofDays(1);
 
-    /// Parts of an image are read one after the other.
+    /// How long a placement may lack a token before it is deleted, since the parts of a cluster
+    /// image are read at different times. Also limits the retries of a failed assignment.
     private static final Duration CERTAIN = Duration.ofSeconds(45);
 
     private final ClusterContext context;
@@ -48,14 +49,15 @@ public final class InvitationService {
     private final Map<String, Instant> abandoned = new HashMap<>();
     private final Map<String, Instant> refused = new HashMap<>();
 
-    /// Begins to look for servers that have joined.
+    /// Starts watching for servers that have joined.
     public InvitationService(ClusterContext context) {
         this.context = context;
         this.server = context.server();
         context.lifetime().follow(context.cluster().image(), this::describeNewcomers);
     }
 
-    /// What starts one more server in the sandbox that the cluster runs in, if it does.
+    /// Returns a task that starts another server in the cluster's sandbox; empty if the cluster
+    /// does not run in one.
     Optional<Callable<SandboxProgram.Newcomer>> sandbox() {
         var servers = context.connection().connection().endpoints();
         return SandboxProgram.ofThisConsole()
@@ -64,11 +66,11 @@ public final class InvitationService {
                                 .map(folder -> () -> program.addServer(folder)));
     }
 
-    /// Issues a token and keeps where the server belongs; blocks. An older token for the same name
-    /// ends.
+    /// Issues a join token and stores the server's placement; blocks. An older token for the same
+    /// name becomes invalid.
     ///
-    /// @param own values of the server's own keys, for whoever looks at the invitation again
-    /// @return what the token can say, with the time at which it ends
+    /// @param own the values of the member-specific keys, stored for reopening the invitation
+    /// @return the token and the placement, with the expiry time
     Invitation invite(
             String name, String failureDomain, List<String> groups, List<MemberConfigKey> own) {
         var older =
@@ -89,10 +91,11 @@ public final class InvitationService {
 
     record Invitation(JoinPlacement placement, JoinToken token) {}
 
-    /// Takes an invitation back, also one that was used for a join that has failed; blocks.
+    /// Revokes a token and deletes its placement, and the certificate left by a failed join;
+    /// blocks.
     void revoke(String name) {
         server.joinTokens().revoke(name);
-        // it may have become one in this moment, and needs its certificate then
+        // the server may have just become a member, and then needs its certificate
         if (server.members().list().stream().noneMatch(one -> one.serverName().equals(name))) {
             var trusted = server.certificates().list();
             JoinPlacement.in(server.server().get()).stream()
@@ -103,7 +106,7 @@ public final class InvitationService {
         forget(name);
     }
 
-    /// Servers may be faster.
+    /// Deletes a certificate; ignores 404, since the cluster may have deleted it already.
     private void forgetCertificate(Certificate left) {
         try {
             server.certificates().delete(left.fingerprint());
@@ -114,7 +117,7 @@ public final class InvitationService {
         }
     }
 
-    /// Proposes to remove a server that has become a member and does not work.
+    /// Proposes the removal of a server that became a member although its join failed.
     void remove(String name) {
         context.shell().actions().run("member.remove", new Entity.Member(name));
     }
@@ -136,7 +139,7 @@ public final class InvitationService {
             boolean grouped = image.server().has("clustering_groups");
             switch (JoinPlacement.useFor(member.get().member(), grouped)) {
                 case LATER -> {
-                    // the next image tells more
+                    // checked again with the next cluster image
                 }
                 case NOW -> {
                     if (welcomed.add(placement.name())) {
@@ -152,8 +155,8 @@ public final class InvitationService {
         }
     }
 
-    /// The token was revoked elsewhere, and a later one for the same name has nothing to do with
-    /// it.
+    /// Deletes a placement whose token was revoked elsewhere, so that it does not apply to a later
+    /// token for the same name.
     private void forgetIfAbandoned(String name, ClusterImage image) {
         boolean expected =
                 ExpectedMember.of(image).stream().anyMatch(one -> one.name().equals(name));
@@ -230,7 +233,7 @@ public final class InvitationService {
                         });
     }
 
-    /// Whether the same request may succeed in a moment: the database elects a leader while a
+    /// Returns whether a failure may be transient, as when the database elects a leader while a
     /// member joins.
     private static boolean isPassing(Throwable failure) {
         return !(failure instanceof ClientException refusal)

@@ -27,20 +27,22 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignD;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 
-/// Offers to add a member, and what can be done about one that is expected.
+/// The actions that add a member, and that copy, show or revoke a pending join token.
 public final class JoinActions {
     private final ClusterContext context;
     private final InvitationService service;
     private final Connector connector;
 
-    /// @param connector opens servers that are to join
+    /// Creates the actions without registering them.
+    ///
+    /// @param connector connects to the servers that are to join
     public JoinActions(ClusterContext context, InvitationService service, Connector connector) {
         this.context = context;
         this.service = service;
         this.connector = connector;
     }
 
-    /// Offers them as long as the connection lasts.
+    /// Registers the actions for the lifetime of the connection.
     public void offer() {
         context.offer(
                 Action.of(
@@ -77,7 +79,7 @@ public final class JoinActions {
                         .dangerous());
     }
 
-    /// Where a failure would be felt least if one more member were there.
+    /// Returns the failure domain with the fewest members.
     static String emptiestDomain(ClusterImage image) {
         return image.members().stream()
                 .collect(
@@ -100,7 +102,7 @@ public final class JoinActions {
                 : Optional.empty();
     }
 
-    /// Opens the wizard.
+    /// Opens the wizard that adds a member, with the given failure domain filled in.
     public void add(String failureDomain) {
         context.open(close ->
                 new JoinWorkflow(
@@ -124,7 +126,7 @@ public final class JoinActions {
                 });
     }
 
-    /// What is known of an invitation besides the token, which somebody may have made without this
+    /// Returns the placement stored for a token, or builds one if the token was issued outside the
     /// console.
     private JoinPlacement placement(ExpectedMember expected, JoinToken token) {
         var known =
@@ -162,7 +164,7 @@ public final class JoinActions {
         context.plans().run(entity, new Revocation(entity.name(), service, context.commands()));
     }
 
-    /// Takes an invitation back.
+    /// Revokes a join token.
     private record Revocation(String server, InvitationService service, StockCommands commands)
             implements StepPlan {
         @Override

@@ -19,7 +19,7 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 
-/// What is typed and chosen about a new member. It outlives the pages.
+/// The form values of the join wizard, kept across its pages.
 final class JoinInputs {
     final StringProperty name = new SimpleStringProperty("");
     final StringProperty domain = new SimpleStringProperty();
@@ -30,22 +30,22 @@ final class JoinInputs {
 
     final ObjectProperty<Way> way = new SimpleObjectProperty<>(Way.ANSWER);
 
-    /// Where the other members reach it.
+    /// The address at which the other members reach the new server.
     final StringProperty address = new SimpleStringProperty("");
 
-    /// Where this console reaches it.
+    /// The socket, connection name or address at which this console reaches the new server.
     final StringProperty target = new SimpleStringProperty("");
 
-    /// How the server gets to know that it is to join.
+    /// How the join is started on the new server.
     enum Way {
         ANSWER,
         PRESEED,
         HERE,
-        /// It is started for this purpose, beside those of the sandbox.
+        /// The console starts another server in the sandbox and joins it.
         SANDBOX
     }
 
-    /// @param failureDomain where the member is to stand, as far as known
+    /// @param failureDomain the initial value of the failure domain field
     JoinInputs(ClusterImage image, String failureDomain) {
         domain.set(failureDomain);
         image.groups()
@@ -65,7 +65,7 @@ final class JoinInputs {
         return all;
     }
 
-    /// As they were when a server was invited before.
+    /// Restores the values of an earlier invitation.
     void fill(JoinPlacement placement) {
         name.set(placement.name());
         domain.set(placement.failureDomain());
@@ -81,7 +81,7 @@ final class JoinInputs {
         return name.get().strip();
     }
 
-    /// Why a server cannot be called so.
+    /// Returns the error if the name is invalid or taken by a member.
     Optional<Phrase> nameFault(ClusterImage image) {
         var wanted = server();
         if (wanted.isEmpty()) {
@@ -97,7 +97,7 @@ final class JoinInputs {
         return !server().isEmpty() && !domain.get().isBlank() && !chosenGroups().isEmpty();
     }
 
-    /// Whether this console can let the server join.
+    /// Returns whether the target and address that a join from this console needs are filled in.
     boolean nameTarget() {
         return !target.get().isBlank() && RemoteJoin.isAddress(address.get().strip());
     }
@@ -109,12 +109,12 @@ final class JoinInputs {
                 .toList();
     }
 
-    /// Those of the server's own keys that have a value.
+    /// Returns the member-specific keys that have a value.
     List<MemberConfigKey> own() {
         return memberConfig().stream().filter(key -> !key.value().isEmpty()).toList();
     }
 
-    /// All of them, as the server that joins takes them.
+    /// Returns all member-specific keys with the entered values, as the join request takes them.
     List<MemberConfigKey> memberConfig() {
         return config.entrySet().stream()
                 .map(entry -> {

@@ -304,9 +304,9 @@ final class JoinPages {
         return member.isVoter() ? "voter" : member.isStandby() ? "standby" : "spare";
     }
 
-    /// What the cluster will make of one more member.
+    /// Predicts the database role of the new member.
     ///
-    /// @param others that answer
+    /// @param others the number of other members that are not offline
     private static String expectedRole(ClusterImage image, int others, String domain) {
         if (Quorum.balanced(image, others + 1).voters() > Quorum.balanced(image, others).voters()
                 || spreadsVotes(image, domain)) {
@@ -317,7 +317,8 @@ final class JoinPages {
                 : "spare";
     }
 
-    /// Our engine gives a vote to another failure domain where one has several.
+    /// Returns whether the Pileus engine would move a vote to this failure domain, which it does if
+    /// the domain has no voter and another has several.
     private static boolean spreadsVotes(ClusterImage image, String domain) {
         var voting =
                 image.members().stream()
@@ -330,7 +331,7 @@ final class JoinPages {
                 && Set.copyOf(voting).size() < voting.size();
     }
 
-    /// The members that answer, without the new one.
+    /// Counts the members that are not offline, excluding the new one.
     private int others(Page.Join page) {
         var placement = page.invitation().placement();
         return (int)
@@ -340,7 +341,7 @@ final class JoinPages {
                         .count();
     }
 
-    /// What the new member does for the database.
+    /// Draws the effect of the new member on the database quorum.
     private Node quorum(Page.Join page) {
         var image = workflow.cluster().getValue();
         int others = others(page);

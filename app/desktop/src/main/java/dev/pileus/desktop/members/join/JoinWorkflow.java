@@ -24,7 +24,8 @@ import javafx.beans.value.ChangeListener;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 
-/// From the name of a new member to a member that takes instances.
+/// The wizard that adds a member: asks for its name and settings, issues a join token and follows
+/// the join.
 final class JoinWorkflow extends WizardWorkflow<JoinWorkflow.Page> {
     private final ChangeListener<ClusterImage> becoming = (_, _, _) -> lookWhatBecame();
     private final ObservableValue<ClusterImage> cluster;
@@ -32,7 +33,8 @@ final class JoinWorkflow extends WizardWorkflow<JoinWorkflow.Page> {
     private final Connector connector;
     private final Runnable leave;
 
-    /// The name in the newest token. Whoever goes back and changes it does not want that one.
+    /// The server name in the latest token, which is revoked if the user goes back and changes the
+    /// name.
     private Optional<String> invited = Optional.empty();
 
     final ObjectProperty<Life> life = new SimpleObjectProperty<>(Life.OPEN);
@@ -56,7 +58,7 @@ final class JoinWorkflow extends WizardWorkflow<JoinWorkflow.Page> {
         }
     }
 
-    /// @param failureDomain where the member is to stand, as far as known
+    /// @param failureDomain the initial value of the failure domain field
     /// @param leave closes the wizard
     JoinWorkflow(
             ObservableValue<ClusterImage> cluster,
@@ -155,14 +157,14 @@ final class JoinWorkflow extends WizardWorkflow<JoinWorkflow.Page> {
         return page instanceof Page.Join;
     }
 
-    /// As long as nobody has used the token.
+    /// Allows going back from the join page only while the token is valid and unused.
     @Override
     protected boolean leadsBack(Page page) {
         return !(page instanceof Page.Join join)
                 || (life.get() == Life.OPEN && !hasReached(join, JoinStep.TRUSTED));
     }
 
-    /// There may have been other tokens before.
+    /// Makes Back return to the first page, since the pages in between may show earlier tokens.
     @Override
     protected boolean settlesPagesBefore(Page page) {
         return page instanceof Page.Join;
@@ -202,14 +204,14 @@ final class JoinWorkflow extends WizardWorkflow<JoinWorkflow.Page> {
         };
     }
 
-    /// A token is made.
+    /// Returns whether leaving the page issues a token.
     @Override
     protected boolean changesCluster(Page page) {
         return page instanceof Page.Settings
                 || (page instanceof Page.Member && inputs.config.isEmpty());
     }
 
-    /// Why a server cannot be called so.
+    /// Returns the error if the name is invalid or taken by a member.
 
     Optional<Phrase> nameFault() {
         return inputs.nameFault(image());
@@ -226,7 +228,8 @@ final class JoinWorkflow extends WizardWorkflow<JoinWorkflow.Page> {
         }
     }
 
-    /// Whether this console can start a server beside those of the cluster.
+    /// Returns whether the cluster runs in a sandbox in which this console can start another
+    /// server.
     boolean isSandbox() {
         return service.sandbox().isPresent();
     }
@@ -259,7 +262,7 @@ final class JoinWorkflow extends WizardWorkflow<JoinWorkflow.Page> {
                 this::show);
     }
 
-    /// Whether somebody has made a token for that name already.
+    /// Returns whether a join is already pending for the entered name.
     boolean isExpected() {
         return ExpectedMember.of(image()).stream()
                 .anyMatch(one -> one.name().equals(inputs.server()));
@@ -300,7 +303,7 @@ final class JoinWorkflow extends WizardWorkflow<JoinWorkflow.Page> {
                 Phrase.of("join.fail.advice"));
     }
 
-    /// @param clears whether the server may lose what it holds
+    /// @param clears whether the user has accepted the loss of the server's existing data
     private void joinFromHere(Page.Join page, boolean clears) {
         var token = page.invitation().token();
         var where = inputs.target.get().strip();
@@ -354,7 +357,7 @@ final class JoinWorkflow extends WizardWorkflow<JoinWorkflow.Page> {
         if (!hasReached(join, JoinStep.ACCEPTED)) {
             return Optional.of(new Remedy(Phrase.of("join.revoke"), () -> revoke(join)));
         }
-        // it is a member already, and its join has failed all the same
+        // the server is already a member, but its join may still have failed
         var name = join.invitation().placement().name();
         return state().get().error().isPresent()
                 ? Optional.of(new Remedy(Phrase.of("join.remove", name), () -> remove(name)))
@@ -366,7 +369,8 @@ final class JoinWorkflow extends WizardWorkflow<JoinWorkflow.Page> {
         service.remove(name);
     }
 
-    /// After a join that has failed, the form is there again: something in it was wrong.
+    /// Revokes the token and closes the wizard. After a failed join, returns to the first page
+    /// instead, so that the input can be corrected.
     private void revoke(Page.Join page) {
         boolean failed = state().get().error().isPresent() || hasReached(page, JoinStep.TRUSTED);
         newAttempt();

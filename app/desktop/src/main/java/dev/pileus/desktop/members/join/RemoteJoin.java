@@ -25,10 +25,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Has a server that this console can reach join the cluster, as the stock client would on the
-/// server itself.
+/// Joins a server to the cluster through that server's API, as the stock client would when run on
+/// it.
 ///
-/// @param certificate PEM of the one that the cluster presents
+/// @param certificate the cluster certificate, in PEM format
 record RemoteJoin(Connector connector, String certificate) {
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
@@ -50,19 +50,19 @@ record RemoteJoin(Connector connector, String certificate) {
 
     /// Why a server has not joined.
     ///
-    /// @param holdsData whether it would only lose what it holds
+    /// @param holdsData whether the only problem is that joining would erase the server's data
     record Problem(Phrase why, boolean holdsData) {
         Problem(Phrase why) {
             this(why, false);
         }
     }
 
-    /// Blocks until the server has joined.
+    /// Joins the server; blocks until the join ends, waiting up to 10 minutes for its operation.
     ///
-    /// @param clears whether it may lose what it holds
-    /// @param where the socket or address of the server
-    /// @param address at which the others will reach it; the port is the usual one unless given
-    /// @return empty when it has
+    /// @param clears whether the user has accepted the loss of the server's existing data
+    /// @param where the socket path, connection name or address of the server
+    /// @param address where the other members will reach it; the default port is added if missing
+    /// @return the problem; empty if no failure was seen
     Optional<Problem> run(
             String where,
             String address,
@@ -94,7 +94,7 @@ record RemoteJoin(Connector connector, String certificate) {
         return Optional.of(new Problem(why));
     }
 
-    /// Names of what the server would lose.
+    /// Lists the storage pools and volumes that the server would lose by joining.
     private static String held(ServerApi server) {
         var pools = server.storagePools().list().stream().map(StoragePool::name).toList();
         var volumes =
@@ -105,7 +105,7 @@ record RemoteJoin(Connector connector, String certificate) {
         return Stream.concat(pools.stream(), volumes).collect(Collectors.joining(", "));
     }
 
-    /// A path, a name that is known, or an address.
+    /// Resolves a socket path, the name of a saved connection or remote, or an address.
     private Resolution resolve(String where) {
         if (where.startsWith("/")) {
             return connector.resolve(Target.parse("unix:" + where));
@@ -116,7 +116,8 @@ record RemoteJoin(Connector connector, String certificate) {
                 : resolution;
     }
 
-    /// One of the members of which the token tells: the first may have died since.
+    /// Returns the first address in the token that responds, since a member may have gone offline;
+    /// the first address if none does.
     private static String answering(JoinToken token) {
         var members =
                 token.addresses().stream()

@@ -1,4 +1,4 @@
-/// Servers join the cluster: the wizard that invites one, and what happens until it is a member.
+/// Adding members: the wizard that issues a join token, and the tracking of the join.
 @NullMarked
 package dev.pileus.desktop.members.join;
 
