@@ -34,9 +34,9 @@ import javafx.scene.layout.VBox;
 import javafx.util.StringConverter;
 import org.jspecify.annotations.Nullable;
 
-/// Shows a change before it runs; or, opened again, how it runs and what came of it.
+/// The dialog that shows a change before it runs or, when reopened, its progress and outcome.
 final class PlanDialogController {
-    /// Commands and failures that are drawn; the table has a row for every step.
+    /// The most commands and failures that are shown; the table still has a row for every step.
     private static final int MOST_LINES = 50;
 
     private final Messages messages;
@@ -77,8 +77,8 @@ final class PlanDialogController {
 
     private PlanTable rows;
 
-    /// @param offered at least one; the first is the usual one
-    /// @param execution of a change that runs or has run; empty: none yet
+    /// @param offered at least one option; the first is the default
+    /// @param execution the running or finished run to show; empty if there is none yet
     PlanDialogController(
             Messages messages,
             List<PlanOption> offered,
@@ -94,21 +94,21 @@ final class PlanDialogController {
         this.lifetime = lifetime;
     }
 
-    /// Who carries out what the dialog asks for.
+    /// The owner of the dialog, which runs the changes and keeps the dialog's state.
     interface Host {
         void run(PlannedChange change);
 
         void follow(FollowUp next);
 
-        /// The dialog leaves; what runs goes on.
+        /// Closes the dialog; a running change continues.
         void close();
 
-        /// What the dialog showed before it was drawn anew, in another language.
+        /// Returns the change that was shown before the dialog was rebuilt for another language.
         default Optional<PlannedChange> shown() {
             return Optional.empty();
         }
 
-        /// Keeps what the dialog shows.
+        /// Stores the change that the dialog shows.
         default void shown(PlannedChange change) {}
 
         /// The form from which the plan was made, where there is one.
@@ -142,7 +142,8 @@ final class PlanDialogController {
         FxThread.later(() -> firstFocus().requestFocus());
     }
 
-    /// Where Enter or Space answers the question; but Enter must not destroy anything.
+    /// Returns the control to focus first; never the button of a destructive change, which Enter
+    /// would trigger.
     private Node firstFocus() {
         if (acknowledgement.isVisible()) {
             return acknowledgement;
@@ -150,8 +151,9 @@ final class PlanDialogController {
         return run.isDefaultButton() && run.isVisible() && !run.isDisabled() ? run : cancel;
     }
 
-    /// Shows what runs or has run. Else, and when a part of that is left, computes the change anew:
-    /// the cluster may have changed meanwhile. What is proposed anew in its own way is not.
+    /// Shows the running or finished change. Before a run and after a failed one, recomputes the
+    /// change, since the cluster may have changed; not after a failure if the option has its own
+    /// retry handler.
     private void refresh() {
         var ended = execution.flatMap(any -> any.status().get().outcome());
         boolean runs = execution.filter(PlanRun::isRunning).isPresent();
@@ -209,7 +211,7 @@ final class PlanDialogController {
         showApproval(sheet.approval());
     }
 
-    /// What was to be done stays readable.
+    /// Disables the run button and reports that nothing is left to do; the last plan stays visible.
     private void showThatNothingIsLeft() {
         nothingLeft = true;
         var remark =
@@ -227,7 +229,7 @@ final class PlanDialogController {
         run.setText(approval.title());
         run.getStyleClass().removeAll("accent", "dangerous");
         run.getStyleClass().add(approval.destructive() ? "dangerous" : "accent");
-        // Enter must not destroy anything.
+        // Enter must not trigger a destructive change.
         run.setDefaultButton(!approval.destructive());
         boolean asks = approval.possible() && !approval.acknowledgement().isEmpty();
         acknowledgement.setText(approval.acknowledgement());

@@ -7,8 +7,9 @@ import javafx.scene.control.skin.VirtualFlow;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 
-/// Reads a long plan without a mouse: page keys, Home and End go through the instances wherever the
-/// focus is, arrows when it is on them; what the instances do not need scrolls the dialog.
+/// Scrolls a long plan by keyboard. Page Up, Page Down, Home and End scroll the table wherever the
+/// focus is, the arrow keys only while it has the focus. At the table's end, the dialog scrolls
+/// instead.
 final class PlanKeys {
     private static final double ALL = 1e9;
 
@@ -22,7 +23,7 @@ final class PlanKeys {
         this.table = table;
     }
 
-    /// Filters: buttons would take arrows and page keys for themselves.
+    /// Installs an event filter, since buttons would consume the arrow and page keys.
     void install() {
         dialog.addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
     }
@@ -38,7 +39,7 @@ final class PlanKeys {
         }
     }
 
-    /// In pixels; 0: not a key of ours.
+    /// Returns the scroll distance in pixels; 0 if the key is not handled.
     private double distance(KeyCode key) {
         var row = table.getFixedCellSize();
         var page = Math.max(row, scroll.getViewportBounds().getHeight() / 2);

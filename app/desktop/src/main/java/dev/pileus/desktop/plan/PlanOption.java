@@ -10,12 +10,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/// One of the ways in which something can be changed.
+/// One variant of a change that the plan dialog offers, such as an evacuation mode.
 ///
-/// @param change computed anew from the newest image each time it is asked for
-/// @param again proposes it once more after a failure, where the image does not tell enough; empty:
-///   the change does. Gets the rows that the failed run has done.
-/// @param next what the notice of its end offers
+/// @param change computes the change from the latest cluster image on each call
+/// @param again retries after a failure where the cluster image does not show what is left to do,
+///   and receives the rows already done; if empty, the change is recomputed
+/// @param next returns the extra action to offer when the change has ended
 public record PlanOption(
         Phrase title,
         Supplier<? extends PlannedChange> change,
@@ -36,9 +36,9 @@ public record PlanOption(
         return new PlanOption(title, () -> wrapper.apply(change.get()), again, next);
     }
 
-    /// Offers something when the change has ended.
+    /// Returns a copy that offers an action when the change has ended.
     ///
-    /// @param made whether it is offered after the change was made, or after it failed
+    /// @param made true to offer it after success, false to offer it after failure
     PlanOption then(boolean made, Phrase what, Runnable work) {
         return new PlanOption(
                 title,
@@ -50,7 +50,7 @@ public record PlanOption(
                                 : Optional.empty());
     }
 
-    /// Offers to take it back, once it is made.
+    /// Returns a copy that offers an undo action after the change has succeeded.
     public PlanOption undoneBy(Phrase what, Runnable work) {
         return then(true, what, work);
     }

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
-/// A change that runs or has run, for dialogs that come and go meanwhile.
+/// One run of a change. Holds its status independently of the dialog, which may close and reopen.
 final class PlanRun implements PlannedChange.Progress {
     private final PlannedChange change;
     private final Set<Object> doneBefore;
@@ -26,23 +26,23 @@ final class PlanRun implements PlannedChange.Progress {
             new Status(Phrase.of("plan.running"), -1, Map.of(), Optional.empty());
     private final ReadOnlyObjectWrapper<Status> status = new ReadOnlyObjectWrapper<>(latest);
 
-    /// @param doneBefore rows that are left out
+    /// @param doneBefore the rows that an earlier attempt has completed, which are skipped
     PlanRun(PlannedChange change, Set<Object> doneBefore) {
         this.change = change;
         this.doneBefore = Set.copyOf(doneBefore);
     }
 
-    /// How it stands.
+    /// A snapshot of the run's progress.
     ///
     /// @param share 0 to 1; negative while unknown
-    /// @param states of rows, as far as the change itself tells them
+    /// @param states the row states that the change has reported
     /// @param outcome empty while it runs
     record Status(Phrase said, double share, Map<Object, State> states, Optional<Outcome> outcome) {
         Status {
             states = Map.copyOf(states);
         }
 
-        /// As the activity pane shows it; it can be stopped there.
+        /// Converts the status to a cancellable entry of the activity pane.
         OngoingWork work(String id, Phrase title) {
             return new OngoingWork(
                     id,
@@ -58,7 +58,7 @@ final class PlanRun implements PlannedChange.Progress {
         return change;
     }
 
-    /// Changes on the FX thread only.
+    /// Returns the status, which is updated on the FX thread only.
     ReadOnlyObjectProperty<Status> status() {
         return status.getReadOnlyProperty();
     }
@@ -108,7 +108,7 @@ final class PlanRun implements PlannedChange.Progress {
         return stopped;
     }
 
-    /// What need not be done again.
+    /// Returns the completed rows, which a retry skips.
     Set<Object> done() {
         return status.get().states().entrySet().stream()
                 .filter(row -> row.getValue().equals(State.DONE))

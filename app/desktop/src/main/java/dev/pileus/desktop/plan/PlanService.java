@@ -27,9 +27,9 @@ import javafx.scene.Node;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Shows changes before they run, runs them, and tells how they ended. What runs does not stand in
-/// the way: its dialog closes, the activity pane shows how far it is, a notice how it ended. For
-/// the FX thread.
+/// Shows changes for confirmation, runs them in the background and reports their outcome. The
+/// dialog closes when a change starts; the activity pane shows its progress and a notice its
+/// outcome. Use on the FX thread only.
 public final class PlanService {
     private static final Logger LOG = LoggerFactory.getLogger(PlanService.class);
 
@@ -42,18 +42,20 @@ public final class PlanService {
     private final Lifetime lifetime;
     private final Map<Entity, PlanRun> executions = new HashMap<>();
 
-    /// Who has begun something that changes a cluster brings it to its end, also when another one
-    /// is shown meanwhile.
+    /// Owns the running changes. Never closed, so that they finish even if the user switches to
+    /// another cluster.
     private final Lifetime work = new Lifetime();
 
-    /// By their ids in the activity pane.
+    /// The running changes, by their id in the activity pane.
     private final Map<String, PlanRun> running = new HashMap<>();
 
     private int started;
     private Runnable idle = () -> {};
 
-    /// @param refresh reads the cluster anew
-    /// @param lifetime while the cluster is shown
+    /// Creates the service for one connection.
+    ///
+    /// @param refresh reloads the cluster; called after each change
+    /// @param lifetime ends when the cluster is no longer shown
     public PlanService(
             Shell shell,
             ShownCluster cluster,
@@ -72,9 +74,10 @@ public final class PlanService {
         lifetime.atEnd(activity.plans()::clear);
     }
 
-    /// Shows what would be done. While a change of the subject runs, that is shown instead.
+    /// Opens the plan dialog, unless the connection is read-only. If a change of the subject is
+    /// running, shows that change instead.
     ///
-    /// @param options at least one; the first is the usual one
+    /// @param options at least one; the first is the default
     public void propose(Entity subject, List<PlanOption> options) {
         if (refuseIfReadOnly()) {
             return;
@@ -83,13 +86,14 @@ public final class PlanService {
         show(subject, options, latest.filter(PlanRun::isRunning));
     }
 
+    /// Proposes a single change, which is recomputed whenever the cluster changes.
     public void propose(Entity subject, Supplier<? extends PlannedChange> change) {
         propose(subject, List.of(new PlanOption(Phrase.verbatim(""), change)));
     }
 
-    /// The same for what has been filled in.
+    /// Proposes a change that was entered in a form.
     ///
-    /// @param edit opens the form once more after a failure, as it was filled in
+    /// @param edit reopens the form with its values; offered after a failure
     public void propose(Entity subject, Supplier<? extends PlannedChange> change, Runnable edit) {
         propose(
                 subject,
@@ -98,12 +102,12 @@ public final class PlanService {
                                 .then(false, Phrase.of("plan.editAgain"), edit)));
     }
 
-    /// Shows a change that stays as it is, whatever happens in the cluster meanwhile.
+    /// Proposes a fixed change, which is not recomputed when the cluster changes.
     public void propose(Entity subject, PlannedChange change) {
         propose(subject, List.of(resumable(subject, () -> change)));
     }
 
-    /// After a failure, it goes on with what was not done.
+    /// Returns an option whose retry skips the completed steps.
     private PlanOption resumable(Entity subject, Supplier<? extends PlannedChange> change) {
         return new PlanOption(
                 Phrase.verbatim(""),
@@ -117,7 +121,8 @@ public final class PlanService {
         shell.dialog().set(Optional.of(new Dialog(subject, options, execution, covered)));
     }
 
-    /// Returns whether a running change concerns the subject, or one of several.
+    /// Returns whether a running change concerns the subject or, for a multiple selection, any part
+    /// of it.
     public boolean isChanging(Entity subject) {
         var asked = Set.copyOf(subject.all());
         return executions.entrySet().stream()
@@ -126,10 +131,11 @@ public final class PlanService {
                 .anyMatch(asked::contains);
     }
 
-    /// Whether nothing may be changed over this connection; says so.
+    /// Returns whether changes must be refused: the connection is read-only, which a notice then
+    /// reports, or its cluster is no longer shown.
     public boolean refuseIfReadOnly() {
         if (lifetime.hasEnded()) {
-            // an old notice: another cluster is shown
+            // called from an old notice after the user has switched clusters
             return true;
         }
         if (connection.mark().readOnly()) {
@@ -138,15 +144,16 @@ public final class PlanService {
         return connection.mark().readOnly();
     }
 
-    /// Does something without asking: what changes little and can be taken back. In production
-    /// everything is asked.
+    /// Runs a small, reversible change without confirmation. Shows the plan dialog first on a
+    /// production cluster, and refuses on a read-only connection.
     public void run(Entity subject, PlannedChange change) {
         run(subject, change, resumable(subject, () -> change));
     }
 
-    /// The same for what has been filled in.
+    /// Runs a change that was entered in a form, without confirmation except on a production
+    /// cluster.
     ///
-    /// @param edit opens the form once more after a failure, as it was filled in
+    /// @param edit reopens the form with its values; offered after a failure
     public void run(Entity subject, PlannedChange change, Runnable edit) {
         run(
                 subject,
@@ -162,11 +169,11 @@ public final class PlanService {
         }
     }
 
-    /// @param done by an earlier attempt
+    /// @param done the rows that an earlier attempt has completed
     private void run(
             Entity subject, PlannedChange change, List<PlanOption> options, Set<Object> done) {
         var execution = new PlanRun(change, done);
-        // an evacuation goes on while its member is edited
+        // keep tracking the earlier run, e.g. an evacuation while its member is edited
         executions.merge(
                 subject, execution, (before, latest) -> before.isRunning() ? before : latest);
         var id = "plan " + ++started;
@@ -185,10 +192,10 @@ public final class PlanService {
                 });
     }
 
-    /// Ends a running change before its next step.
+    /// Asks a running change to stop before its next step.
     ///
-    /// @param work id of what the activity pane shows of it
-    /// @return false when there is none
+    /// @param work the id of the change in the activity pane
+    /// @return false if no running change has this id
     public boolean stop(String work) {
         var execution = Optional.ofNullable(running.get(work));
         execution.ifPresent(PlanRun::stop);
@@ -202,7 +209,7 @@ public final class PlanService {
         guard.follow(execution.status(), status -> status.outcome().ifPresent(_ -> guard.close()));
     }
 
-    /// Tells what else is known of a running change.
+    /// Reports progress from another source for the subject's running change, if there is one.
     ///
     /// @param share 0 to 1; negative while unknown
     public void tell(Entity subject, Phrase what, double share) {
@@ -255,7 +262,7 @@ public final class PlanService {
         tell(outcome, outcome.summary(), choices);
     }
 
-    /// Does nothing any more once another cluster is shown.
+    /// Creates a notice action that does nothing once the cluster is no longer shown.
     private Notice.Choice choice(Phrase title, Runnable work) {
         return new Notice.Choice(
                 title,
@@ -270,7 +277,7 @@ public final class PlanService {
         shell.tell(new Notice(outcome.isDone() ? Tone.OK : Tone.DANGER, summary, choices));
     }
 
-    /// Nothing more can be done about it here: another cluster is shown.
+    /// Reports the outcome without follow-up actions, since the cluster is no longer shown.
     private void endedUnseen(Outcome outcome) {
         var cluster = Phrase.verbatim(connection.connection().name());
         tell(outcome, new Phrase.Joined(": ", List.of(cluster, outcome.summary())), List.of());
@@ -279,8 +286,8 @@ public final class PlanService {
         }
     }
 
-    /// Runs something as soon as nothing is being changed any more. For the end: nothing may begin
-    /// afterwards.
+    /// Runs a listener as soon as no change is running. Call only after the lifetime has ended; no
+    /// change may start afterwards.
     public void whenIdle(Runnable listener) {
         idle = listener;
         if (running.isEmpty()) {
@@ -299,7 +306,7 @@ public final class PlanService {
         }
     }
 
-    /// What is asked before a production cluster is changed; empty for other clusters.
+    /// Returns the confirmation text for changing a production cluster; empty for other clusters.
     public Optional<Phrase> productionQuestion() {
         var name =
                 shell.clusters()
@@ -324,7 +331,8 @@ public final class PlanService {
                 && dialog.execution.equals(Optional.of(execution));
     }
 
-    /// Over the window; drawn anew in another language.
+    /// The plan dialog as an overlay of the window; its nodes are rebuilt when the language
+    /// changes.
     private final class Dialog implements Content, PlanDialogController.Host {
         private final Entity subject;
         private final List<PlanOption> options;

@@ -4,14 +4,14 @@ import dev.pileus.desktop.i18n.Phrase;
 import dev.pileus.desktop.theme.Tone;
 import java.util.List;
 
-/// A change in words, ready to be shown.
+/// The localized content of the plan dialog for one change.
 ///
-/// @param verdicts above the rows
-/// @param heads of the five columns; those with an empty one are not shown
-/// @param nothing what stands instead of rows when there are none
-/// @param after what each member holds then; may be empty
-/// @param remarks below the rows
-/// @param commands of the stock client, one a line
+/// @param verdicts the remarks above the rows
+/// @param heads the headers of the five columns; a column with an empty header is hidden
+/// @param nothing the placeholder shown when there are no rows
+/// @param after the number of instances on each member afterwards; may be empty
+/// @param remarks the remarks below the rows
+/// @param commands the equivalent commands of the stock client, one per line
 public record PlanSheet(
         String title,
         String subtitle,
@@ -30,10 +30,10 @@ public record PlanSheet(
         remarks = List.copyOf(remarks);
     }
 
-    /// What happens to one thing, e.g. an instance.
+    /// What happens to one object, e.g. an instance.
     ///
-    /// @param key by which its state is told while the change runs
-    /// @param tone of the action and of what users notice meanwhile
+    /// @param key identifies the row in progress reports
+    /// @param tone the colour of the action and of the impact on users
     public record Row(
             Object key,
             String subject,
@@ -46,12 +46,12 @@ public record PlanSheet(
     /// The button that runs the change.
     ///
     /// @param possible whether it can run
-    /// @param destructive whether something is lost for good: drawn red
-    /// @param acknowledgement what the user has to tick before; empty: nothing
+    /// @param destructive whether the change loses data irreversibly; the button is then red
+    /// @param acknowledgement the text of a check box that must be ticked first; empty for none
     public record Approval(
             String title, boolean possible, boolean destructive, String acknowledgement) {}
 
-    /// How it goes with a row while the change runs, or how it went.
+    /// The progress or result of a row.
     public record State(Phrase text, Tone tone) {
         static final State DONE = new State(Phrase.of("plan.stage.done"), Tone.OK);
     }

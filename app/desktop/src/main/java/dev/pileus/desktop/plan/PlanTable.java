@@ -15,7 +15,8 @@ import javafx.scene.control.TableView;
 import javafx.scene.control.Tooltip;
 import org.jspecify.annotations.Nullable;
 
-/// What a change is about, one thing a row; as high as its rows, up to a point.
+/// The table of the plan dialog, with one row per affected object. Grows to eight rows, then
+/// scrolls.
 final class PlanTable {
     private static final int ROWS_SHOWN = 8;
     private static final double HEAD_HEIGHT = 34;
@@ -63,10 +64,10 @@ final class PlanTable {
         table.setPrefHeight(height);
     }
 
-    /// Says in the last column how it goes instead of why.
+    /// Shows each row's state in the last column, in place of the reason.
     ///
-    /// @param head of the column from now on
-    /// @param told of the rows that have a state
+    /// @param head the new header of that column
+    /// @param told the states by row key; rows without one keep their reason
     void showStates(String head, Map<Object, PlanSheet.State> told, Messages messages) {
         var words = new HashMap<Object, String>();
         told.forEach((row, state) -> words.put(row, messages.text(state.text())));

@@ -13,48 +13,50 @@ import java.util.function.Function;
 /// A change that the user sees before it runs. It is computed from an image of the cluster, without
 /// asking a server; equal changes show and do the same. [PlanService] shows and runs it.
 public interface PlannedChange {
+    /// Returns the localized content of the plan dialog.
     PlanSheet sheet(Messages messages);
 
-    /// Whether there is nothing to do: what it was about is gone, or is so already.
+    /// Returns whether there is nothing to do: the subject is gone or already in the target state.
     default boolean isEmpty() {
         return false;
     }
 
-    /// Whether users of the cluster notice it: then it is shown before it runs, also when it takes
-    /// something back.
+    /// Returns whether the change affects users of the cluster, e.g. by downtime. It is then shown
+    /// for confirmation even as an undo.
     default boolean isNoticed() {
         return false;
     }
 
-    /// What the activity pane says while it runs; empty where the server's own operation stands
-    /// there.
+    /// Returns the title for the activity pane; empty if the pane already shows the server's own
+    /// operation.
     default Optional<Phrase> activity() {
         return Optional.empty();
     }
 
-    /// How far rows are, as the cluster itself shows it while the change runs.
+    /// Derives the row states from a cluster image while the change runs, by row key.
     default Map<Object, State> states(ClusterImage now) {
         return Map.of();
     }
 
-    /// Carries it out; blocks. Failures of the server are an outcome, not an exception.
+    /// Runs the change; blocks. Server failures are returned in the outcome, not thrown.
     Outcome run(ServerApi server, Progress progress);
 
-    /// Hears how a change runs; on any thread.
+    /// Receives the progress of a running change; may be called on any thread.
     interface Progress {
-        /// Tells what is being done.
+        /// Reports the current activity and the completed fraction.
         ///
         /// @param share 0 to 1; negative while unknown
         void tell(Phrase what, double share);
 
+        /// Reports the state of the row with the given key.
         void tell(Object row, State state);
 
-        /// Whether the user wants no further steps.
+        /// Returns whether the user has cancelled the remaining steps.
         default boolean isStopped() {
             return false;
         }
 
-        /// Whether an earlier attempt has done it.
+        /// Returns whether an earlier attempt has completed the row.
         default boolean isDone(Object row) {
             return false;
         }
@@ -62,9 +64,9 @@ public interface PlannedChange {
 
     /// How a change ended.
     ///
-    /// @param isDone false when a part of it is left, which can be tried again
-    /// @param remarks the first one tells the whole in a sentence
-    /// @param states of the rows
+    /// @param isDone false if a part is left, which can be retried
+    /// @param remarks creates the localized remarks, of which the first summarizes the outcome
+    /// @param states the final states, by row key
     record Outcome(
             boolean isDone,
             Function<Messages, List<Remark>> remarks,
@@ -72,7 +74,7 @@ public interface PlannedChange {
             Optional<FollowUp> followUp) {
         private static final int LONGEST_DETAIL = 240;
 
-        /// What a notice says of it; all of it stands in the dialog.
+        /// Returns the first remark, shortened for a notice; the dialog shows the full text.
         Phrase summary() {
             return new Phrase.Told(messages -> {
                 var first = remarks.apply(messages).getFirst();
@@ -86,11 +88,12 @@ public interface PlannedChange {
         }
     }
 
-    /// What can be done after it, e.g. to take it back.
+    /// A change that is offered after another one, such as its undo.
     ///
-    /// @param change computed anew from the newest image each time it is asked for
+    /// @param change computes the change from the latest cluster image on each call
     record FollowUp(Phrase title, Function<ClusterImage, ? extends PlannedChange> change) {
-        /// One that stays as it is, whatever happens in the cluster meanwhile.
+        /// Creates a follow-up with a fixed change, which is not recomputed when the cluster
+        /// changes.
         public FollowUp(Phrase title, PlannedChange change) {
             this(title, _ -> change);
         }

@@ -9,7 +9,7 @@ import dev.pileus.model.store.ClusterImage;
 import java.util.Map;
 import java.util.Optional;
 
-/// A change of a production cluster: whoever wants it has to say that this cluster is meant.
+/// Wraps a change to a production cluster so that the user must confirm the cluster first.
 record ProductionChange(PlannedChange change, Phrase question) implements PlannedChange {
     @Override
     public PlanSheet sheet(Messages messages) {

@@ -11,9 +11,9 @@ import javafx.scene.layout.VBox;
 /// A coloured box in a plan's dialog.
 ///
 /// @param headline one sentence
-/// @param detail what follows from it or what to do; may be empty
+/// @param detail the consequence or advice; may be empty
 public record Remark(Tone tone, Phrase headline, Phrase detail) {
-    /// In words of one language.
+    /// Creates a remark from text that is already localized.
     public Remark(Tone tone, String headline, String detail) {
         this(tone, Phrase.verbatim(headline), Phrase.verbatim(detail));
     }

@@ -22,7 +22,7 @@ import java.util.stream.Gatherers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Sends the steps of a plan. For one run.
+/// Runs the steps of a plan and collects their failures. Each instance serves one run.
 final class StepExecutor {
     private static final Logger LOG = LoggerFactory.getLogger(StepExecutor.class);
 

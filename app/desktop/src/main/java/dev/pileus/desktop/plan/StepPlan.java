@@ -19,94 +19,96 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A change that consists of requests, sent one after the other. Each kind of it is a record of
-/// what was foreseen, and texts; dialog, run and outcome are the same for all.
+/// A change that consists of steps, run in order by default. An implementation is a record that
+/// supplies the steps and texts; the dialog, execution and outcome are shared.
 public interface StepPlan extends PlannedChange {
-    /// With what the keys of its texts begin, e.g. `members.remove.`. There are `title`,
-    /// `subtitle`, `run` (the button), `activity`, `done`, and `failed`, which has the subject of
-    /// the failed step as `{0}`.
+    /// Returns the prefix of the plan's message keys, e.g. `members.remove.`. The suffixes are
+    /// `title`, `subtitle`, `run` (the button), `activity`, `done`, and `failed`, which has the
+    /// subject of the failed step as `{0}`.
     String key();
 
-    /// Of all texts but `failed`.
+    /// Returns the format arguments of all these messages except `failed`.
     List<Object> arguments();
 
     List<Step> steps();
 
-    /// What it means for the cluster.
+    /// Returns the remarks on the effect on the cluster, shown above the steps.
     default List<Remark> verdicts(Messages messages) {
         return List.of();
     }
 
-    /// What the user should know before saying yes.
+    /// Returns the warnings to show before the user confirms the plan.
     default List<Remark> cautions(Messages messages) {
         return List.of();
     }
 
-    /// Why it cannot run; empty when it can.
+    /// Returns the reasons why the plan cannot run; empty if it can.
     default List<Remark> obstacles(Messages messages) {
         return List.of();
     }
 
-    /// Whether something is lost for good.
+    /// Returns whether the plan loses data irreversibly.
     default boolean isDestructive() {
         return false;
     }
 
-    /// What the user has to tick before.
+    /// Returns the text of a check box that must be ticked before the plan can run, if any.
     default Optional<Phrase> acknowledgement() {
         return Optional.empty();
     }
 
-    /// Whether the other steps still make sense when one has failed.
+    /// Returns whether the remaining steps still run after one has failed.
     default boolean goesOnAfterFailure() {
         return false;
     }
 
-    /// How many steps are carried out at the same time; they must not depend on each other then.
+    /// Returns how many steps run concurrently. Above 1, the steps must be independent, and a
+    /// failure does not stop the others.
     default int atOnce() {
         return 1;
     }
 
-    /// What is said of a step that has failed, before the server's own words.
+    /// Returns the headline for a failed step, shown before the server's error message.
     default Phrase failure(Step step) {
         return Phrase.of(key() + "failed", step.subject());
     }
 
-    /// What the cluster is left with when a later step has failed.
+    /// Describes the state in which the completed steps leave the cluster after a failure.
     ///
     /// @param done the steps that were carried out
     default Optional<Remark> leftBehind(Set<Step> done) {
         return Optional.empty();
     }
 
-    /// What can be done once all is done, e.g. to take it back.
+    /// Returns the change to offer after all steps have succeeded, such as an undo.
     default Optional<FollowUp> followUp() {
         return Optional.empty();
     }
 
-    /// What can be done when a step has failed, e.g. to take the others back.
+    /// Returns the change to offer after a step has failed, such as an undo of the others.
     ///
     /// @param done the steps that were carried out
     default Optional<FollowUp> followUp(Set<Step> done) {
         return Optional.empty();
     }
 
-    /// The head of the column with what follows from a step.
+    /// Returns the message key for the header of the column that shows each step's effect.
     default String effectHead() {
         return "plan.effect";
     }
 
-    /// What the table shows: the steps, unless a kind tells more than that.
+    /// Returns the rows of the table; by default, one per step.
     default List<PlanSheet.Row> rows(Messages messages) {
         return steps().stream().map(step -> step.row(messages)).toList();
     }
 
-    /// What is one thing for the user, be it one request or several.
+    /// One step as the user sees it, which may take several requests.
     ///
-    /// @param subject what it is done to
-    /// @param effect what follows, or what is noticed meanwhile; may be empty
+    /// @param subject the name of the affected object
+    /// @param effect the consequence, or the impact on users meanwhile; may be empty
     /// @param command the stock command that does the same, ready for a POSIX shell; may be empty
     record Step(String subject, Phrase action, Phrase effect, String command, Task task) {
+        /// Returns the table row for this step, with the step as its key.
         public PlanSheet.Row row(Messages messages) {
             return new PlanSheet.Row(
                     this, subject, messages.text(action), "", messages.text(effect), "", Tone.OK);
@@ -115,38 +117,41 @@ public interface StepPlan extends PlannedChange {
 
     /// The requests of a step. Implemented by records, so that equal plans are equal.
     interface Task {
-        /// Whether the user wants to stop, while a task runs.
+        /// Reports whether the user has cancelled the plan; bound while a task runs.
         ScopedValue<BooleanSupplier> STOPPED = ScopedValue.newInstance();
 
-        /// Between two looks at that.
+        /// How long to wait for an operation between two checks for cancellation.
         Duration SLICE = Duration.ofSeconds(3);
 
-        /// Blocks until it is done.
+        /// Sends the requests and blocks until they have completed.
         ///
-        /// @throws dev.pileus.client.ClientException when the server does not accept it
-        /// @throws FailedException when the server accepted it and could not do it
+        /// @throws dev.pileus.client.ClientException if a request fails or is rejected
+        /// @throws FailedException if the server accepted a request but could not complete it
         void run(ServerApi server);
 
-        /// The same, telling how much of it is done.
+        /// Runs the task and reports its progress; by default, reports none.
         ///
-        /// @param share hears 0 to 1
+        /// @param share receives the completed fraction, 0 to 1
         default void run(ServerApi server, DoubleConsumer share) {
             run(server);
         }
 
+        /// Returns whether the user has cancelled the plan; false outside a running task.
         static boolean isStopped() {
             return STOPPED.isBound() && STOPPED.get().getAsBoolean();
         }
 
-        /// Waits for what a server does in the background. It is cancelled when the user stops it.
+        /// Waits for a background operation, and tries to cancel it if the user cancels the plan.
         ///
-        /// @return how it ended; empty when it was done at once
-        /// @throws FailedException also when the server no longer knows what became of it
+        /// @return the finished operation; empty if the request completed synchronously
+        /// @throws FailedException if the operation fails, is cancelled, outlasts `limit`, or is no
+        ///   longer known to the server
         static Optional<Operation> finish(ServerApi server, Accepted accepted, Duration limit) {
             return finish(server, accepted, limit, _ -> {});
         }
 
-        /// The same, passing on how much is done where the server tells it.
+        /// Waits for a background operation in the same way, passing the progress that the server
+        /// reports (0 to 1) to `share`.
         static Optional<Operation> finish(
                 ServerApi server, Accepted accepted, Duration limit, DoubleConsumer share) {
             if (!(accepted instanceof Accepted.Running(var operation))) {
@@ -181,14 +186,15 @@ public interface StepPlan extends PlannedChange {
             try {
                 operation.share().ifPresent(share);
             } catch (FailedException stopped) {
-                // the caller has to cancel the operation, and to wait for its end
+                // the user has cancelled; the caller must cancel the operation and wait for its end
             }
         }
 
-        /// Copies a custom volume. Servers cannot cancel that: if the user has stopped it
-        /// meanwhile, the finished copy is deleted.
+        /// Copies a custom volume and waits for the copy. Servers cannot cancel a copy, so if the
+        /// user has cancelled meanwhile, the finished copy is deleted.
         ///
-        /// @param copy its name and member; it does not exist yet
+        /// @param copy the name and member of the new volume, which must not exist yet
+        /// @throws FailedException if the copy fails or the user has cancelled
         static void finishCopy(
                 ServerApi server,
                 String pool,
@@ -213,9 +219,12 @@ public interface StepPlan extends PlannedChange {
             }
         }
 
-        /// Moves a custom volume to another member. If the original is in use by now, whoever uses
-        /// it goes on with it, and the copy is deleted. If it is deleted only in part, the copy
-        /// stays.
+        /// Moves a custom volume to another member by copying it and deleting the original. If the
+        /// original has come into use meanwhile, it stays and the copy is deleted. If deleting
+        /// fails otherwise, the copy stays, since the original may be partly deleted.
+        ///
+        /// @throws ClientException if the original is in use, or another request is rejected
+        /// @throws FailedException if the copy fails or is cancelled, or both volumes remain
         static void finishMove(
                 ServerApi server,
                 String pool,
@@ -227,7 +236,7 @@ public interface StepPlan extends PlannedChange {
             try {
                 volumes.delete(pool, volume);
             } catch (ClientException refusal) {
-                // so servers say that it is in use
+                // servers answer 400 if the volume is in use
                 if (refusal.isBadRequest()) {
                     volumes.delete(pool, volume.on(target));
                     throw refusal;
@@ -237,7 +246,8 @@ public interface StepPlan extends PlannedChange {
             }
         }
 
-        /// What cannot be cancelled goes on to its end.
+        /// Tries to cancel an operation; returns false if that fails, in which case it keeps
+        /// running.
         private static boolean isCancelled(ServerApi server, Operation operation) {
             try {
                 server.operations().cancel(operation.id());
@@ -248,19 +258,23 @@ public interface StepPlan extends PlannedChange {
         }
     }
 
-    /// A step that was begun did not come to its end.
+    /// Thrown when a step was started but did not complete.
     final class FailedException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
         private final transient Optional<Phrase> result;
         private final transient Phrase words;
 
-        /// @param words the server's own where it said any
+        /// Creates an exception that is shown under the plan's usual failure headline.
+        ///
+        /// @param words the error message; the server's own if it sent one
         public FailedException(Phrase words) {
             this(Optional.empty(), words);
         }
 
-        /// @param result what became of it, where that is more than [StepPlan#failure] says
+        /// Creates an exception with its own headline.
+        ///
+        /// @param result describes the resulting state, in place of [StepPlan#failure]
         public FailedException(Phrase result, Phrase words) {
             this(Optional.of(result), words);
         }
@@ -275,12 +289,12 @@ public interface StepPlan extends PlannedChange {
             return result;
         }
 
-        /// What to say.
+        /// Returns the error message to show to the user.
         public Phrase words() {
             return words;
         }
 
-        /// What to say of any failure.
+        /// Returns the error message to show for any exception.
         public static Phrase wordsOf(Throwable failure) {
             return failure instanceof FailedException known
                     ? known.words()
@@ -288,7 +302,7 @@ public interface StepPlan extends PlannedChange {
         }
     }
 
-    /// One of its texts.
+    /// Returns the plan's message with the given key suffix, formatted with its arguments.
     default Phrase text(String kind) {
         return Phrase.of(key() + kind, arguments().toArray());
     }
@@ -332,7 +346,7 @@ public interface StepPlan extends PlannedChange {
                         acknowledgement().map(messages::text).orElse("")));
     }
 
-    /// A column without any text has no head, and is not shown.
+    /// Returns a column's header; empty, which hides the column, if all its cells are empty.
     private static String head(
             String key,
             List<PlanSheet.Row> rows,

@@ -1,4 +1,4 @@
-/// Plan, then act, on the screen: a plan in words, the dialog that shows it and follows its run.
+/// Planned changes: the dialog that shows a change for confirmation, and its execution and outcome.
 @NullMarked
 package dev.pileus.desktop.plan;
 
