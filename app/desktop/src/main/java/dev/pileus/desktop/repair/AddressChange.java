@@ -15,13 +15,13 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 
-/// Tells every member the new addresses of all, while all of them are stopped. By `ssh`: no member
-/// can do it for another.
+/// Writes the new addresses of all members into each member's Raft configuration while all are
+/// stopped. Uses `ssh`, since no member can do this for another.
 ///
-/// @param addresses `host:port` by the member's name
-/// @param ssh reaches one of them; the others are reached alike
-/// @param members the database's members with these addresses, for the server's own tool
-/// @param copy name of the copy that each keeps of its database
+/// @param addresses the new `host:port`, by member name
+/// @param ssh the shell of one member; the others are reached with the same user and options
+/// @param members the Raft member list with the new addresses, as YAML for the server's admin tool
+/// @param copy the file name of the database backup made on each member
 record AddressChange(
         Map<String, String> addresses,
         MemberShell ssh,
@@ -85,7 +85,8 @@ record AddressChange(
                 new Together(each));
     }
 
-    /// At the same time: the first that starts waits for the others.
+    /// Runs a command on all members concurrently, since the first member to start waits for the
+    /// others.
     private record Together(Map<String, DatabaseRepair.Command> commands) implements Task {
         @Override
         public void run(ServerApi server) {
@@ -113,7 +114,8 @@ record AddressChange(
         return address.substring(0, address.lastIndexOf(':')).replaceAll("[\\[\\]]", "");
     }
 
-    /// The console itself knows only the old addresses.
+    /// Waits until the cluster works, after giving the client the new addresses, which it does not
+    /// know.
     private record Verify(List<String> addresses) implements Task {
         @Override
         public void run(ServerApi server) {

@@ -23,7 +23,7 @@ import javafx.scene.layout.GridPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 
-/// Draws what is known of the database: how it is, and each member's part in it.
+/// Draws the diagnosis of the database: its overall state and each member's role.
 final class DatabaseFindings {
     private static final List<String> HEADS =
             List.of("member", "answers", "database", "raft", "newest", "certificate");
@@ -38,8 +38,8 @@ final class DatabaseFindings {
         this.lifetime = lifetime;
     }
 
-    /// The state of the database in plain words. What the cluster says of itself counts first: this
-    /// console may not reach every member.
+    /// Draws the overall state. The cluster's own report takes precedence, since this console may
+    /// not reach every member.
     Node verdict() {
         if (workflow.works()) {
             var leftovers = workflow.leftovers();
@@ -96,7 +96,7 @@ final class DatabaseFindings {
         return shown != null && AnsweringMembers.isOld(shown, present());
     }
 
-    /// Members, whether they answer, and what is known of their copy.
+    /// Draws the table of members: reachability, Raft role, latest log entry and certificate.
     Node table(RaftMembers raft) {
         var table = new GridPane(16, 6);
         table.getStyleClass().add("facts-table");

@@ -20,14 +20,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Repairs the database by commands on one member: a copy first, then the repair, then a look
-/// whether the cluster works again.
+/// Repairs the database with shell commands on one member: makes a backup, repairs, then verifies
+/// that the cluster works.
 ///
-/// @param member where it happens
-/// @param leftover address of the database member that is to be forgotten; empty: the member goes
-///   on alone
-/// @param members all of the database: the member goes on alone only while most of them are silent
-/// @param copy name of the copy that is kept of the database
+/// @param member the member on which the commands run
+/// @param leftover the address of the stale Raft node to remove; empty to recover from quorum loss
+///   with this member as the only voter
+/// @param members all database members; recovery is refused if a quorum of them responds
+/// @param copy the file name of the database backup
 record DatabaseRepair(
         String member,
         Optional<String> leftover,
@@ -56,7 +56,7 @@ record DatabaseRepair(
         return leftover.isPresent() ? List.of() : cautions(commands);
     }
 
-    /// What stopping a daemon does besides.
+    /// Returns the warnings about side effects of stopping the daemon; only LXD has one.
     static List<Remark> cautions(AdminCommands commands) {
         return commands.product() == Product.LXD
                 ? List.of(
@@ -100,7 +100,7 @@ record DatabaseRepair(
         return steps;
     }
 
-    /// If it fails, the daemon runs again as before.
+    /// Creates a step that starts the stopped daemon again if its command fails.
     private Step stepWhileStopped(String action, String command) {
         return new Step(
                 member,
@@ -120,7 +120,8 @@ record DatabaseRepair(
                 new Command(shell, command));
     }
 
-    /// Somebody may have started the others since the plan was made.
+    /// Stops the daemon unless a quorum responds: the other members may have been started since the
+    /// plan was made.
     private record StopWhileAlone(List<DatabaseMember> members, Command stop) implements Task {
         @Override
         public void run(ServerApi server) {

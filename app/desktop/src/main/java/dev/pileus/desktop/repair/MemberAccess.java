@@ -17,7 +17,7 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 
-/// How a member is reached whose API may not answer, as the user fills it in.
+/// The form values that describe how to run commands on a member whose API may be down.
 final class MemberAccess {
     static final List<Product> PRODUCTS = List.of(Product.INCUS, Product.LXD, Product.PILEUS);
 
@@ -57,7 +57,8 @@ final class MemberAccess {
         return way.get() != Way.SSH || !host.get().isBlank();
     }
 
-    /// A server that has not answered did not say what it is.
+    /// Returns the reported product or, if the server has never responded, guesses it from the
+    /// endpoint.
     private static Product guess(Product told, Endpoint endpoint) {
         return told == Product.UNKNOWN
                 ? PRODUCTS.stream()
@@ -93,7 +94,7 @@ final class MemberAccess {
         }
     }
 
-    /// Where `ssh` may find a member.
+    /// Suggests SSH destinations, one per host of the HTTPS endpoints.
     List<String> hosts() {
         return endpoints.stream()
                 .filter(Endpoint.Https.class::isInstance)
@@ -121,7 +122,7 @@ final class MemberAccess {
         return new MemberShell(way.get() == Way.SSH ? host.get().strip() : "");
     }
 
-    /// The member that was looked at.
+    /// Returns the name of the member on which the commands run.
     String name(RaftMembers raft) {
         if (way.get() == Way.SSH) {
             return raft.nameOf(host.get().strip().replaceFirst("^.*[@\\s]", ""));

@@ -13,7 +13,8 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignD;
 public final class RepairActions {
     private RepairActions() {}
 
-    /// Offers it until the end of the connection, also while nobody answers.
+    /// Registers the repair action for the lifetime of the connection; it is available even if no
+    /// member responds.
     public static void offer(ClusterContext context, InstantSource time) {
         context.offer(
                 Action.of(

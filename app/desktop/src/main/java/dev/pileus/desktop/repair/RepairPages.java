@@ -101,7 +101,8 @@ final class RepairPages {
         return new Choice<>(way, "repair-way-" + word, Phrase.of("repair.way." + word), content);
     }
 
-    /// What differs from the usual packages.
+    /// Adds the fields for the state directory and commands, for installations that differ from the
+    /// usual packages.
     private Form commands(Form form) {
         field(form, "directory", workflow.access.directory);
         field(form, "admin", workflow.access.admin);
@@ -199,7 +200,7 @@ final class RepairPages {
                         .node();
     }
 
-    /// First on all of them, then on all the next.
+    /// Lists the commands of an address change; each must run on all members before the next.
     private Node moveByHand(RaftMembers raft) {
         var commands = workflow.access.commands();
         return form().command(commands.stop())
@@ -211,7 +212,7 @@ final class RepairPages {
 
     private Node byHand() {
         var commands = workflow.access.commands();
-        // made once: somebody may be copying them
+        // built once, so that a refresh does not disturb the user while copying them
         var correction = correction(commands);
         var recovery = recovery(commands);
         return form().changing(
@@ -230,7 +231,7 @@ final class RepairPages {
                 .node();
     }
 
-    /// What can be wrong with a database that works.
+    /// Lists the commands for a database with quorum: remove a stale Raft node, change addresses.
     private Node correction(AdminCommands commands) {
         return form().section(Phrase.of("repair.byHand.show"))
                 .command(commands.show())
@@ -245,7 +246,8 @@ final class RepairPages {
                 .node();
     }
 
-    /// Where the database works, these would tear the cluster apart.
+    /// Lists the commands that recover from quorum loss. They would split a cluster that has
+    /// quorum.
     private Node recovery(AdminCommands commands) {
         return form().heading(Phrase.of("repair.byHand"), Phrase.of("repair.byHand.explanation"))
                 .section(Phrase.of("repair.head.newest"))

@@ -39,7 +39,7 @@ import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.util.Duration;
 
-/// From a database that does not work to a plan that repairs it. Needs no answer of the API.
+/// The wizard that diagnoses the database and builds a repair plan. Works while the API is down.
 final class RepairWorkflow extends WizardWorkflow<RepairWorkflow.Page> {
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
@@ -47,7 +47,7 @@ final class RepairWorkflow extends WizardWorkflow<RepairWorkflow.Page> {
     private static final Pattern ADDRESS =
             Pattern.compile("(\\[[0-9A-Fa-f:.]+]|[^\\s:/]+):([1-9]\\d{0,4})");
 
-    /// Between two looks at who answers.
+    /// The delay between two probes of the members.
     private static final Duration POLL_INTERVAL = Duration.seconds(5);
 
     private final ObservableValue<ClusterImage> cluster;
@@ -56,8 +56,8 @@ final class RepairWorkflow extends WizardWorkflow<RepairWorkflow.Page> {
     private final InstantSource time;
     private final Consumer<StepPlan> finished;
 
-    /// The members that answer, with their certificates, as this console finds them: the cluster
-    /// itself may not know.
+    /// The certificate fingerprints of the members that respond, by name; empty before the first
+    /// probe. The console probes them itself, since the cluster may not know their state.
     final ObjectProperty<Optional<Map<String, Fingerprint>>> answering =
             new SimpleObjectProperty<>(Optional.empty());
 
@@ -66,43 +66,43 @@ final class RepairWorkflow extends WizardWorkflow<RepairWorkflow.Page> {
     sealed interface Page {
         record FindOut() implements Page {}
 
-        /// What can be done.
+        /// The page for choosing a repair.
         ///
-        /// @param member the one that was looked at
+        /// @param member the member whose Raft configuration was read
         record Choose(String member, RaftMembers raft) implements Page {}
 
-        /// Where the members are now.
+        /// The page for entering the members' new addresses.
         record Move(RaftMembers raft) implements Page {}
 
-        /// The same without a way to the member: commands to copy.
+        /// The page with commands to copy, for when the console has no shell access to a member.
         record ByHand() implements Page {}
     }
 
-    /// What repairs a database.
+    /// A way to repair the database.
     sealed interface Recipe {
-        /// Somebody starts the others.
+        /// Waits for the other members to be started again.
         record Wait() implements Recipe {}
 
-        /// The member that was looked at goes on alone.
+        /// Recovers from quorum loss with the inspected member as the only voter.
         record Survivor() implements Recipe {}
 
-        /// The members have other addresses than before.
+        /// Reconfigures the members with new addresses.
         record Move() implements Recipe {}
 
-        /// The database forgets a member that the cluster does not know.
+        /// Removes a Raft node that is not a cluster member.
         record Leftover(String address) implements Recipe {}
     }
 
-    /// The newest entry of each copy that was looked at, by the member's name.
+    /// The latest Raft log entry of each inspected member, by member name.
     final Map<String, String> newest = new HashMap<>();
 
-    /// `host:port` by the name of the member, as it is typed.
+    /// The address fields (`host:port`), by member name.
     final Map<String, StringProperty> addresses = new LinkedHashMap<>();
 
-    /// The same, all at once.
+    /// The values of all address fields, as one observable map.
     final ObjectProperty<Map<String, String>> moved = new SimpleObjectProperty<>(Map.of());
 
-    /// @param finished gets the plan
+    /// @param finished receives the repair plan
     RepairWorkflow(
             ObservableValue<ClusterImage> cluster,
             ClusterConnection connection,
@@ -121,34 +121,36 @@ final class RepairWorkflow extends WizardWorkflow<RepairWorkflow.Page> {
         observe(answering);
     }
 
-    /// Whether the database works, as the cluster itself says.
+    /// Returns whether the cluster itself reports a quorum.
     boolean works() {
         return Quorum.of(cluster.getValue()).holds();
     }
 
-    /// By the members that answer this console.
+    /// Computes the quorum from the members that respond to this console.
     Quorum answeringQuorum() {
         return AnsweringMembers.quorum(counted(), answering.get().orElse(Map.of()));
     }
 
-    /// Whether a member can go on without the others. While most of them are there, that would tear
-    /// the cluster apart.
+    /// Returns whether quorum is lost both by the cluster's report and by this console's probes.
+    /// Otherwise, recovery on one member would split the cluster.
     boolean isAlone() {
         return !works() && answering.get().isPresent() && !answeringQuorum().holds();
     }
 
-    /// As the cluster told them, or the disk that was looked at.
+    /// Returns the members reported by the cluster or, if there are none, those in the inspected
+    /// Raft configuration.
     List<DatabaseMember> members() {
         return DatabaseMember.of(cluster.getValue(), raft());
     }
 
-    /// The members, and those that only the database counts.
+    /// Returns the members plus the stale Raft nodes, which also count for the quorum.
     List<DatabaseMember> counted() {
         return Stream.concat(members().stream(), leftovers().stream().map(DatabaseMember::of))
                 .toList();
     }
 
-    /// As the member that was looked at knows them.
+    /// Returns the inspected member's Raft configuration; known only on the page for choosing a
+    /// repair.
     private RaftMembers raft() {
         return page() instanceof Page.Choose(var _, var looked) ? looked : RaftMembers.UNKNOWN;
     }
@@ -181,7 +183,7 @@ final class RepairWorkflow extends WizardWorkflow<RepairWorkflow.Page> {
         return new RepairPages(this, messages, shown).open(page);
     }
 
-    /// Again and again, as long as a page is shown.
+    /// Probes the members periodically while the page is shown.
     private void lookWhoAnswers(Lifetime shown) {
         var members = members();
         var again = new PauseTransition(POLL_INTERVAL);
@@ -243,7 +245,7 @@ final class RepairWorkflow extends WizardWorkflow<RepairWorkflow.Page> {
                                     raft.moved(moved.get()),
                                     copy()));
             case Page.ByHand() -> {
-                // the rest is typed elsewhere
+                // the user runs the commands outside the console
             }
         }
     }
@@ -285,7 +287,7 @@ final class RepairWorkflow extends WizardWorkflow<RepairWorkflow.Page> {
         }
     }
 
-    /// What was typed before stays.
+    /// Adds an address field for a Raft node; an existing field keeps its value.
     private void askAddress(Holder holder) {
         addresses.computeIfAbsent(
                 holder.name(),
@@ -308,7 +310,7 @@ final class RepairWorkflow extends WizardWorkflow<RepairWorkflow.Page> {
         return address.matches() && Integer.parseInt(address.group(2)) < 1 << 16;
     }
 
-    /// Whether all are addresses of their own, and one of them is new.
+    /// Returns whether all addresses are valid and distinct, and at least one has changed.
     boolean isMoved(RaftMembers raft) {
         var all = moved.get().values();
         return all.stream().allMatch(RepairWorkflow::isAddress)
@@ -338,12 +340,12 @@ final class RepairWorkflow extends WizardWorkflow<RepairWorkflow.Page> {
                 member, leftover, counted(), access.shell(), access.commands(), copy());
     }
 
-    /// Name of a copy of the database, another one each time.
+    /// Returns a file name for a database backup, with the current time in UTC.
     String copy() {
         return "database-before-repair-" + STAMP.format(time.instant()) + ".tar.gz";
     }
 
-    /// Members of the database that the cluster does not know.
+    /// Returns the Raft nodes that are not cluster members.
     List<Holder> leftovers() {
         return raft().leftovers(
                         cluster.getValue().members().stream().map(MemberImage::name).toList());
