@@ -18,13 +18,14 @@ import javafx.stage.Stage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Waits for the live cluster on the map, writes what was asked for and ends the console.
+/// Waits until the cluster is loaded, writes the requested screenshot, dump, tour or measurements,
+/// and exits.
 final class CaptureRun {
     private static final Logger LOG = LoggerFactory.getLogger(CaptureRun.class);
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    /// How busy members are comes a moment after everything else.
+    /// The longest wait for the members' load figures, which arrive shortly after the other data.
     private static final Duration LOADS = Duration.ofSeconds(4);
 
     /// Frames until styles are applied and sizes are known.
@@ -83,7 +84,7 @@ final class CaptureRun {
         }.start();
     }
 
-    /// Nobody sits before this window: whatever goes wrong must end it.
+    /// Exits on any exception, since the run is unattended.
     private void captureOrFail() {
         try {
             capture();
@@ -159,12 +160,12 @@ final class CaptureRun {
             this.scene = scene;
         }
 
-        /// A picture of the window; on the screen's thread.
+        /// Takes a screenshot of the window; call on the FX thread.
         Picture picture() {
             return Picture.of(scene);
         }
 
-        /// What the map shows, as JSON; on the screen's thread.
+        /// Returns the map's content as JSON; call on the FX thread.
         String dump() {
             var pills =
                     new MapDump.Pills(text(shell.quorum().get()), text(shell.certificate().get()));

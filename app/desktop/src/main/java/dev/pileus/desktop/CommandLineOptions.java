@@ -120,7 +120,7 @@ final class CommandLineOptions {
         return line.hasOption("socket-from-stdin");
     }
 
-    /// Secret.
+    /// Returns the trust token, which is a secret.
     Optional<String> token() {
         return value("token");
     }
@@ -130,7 +130,7 @@ final class CommandLineOptions {
         return shot().isPresent() || dump().isPresent() || tour().isPresent() || measures();
     }
 
-    /// The language of what is said before there is a window.
+    /// Returns the language for messages printed before the window opens.
     Language spoken() {
         return language().orElse(Language.closestTo(Locale.getDefault()));
     }
@@ -159,7 +159,7 @@ final class CommandLineOptions {
         return value("tour").map(Path::of);
     }
 
-    /// Whether the console prints what its window costs, for `./pileus bench console`.
+    /// Returns whether to print performance figures, for `./pileus bench console`.
     boolean measures() {
         return line.hasOption("measure");
     }

@@ -28,7 +28,7 @@ import java.util.Optional;
 import javafx.application.Platform;
 import javafx.stage.Stage;
 
-/// The wiring by hand: the one place that sees every feature.
+/// Wires the console's features together by hand; the composition root.
 final class Console {
     private final CommandLineOptions options;
     private final Settings settings;
@@ -86,7 +86,7 @@ final class Console {
                 new OpenCluster(
                         shell, cluster, activity, inspector, tasks, services, connection, remote);
         current = Optional.of(opened);
-        // At once: a console that is killed has to find a living member the next time.
+        // Saved at once, so that a console that is killed can find a live member on its next start.
         opened.onAddresses(() -> connections.remember(connection, entry));
         return opened;
     }
@@ -107,16 +107,17 @@ final class Console {
         open(createWindow(stage), Optional.empty());
     }
 
-    /// The same with what the command line named, and writes what it asked for.
+    /// Opens the window with the cluster named on the command line, if any, and starts the
+    /// requested capture.
     void open(ShellWindow window, Optional<Startup.Start> first) {
-        // before the window opens: the cluster is read while that is drawn
+        // before the window opens, so that the cluster loads while the window is drawn
         first.ifPresent(start -> {
             if (start instanceof Startup.Start.Connected(var connection, var remote)) {
                 show(connection, connections.entryOf(connection), remote);
             }
         });
         if (options.captures()) {
-            // The window may have been closed at another view.
+            // The last session may have ended on another view.
             shell.views().show(View.Place.MAP);
         }
         options.size().ifPresentOrElse(window::open, window::open);

@@ -31,6 +31,7 @@ public final class ConsoleMain {
 
     private ConsoleMain() {}
 
+    /// Runs the console; exits with status 2 on invalid arguments and 1 if it cannot start.
     public static void main(String[] arguments) {
         // initializes Jackson on another processor while JavaFX starts
         Thread.ofPlatform().name("preload").daemon().start(ClusterImage::nothing);
@@ -112,7 +113,8 @@ public final class ConsoleMain {
                                 !options.captures()));
     }
 
-    /// Lets the console start while a sandbox does.
+    /// Reads the sandbox's socket path from standard input, which lets the console and the sandbox
+    /// start in parallel.
     private static Target readSocket() throws StartException {
         var socket = IO.readln();
         if (socket == null) {
@@ -134,8 +136,8 @@ public final class ConsoleMain {
         console.open(window, first);
     }
 
-    /// Exceptions that nobody caught: logged with their trace, told to the user without it, and the
-    /// console goes on.
+    /// Logs uncaught exceptions with their stack trace and shows a generic notice; the console
+    /// keeps running.
     static final class UncaughtExceptions implements Thread.UncaughtExceptionHandler {
         private static final Logger LOG = LoggerFactory.getLogger(UncaughtExceptions.class);
         private static final Notice NOTICE = Notice.of(Tone.DANGER, Phrase.of("shell.mishap"));
@@ -152,7 +154,7 @@ public final class ConsoleMain {
             FxThread.run(this::tell);
         }
 
-        /// Once is enough, however many follow.
+        /// Shows the notice unless it is already shown.
         private void tell() {
             if (!shell.notices().contains(NOTICE)) {
                 shell.notices().add(NOTICE);

@@ -10,16 +10,16 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import javafx.application.Platform;
 
-/// The only door to JavaFX's thread. Everything that touches the screen comes through here, so that
-/// the rule "one thread owns the screen" can be checked in one place.
+/// The only access to the JavaFX application thread (the FX thread). All work for that thread is
+/// submitted here, so that thread confinement can be checked in one place.
 public final class FxThread {
-    /// Held here, because the log itself holds its loggers weakly.
+    /// A strong reference, because `java.util.logging` holds its loggers weakly.
     private static final Logger JAVAFX = Logger.getLogger("javafx");
 
     private FxThread() {}
 
-    /// Has JavaFX draw without a display; only before [#start]. What the user set on the command
-    /// line of the JVM stays.
+    /// Selects headless software rendering; call before [#start]. System properties that are
+    /// already set are kept.
     public static void drawInMemory() {
         for (var setting : Map.of("glass.platform", "headless", "prism.order", "sw").entrySet()) {
             if (System.getProperty(setting.getKey()) == null) {
@@ -33,12 +33,12 @@ public final class FxThread {
     /// @throws UnsupportedOperationException when there is no display
     public static void start(Runnable first) {
         JAVAFX.setFilter(record -> !isAboutTheClassPath(record));
-        // it also informs about sizes that it corrects by itself, e.g. when a table gets shorter
+        // hides INFO messages about sizes that JavaFX corrects itself, e.g. when a table shrinks
         JAVAFX.setLevel(Level.WARNING);
         Platform.startup(first);
     }
 
-    /// JavaFX warns at every start from the class path, which is what we mean to do.
+    /// Matches the warning that JavaFX logs when loaded from the class path, which is intended.
     private static boolean isAboutTheClassPath(LogRecord record) {
         return String.valueOf(record.getMessage()).startsWith("Unsupported JavaFX configuration");
     }
@@ -47,7 +47,7 @@ public final class FxThread {
         return Platform.isFxApplicationThread();
     }
 
-    /// At once when called on the thread, else as soon as it is free.
+    /// Runs a task on the FX thread: immediately if called on it, otherwise queued.
     public static void run(Runnable task) {
         if (isCurrent()) {
             task.run();
@@ -56,13 +56,13 @@ public final class FxThread {
         }
     }
 
-    /// After what the thread is doing now, also when called on it.
+    /// Queues a task for the FX thread, even if called on it.
     public static void later(Runnable task) {
         Platform.runLater(task);
     }
 
-    /// Waits for a value that only the thread may read. Not for use on a thread that the screen
-    /// waits for.
+    /// Computes a value on the FX thread and blocks for the result; rethrows its runtime exception.
+    /// Deadlocks if the FX thread is waiting for the calling thread.
     public static <T> T ask(Supplier<T> question) {
         if (isCurrent()) {
             return question.get();

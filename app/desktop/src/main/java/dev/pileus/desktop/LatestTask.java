@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// Work in the background that is always about the newest input: what comes while it is busy waits,
-/// and of that only the last is taken. For the screen's thread.
+/// Runs a background function on the latest input, one call at a time. Of the inputs that arrive
+/// during a call, only the last is processed. Use on the FX thread only.
 public final class LatestTask<I, O> {
     private final Tasks tasks;
     private final String name;
@@ -31,6 +31,7 @@ public final class LatestTask<I, O> {
         this.failed = failed;
     }
 
+    /// Processes an input now or, if a call is running, after it, replacing any waiting input.
     public void take(I input) {
         if (busy) {
             waiting = Optional.of(input);

@@ -11,15 +11,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// How long a part of the window lives. What it listens to and what it started is released when it
-/// ends, newest first; nothing outlives the part it was made for. Safe for any thread.
+/// The scope of a part of the window. Closing it releases the listeners and tasks registered with
+/// it, newest first, so that none outlives that part. Thread-safe.
 public final class Lifetime implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Lifetime.class);
 
     private final Deque<Runnable> releases = new ArrayDeque<>();
     private boolean ended;
 
-    /// Runs `release` at the end; at once when that has been already.
+    /// Runs `release` when this lifetime ends; immediately if it has already ended.
     public void atEnd(Runnable release) {
         synchronized (this) {
             if (!ended) {
@@ -30,14 +30,14 @@ public final class Lifetime implements AutoCloseable {
         release.run();
     }
 
-    /// Forgets a release that is no longer needed.
+    /// Unregisters a release action without running it.
     void forget(Runnable release) {
         synchronized (this) {
             releases.remove(release);
         }
     }
 
-    /// A shorter life within this one.
+    /// Returns a nested lifetime, which ends with this one unless it is closed earlier.
     public Lifetime child() {
         var child = new Lifetime();
         Runnable end = child::close;
@@ -50,7 +50,7 @@ public final class Lifetime implements AutoCloseable {
         return ended;
     }
 
-    /// Tells the value now and at each change.
+    /// Calls the listener with the current value, and on each change until this lifetime ends.
     public <T> void follow(ObservableValue<T> value, Consumer<? super T> listener) {
         ChangeListener<T> change = (_, _, now) -> listener.accept(now);
         value.addListener(change);
@@ -58,7 +58,7 @@ public final class Lifetime implements AutoCloseable {
         listener.accept(value.getValue());
     }
 
-    /// Runs now and after each change of the list.
+    /// Runs the listener now, and after each change of the list until this lifetime ends.
     public <T> void follow(ObservableList<T> list, Runnable listener) {
         InvalidationListener change = _ -> listener.run();
         list.addListener(change);

@@ -31,12 +31,12 @@ import javafx.scene.control.TextInputControl;
 import javafx.scene.control.skin.VirtualFlow;
 import javafx.scene.input.ScrollEvent;
 
-/// Prints what the window costs, for `./pileus bench console`: the time to the first map, the
-/// processor time of a frame while something moves, and memory.
+/// Prints performance figures for `./pileus bench console`: the time to the first map, the CPU time
+/// per frame during interaction, and memory use.
 final class Measurement {
     private static final int FRAMES = 120;
 
-    /// Frames that are not counted: what is shown for the first time is loaded and compiled then.
+    /// The frames that are not measured, since they include class loading and JIT compilation.
     private static final int WARM_UP = 60;
 
     private static final double MILLION = 1e6;
@@ -70,10 +70,10 @@ final class Measurement {
         this.finished = finished;
     }
 
-    /// Something that a user does for a while.
+    /// A simulated user interaction that lasts many frames.
     ///
-    /// @param begin once, before the first frame
-    /// @param move before each frame, with its number
+    /// @param begin runs once, before the first frame
+    /// @param move runs before each frame and receives its number
     /// @param effect reads what the moves change in the window; a phase that changes nothing fails
     private record Phase(String name, Runnable begin, IntConsumer move, Supplier<?> effect) {}
 
@@ -160,7 +160,7 @@ final class Measurement {
         return (TableView<?>) node(selector);
     }
 
-    /// From the whole cluster to full cards and back, one notch of the wheel in each frame.
+    /// Zooms from the whole cluster to full cards and back, one mouse wheel notch per frame.
     private void zoom(int frame) {
         var place = node(".map-stage");
         double x = scene.getWidth() / 2;
@@ -192,7 +192,7 @@ final class Measurement {
                         null));
     }
 
-    /// From the first row of a table to its last.
+    /// Creates a phase that scrolls a table from its first row to its last.
     private Phase scrolling(String name, View.Place place, String selector) {
         return new Phase(
                 name + ", scrolling",
@@ -204,7 +204,7 @@ final class Measurement {
                 () -> ((VirtualFlow<?>) node(selector).lookup(".virtual-flow")).getPosition());
     }
 
-    /// One letter in each frame: frames in which nothing happens would flatter the median.
+    /// Types one letter per frame, since idle frames would lower the median.
     private void type(String field, String text, int frame) {
         ((TextInputControl) node(field)).setText(text.substring(0, frame % text.length() + 1));
     }
@@ -219,7 +219,8 @@ final class Measurement {
         new Frames(phase).start();
     }
 
-    /// A console reads all instances again once a minute; its memory has to suffice for that.
+    /// Measures a reload of all instances, then memory: the console reloads once a minute, so the
+    /// memory figure must include that.
     private void poll() {
         int before = image.getValue().instances().size();
         double began = uptime();
@@ -234,7 +235,8 @@ final class Measurement {
         cluster.refresh();
     }
 
-    /// The process is measured as it is: nobody collects garbage for a user.
+    /// Prints the resident memory before forcing a garbage collection, as in normal use, then the
+    /// live heap.
     private static void memory() {
         status("VmRSS:").ifPresent(now -> say("memory of the process", now, "MB", GOAL_OF_MEMORY));
         status("VmHWM:").ifPresent(peak -> say("  at its peak", peak, "MB", GOAL_OF_MEMORY));
@@ -243,7 +245,7 @@ final class Measurement {
         say("  live objects", used / MILLION, "MB");
     }
 
-    /// An amount of memory of this process in MB, where Linux tells.
+    /// Reads a memory field of `/proc/self/status` in MB; empty if unavailable.
     private static OptionalDouble status(String field) {
         try (var lines = Files.lines(Path.of("/proc/self/status"))) {
             return lines.filter(line -> line.startsWith(field))
@@ -255,7 +257,7 @@ final class Measurement {
         }
     }
 
-    /// Counts what the screen's thread needs for each frame.
+    /// Measures the CPU time of the FX thread for each frame of a phase.
     private final class Frames extends AnimationTimer {
         private final Phase phase;
         private final double[] costs = new double[FRAMES];

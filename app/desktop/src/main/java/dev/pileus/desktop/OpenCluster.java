@@ -39,13 +39,14 @@ import dev.pileus.model.store.LiveCluster;
 import java.time.Duration;
 import java.util.HashSet;
 
-/// A connected cluster in the window: its live image, and what can be done to it. For the screen's
-/// thread, closing included.
+/// A connected cluster in the window: wires its live cluster image to the views and actions. Use
+/// and close on the FX thread only.
 final class OpenCluster implements AutoCloseable {
-    /// Lines of the history that are kept.
+    /// The number of history entries that are kept.
     private static final int REMEMBERED = 500;
 
-    /// At the most; the rest is read as soon as the members are on the screen.
+    /// The longest time for which only the members are read; the rest is read as soon as they are
+    /// shown.
     private static final Duration HEAD_START = Duration.ofSeconds(10);
 
     private final Shell shell;
@@ -57,9 +58,9 @@ final class OpenCluster implements AutoCloseable {
     private final Tasks tasks;
     private final Lifetime lifetime = new Lifetime();
 
-    /// Takes over the connection and closes it in the end.
+    /// Takes ownership of the connection, which is closed with this object.
     ///
-    /// @param services open other servers, e.g. those that are to join
+    /// @param services used to connect to other servers, e.g. those that are to join
     /// @param remote name of the cluster in the stock client, for commands; may be empty
     OpenCluster(
             Shell shell,
@@ -155,9 +156,9 @@ final class OpenCluster implements AutoCloseable {
         return live.awaitFirst(limit);
     }
 
-    /// Blocks until every member that answers has told its load, or has refused to.
+    /// Blocks until every online member has reported its load, or `limit` has passed.
     ///
-    /// @return always true: loads are a nicety, nothing waits for them for long
+    /// @return always true, since load figures are optional
     boolean awaitLoads(Duration limit) throws InterruptedException {
         live.awaitImage(
                 image ->
@@ -168,7 +169,7 @@ final class OpenCluster implements AutoCloseable {
         return true;
     }
 
-    /// Runs something when the cluster turns out to have other addresses than before.
+    /// Runs a listener whenever a member address appears that was not seen before.
     void onAddresses(Runnable listener) {
         var known = new HashSet<String>();
         lifetime.follow(
@@ -181,7 +182,8 @@ final class OpenCluster implements AutoCloseable {
                 });
     }
 
-    /// Changes that have begun are brought to their end.
+    /// Releases the views and actions; the connection stays open until running changes have
+    /// finished.
     @Override
     public void close() {
         lifetime.close();
@@ -190,7 +192,8 @@ final class OpenCluster implements AutoCloseable {
         closeLater(live, () -> plans.whenIdle(() -> closeLater(connection, () -> {})));
     }
 
-    /// Closing waits for requests under way, which the screen must not.
+    /// Closes a resource in the background, since closing waits for running requests and must not
+    /// block the FX thread.
     private void closeLater(AutoCloseable used, Runnable closed) {
         tasks.start(
                 "close a connection",

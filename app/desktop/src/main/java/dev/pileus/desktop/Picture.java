@@ -12,7 +12,7 @@ import javax.imageio.ImageIO;
 
 /// A picture of a window's content.
 public final class Picture {
-    /// The largest difference in a colour channel, of 255, that is put down to rounding.
+    /// The largest difference in a colour channel (0 to 255) that counts as a rounding error.
     private static final int INVISIBLE = 8;
 
     private final int width;
@@ -26,7 +26,7 @@ public final class Picture {
         this.pixels = pixels;
     }
 
-    /// Takes the picture; on the screen's thread.
+    /// Takes a screenshot of a scene; call on the FX thread.
     public static Picture of(Scene scene) {
         var image = scene.snapshot(null);
         int width = (int) image.getWidth();
@@ -70,14 +70,14 @@ public final class Picture {
         return true;
     }
 
-    /// Writes it as PNG; on any thread.
+    /// Writes the picture as PNG, creating missing directories; may be called on any thread.
     public void write(Path file) throws IOException {
         var image = new BufferedImage(width, height, BufferedImage.TYPE_INT_ARGB);
         image.setRGB(0, 0, width, height, pixels, 0, width);
         Files.createDirectories(file.toAbsolutePath().getParent());
         var png = new ByteArrayOutputStream();
         ImageIO.write(image, "png", png);
-        // not ImageIO: it prints what a file system says and throws something vague instead
+        // not through ImageIO, which prints file system errors and throws a vague exception instead
         Files.write(file, png.toByteArray());
     }
 }

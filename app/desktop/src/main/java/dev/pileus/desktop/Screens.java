@@ -10,8 +10,8 @@ import javafx.scene.Parent;
 import javafx.util.Callback;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/// Every FXML file. Controllers are made by the caller and only handed in here, so that they can
-/// have constructors with what they need.
+/// The console's FXML files. The caller creates the controller and passes it in, so that
+/// controllers can use constructor injection.
 public enum Screens {
     ACTIVITY_PANE,
     CONNECT_SAVED,
@@ -29,14 +29,17 @@ public enum Screens {
     VIEWS_TABLE,
     WIZARD_FRAME;
 
-    /// Reads the file and connects it with its controller.
+    /// Loads the FXML file with the given controller.
     ///
-    /// @param controller of the class that the file names
+    /// @param controller an instance of the controller class that the file names
+    /// @throws UncheckedIOException if the file cannot be loaded
     public Parent open(Messages messages, Object controller) {
         return load(messages, type -> type.cast(controller));
     }
 
-    /// Reads a file without a controller: nothing in it ever changes.
+    /// Loads a static FXML file, which has no controller.
+    ///
+    /// @throws UncheckedIOException if the file cannot be loaded
     public Parent open(Messages messages) {
         return load(
                 messages,

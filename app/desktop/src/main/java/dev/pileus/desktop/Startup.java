@@ -24,22 +24,23 @@ final class Startup {
         this.clock = clock;
     }
 
-    /// What came of it.
+    /// The result of connecting at startup.
     sealed interface Start {
         /// Connected and trusted.
         ///
-        /// @param remote what the stock client calls the cluster; empty when it does not know it
+        /// @param remote the cluster's remote name in the stock client; empty if it has none
         record Connected(ClusterConnection connection, String remote) implements Start {}
 
-        /// A person has to compare a fingerprint, or to bring a token or password: the wizard asks.
+        /// The user must verify a fingerprint or enter a token or password in the connection
+        /// wizard.
         record Ask(Target target) implements Start {}
     }
 
     /// Connects; blocks.
     ///
-    /// @param token with which to become trusted first
-    /// @param person whether somebody is there to be asked
-    /// @throws StartException in one line why it does not open
+    /// @param token a trust token to present first
+    /// @param person whether the run is interactive, so that the user can be asked
+    /// @throws StartException if the target cannot be opened, with the reason in one line
     Start open(Target target, Optional<String> token, Language language, boolean person)
             throws StartException {
         var texts = new OpeningTexts(new Messages(language, clock));
@@ -62,8 +63,8 @@ final class Startup {
         };
     }
 
-    /// The token vouches for the server's certificate, also where another one was known before. The
-    /// connection is saved: a token works only once.
+    /// Connects with a trust token, whose certificate fingerprint replaces any pinned one. Saves
+    /// the connection, since a token works only once.
     private Opening openWithToken(SavedConnection connection, String token) throws StartException {
         var vouched =
                 Connector.connection(token)
@@ -81,7 +82,7 @@ final class Startup {
         return opening;
     }
 
-    /// The console cannot start as asked; the message is one line for people, in their language.
+    /// Thrown when the console cannot start as asked; the message is one line for the user.
     static final class StartException extends Exception {
         private static final long serialVersionUID = 1L;
 

@@ -5,9 +5,9 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The only place that starts background work. Each piece runs on a virtual thread of its own and
-/// belongs to a [Lifetime]. Its outcome arrives on the screen's thread: success or failure, exactly
-/// once; neither when it was cancelled or its owner ended first.
+/// The only place that starts background work. Each task runs on its own virtual thread and belongs
+/// to a [Lifetime]. Exactly one of its success and failure callbacks runs, on the FX thread;
+/// neither runs if the task is cancelled or its owner ends first.
 public final class Tasks {
     private final Executor screen;
 
@@ -15,9 +15,9 @@ public final class Tasks {
         this(FxThread::run);
     }
 
-    /// With another screen.
+    /// Creates an instance that runs callbacks on another executor than the FX thread.
     ///
-    /// @param screen where outcomes are delivered
+    /// @param screen runs the success and failure callbacks
     public Tasks(Executor screen) {
         this.screen = screen;
     }
@@ -47,7 +47,7 @@ public final class Tasks {
         return running;
     }
 
-    /// Starts work that only happens.
+    /// Starts work that has no result.
     public TaskHandle start(
             String name, Lifetime owner, Work work, Consumer<? super Throwable> failed) {
         Callable<Boolean> call =
@@ -87,7 +87,8 @@ public final class Tasks {
 
         TaskHandle() {}
 
-        /// Interrupts the work; its outcome is not told to anybody. No effect when it is over.
+        /// Interrupts the work and suppresses its callbacks. Has no effect once the task has
+        /// finished.
         public synchronized void cancel() {
             if (stage == Stage.UNDER_WAY) {
                 stage = Stage.CANCELLED;
@@ -109,7 +110,7 @@ public final class Tasks {
             }
         }
 
-        /// Tells the outcome, unless cancelled meanwhile.
+        /// Runs the callback, unless the task was cancelled meanwhile.
         void finish(Runnable outcome) {
             synchronized (this) {
                 if (stage != Stage.UNDER_WAY) {

@@ -34,7 +34,7 @@ import javafx.stage.Window;
 /// theme. Needs a sandbox that `app/docs/furnish-tour` has prepared. A file is only replaced by a
 /// picture that looks different.
 final class Tour {
-    /// The console's time in a tour.
+    /// The fixed clock of a tour, which keeps the pictures reproducible.
     static final Clock CLOCK = Clock.fixed(Instant.parse("2026-11-16T14:00:00Z"), ZoneOffset.UTC);
 
     /// A caret blinks, and would be in some pictures only.
@@ -43,10 +43,10 @@ final class Tour {
     /// The command that stops a terminal's cursor from blinking.
     private static final String STEADY_CURSOR = "printf '\\033[2 q'; ";
 
-    /// Frames until what was opened has asked its servers and is drawn.
+    /// The frames to wait until a newly opened view has loaded its data and is drawn.
     private static final int OPENING = 90;
 
-    /// Frames after which nothing more is waited for.
+    /// The most frames that a step waits for data to load.
     private static final int MOST = 1200;
 
     /// Frames until a small change is drawn.
@@ -71,13 +71,13 @@ final class Tour {
         this.finished = finished;
     }
 
-    /// A picture, and how one gets there.
+    /// A picture and the interactions that lead to it.
     ///
     /// @param name of the picture; empty for a step that only prepares the next one
     /// @param selected what the inspector shows, and what the action is for
-    /// @param tab of the inspector; empty: the first
-    /// @param action opened over the view or in a window of its own; empty: none
-    /// @param typed by the ids of fields
+    /// @param tab the inspector tab to select; empty for the first
+    /// @param action the id of the action that opens a dialog or window; empty for none
+    /// @param typed the text to enter, by the id of the field
     /// @param presses ids of buttons, of fields in which Enter is pressed, or of tables whose first
     ///   row is selected, one after the other
     private record Shot(
@@ -113,7 +113,7 @@ final class Tour {
         }
     }
 
-    /// Something to do after so many frames.
+    /// An action that runs after the given number of frames.
     private record Step(int frames, Runnable run) {}
 
     private static final List<Shot> SHOTS =
@@ -243,7 +243,7 @@ final class Tour {
         }.start();
     }
 
-    /// Dots stand where something is still being read.
+    /// Returns whether any label shows "…", the placeholder for data that is still loading.
     private boolean isReading() {
         return front().getRoot().lookupAll(".label").stream()
                 .anyMatch(node -> node instanceof Label label && "…".equals(label.getText()));
@@ -304,7 +304,7 @@ final class Tour {
         return otherWindow().map(Window::getScene).orElse(scene);
     }
 
-    /// Where terminals and files are.
+    /// Returns the separate window that shows terminals and files, if it is open.
     private Optional<Window> otherWindow() {
         return Window.getWindows().stream()
                 .filter(Stage.class::isInstance)

@@ -1,5 +1,4 @@
-/// The desktop console: its start, the one door to JavaFX's thread and the one place of background
-/// work.
+/// The desktop console: its startup and wiring, access to the JavaFX thread, and background tasks.
 @NullMarked
 package dev.pileus.desktop;
 
