@@ -17,7 +17,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 
-/// Offers the sandbox on the welcome page and in the command palette. For the screen's thread.
+/// Offers to start the sandbox cluster, on the welcome page and in the command palette. FX thread
+/// only.
 public final class SandboxStart {
     private final Shell shell;
     private final Tasks tasks;
@@ -26,7 +27,9 @@ public final class SandboxStart {
     private final Consumer<Target> opener;
     private boolean starting;
 
-    /// @param opener opens the cluster once it stands
+    /// Creates the feature; [#offer] makes it visible.
+    ///
+    /// @param opener opens the sandbox cluster once it is running
     public SandboxStart(
             Shell shell,
             Tasks tasks,
@@ -40,7 +43,7 @@ public final class SandboxStart {
         this.opener = opener;
     }
 
-    /// Adds the action.
+    /// Registers the action that starts the sandbox.
     public void offer() {
         shell.actions()
                 .add(
@@ -91,7 +94,7 @@ public final class SandboxStart {
         return new Target.Address(new Endpoint.Unix(socket));
     }
 
-    /// What the window says while the user waits, step by step.
+    /// The progress message in the top bar, replaced at each step of the start.
     private final class Waiting {
         private Shell.Wait wait;
 

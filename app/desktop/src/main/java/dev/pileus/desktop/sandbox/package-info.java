@@ -1,4 +1,4 @@
-/// Starts a cluster of our engine on this computer and opens it.
+/// Starts a cluster of the Pileus engine on this computer and opens it.
 @NullMarked
 package dev.pileus.desktop.sandbox;
 
