@@ -10,30 +10,30 @@ import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.property.ReadOnlyIntegerWrapper;
 import org.kordamp.ikonli.Ikon;
 
-/// Asks all sources. For the screen's thread.
+/// Queries all search sources and merges their hits by distance from the query. FX thread only.
 public final class Search {
     private static final int MOST = 12;
 
     private final List<SearchSource> sources = new ArrayList<>();
     private final ReadOnlyIntegerWrapper news = new ReadOnlyIntegerWrapper();
 
-    /// Adds a source until the end of `owner`. Of equally near hits those of earlier sources stand
-    /// first.
+    /// Adds a source until `owner` ends. At equal distance, hits of earlier sources come first.
     public void add(SearchSource source, Lifetime owner) {
         sources.add(source);
         owner.atEnd(() -> sources.remove(source));
     }
 
-    /// Changes when there may be more to find than a moment ago.
+    /// Returns a counter that changes when a source has new data, so that a search can be repeated.
     public ReadOnlyIntegerProperty news() {
         return news.getReadOnlyProperty();
     }
 
+    /// Signals that a source has new data by incrementing [#news()].
     public void tellNews() {
         news.set(news.get() + 1);
     }
 
-    /// The nearest hits.
+    /// Returns the 12 best hits at most, in ascending order of distance.
     public List<SearchHit> find(String typed, Messages messages) {
         var query = SearchQuery.parse(typed);
         return sources.stream()
@@ -43,8 +43,8 @@ public final class Search {
                 .toList();
     }
 
-    /// The nearest hits so far, as many as are shown. A source with thousands of candidates asks
-    /// [#accepts] before it spends anything on one. Of equally near hits the earlier ones stay.
+    /// Collects the best hits, as many as are displayed. A source with thousands of candidates
+    /// calls [#accepts] before it builds a hit. At equal distance, earlier hits are kept.
     public static final class Ranking {
         private final List<SearchHit> hits = new ArrayList<>();
 
@@ -68,18 +68,18 @@ public final class Search {
         }
     }
 
-    /// Something found.
+    /// A search result, with the action that runs when it is chosen.
     ///
-    /// @param title what stands first, e.g. the name
-    /// @param detail of which kind it is, or where
-    /// @param distance from what was typed; nearer ones stand first
+    /// @param title the main text, e.g. the name
+    /// @param detail the secondary text: the kind of object, or its location
+    /// @param distance from the query; hits with lower values are listed first
     public record SearchHit(Ikon icon, String title, String detail, int distance, Runnable run) {}
 
-    /// A kind of things that can be found. Asked on the screen's thread with every letter, so it
-    /// answers from memory.
+    /// Finds one kind of object or command. It is called on the FX thread at every keystroke, so it
+    /// must answer from memory.
     @FunctionalInterface
     public interface SearchSource {
-        /// What matches; for an empty query what is worth offering without being asked.
+        /// Returns the matching hits, or default suggestions for an empty query.
         Stream<SearchHit> find(SearchQuery query, Messages messages);
     }
 }

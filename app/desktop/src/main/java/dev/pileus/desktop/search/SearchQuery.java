@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.OptionalInt;
 
-/// What was typed, as words in lower case; all must be found.
+/// A search query as lower-case words, all of which must occur in a matching text.
 public record SearchQuery(List<String> words) {
     private static final int WHOLE = 0;
     private static final int START = 1;
@@ -17,6 +17,7 @@ public record SearchQuery(List<String> words) {
         words = List.copyOf(words);
     }
 
+    /// Splits the input into lower-case words at white space, including the ideographic space.
     public static SearchQuery parse(String typed) {
         return new SearchQuery(
                 Arrays.stream(typed.toLowerCase(Locale.ROOT).split("[\\s\\u3000]+", -1))
@@ -28,7 +29,8 @@ public record SearchQuery(List<String> words) {
         return words.isEmpty();
     }
 
-    /// How far a text is from what was typed: 0 is the text itself; empty when a word is missing.
+    /// Scores a text; lower is better. Each word adds 0 for an exact match, 1 for a prefix, 2 for
+    /// the start of a later word and 3 for any other position. Empty if a word does not occur.
     public OptionalInt distance(String text) {
         var lower = text.toLowerCase(Locale.ROOT);
         int distance = 0;
@@ -52,7 +54,7 @@ public record SearchQuery(List<String> words) {
         return false;
     }
 
-    /// What is left to be found when the words that occur in `text` are taken away.
+    /// Returns this query without the words that occur in `text`.
     public SearchQuery without(String text) {
         var lower = text.toLowerCase(Locale.ROOT);
         var rest = new ArrayList<>(words);

@@ -1,4 +1,4 @@
-/// Search-or-run: everything that can be opened, selected or done, found by typing.
+/// The command palette: finds objects, views and actions as the user types.
 @NullMarked
 package dev.pileus.desktop.search;
 
