@@ -15,8 +15,8 @@ import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// One JSON file with a section for each feature; the feature brings the record that describes its
-/// section. A file that cannot be read costs the settings, never the start. Safe for any thread.
+/// Stores settings in one JSON file with a section per feature, each mapped to a record of that
+/// feature. An unreadable file is logged and ignored, so it never prevents the start. Thread-safe.
 public final class Settings {
     private static final Logger LOG = LoggerFactory.getLogger(Settings.class);
     private static final JsonMapper json =
@@ -39,7 +39,7 @@ public final class Settings {
         return new Settings(file, load(file));
     }
 
-    /// A feature's section, or `otherwise` when there is none that fits.
+    /// Returns a section, or `otherwise` if it is missing or cannot be mapped to the given type.
     public synchronized <T> T read(String section, Class<T> shape, T otherwise) {
         var node = sections.get(section);
         if (node == null || node.isNull()) {
@@ -53,12 +53,12 @@ public final class Settings {
         }
     }
 
-    /// Remembers a section until the next [#save()].
+    /// Replaces a section in memory; [#save()] writes it to the file.
     public synchronized void write(String section, Object value) {
         sections.set(section, json.valueToTree(value));
     }
 
-    /// Writes the file whole or not at all.
+    /// Writes the file atomically. A failure is logged, not thrown.
     public synchronized void save() {
         try {
             AtomicFile.write(file, json.writeValueAsString(sections));
@@ -81,11 +81,11 @@ public final class Settings {
         }
     }
 
-    /// Where each operating system wants a user's settings to lie.
+    /// Locates the user's configuration directory by the conventions of the operating system.
     public static final class ConfigDirectory {
         private ConfigDirectory() {}
 
-        /// For this process.
+        /// Returns the console's directory for the user of this process.
         public static Path ofThisUser() {
             return locate(
                     System.getProperty("os.name"),

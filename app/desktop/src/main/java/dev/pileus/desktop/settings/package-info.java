@@ -1,4 +1,4 @@
-/// What the console remembers between two starts. No secrets.
+/// Console settings that persist across restarts. They contain no secrets.
 @NullMarked
 package dev.pileus.desktop.settings;
 
