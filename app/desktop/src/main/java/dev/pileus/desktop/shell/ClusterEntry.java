@@ -6,25 +6,25 @@ import java.util.Optional;
 
 /// A cluster that can be opened.
 ///
-/// @param id what the opener knows it by
-/// @param name as the user calls it
+/// @param id identifies the cluster to the code that opens it
+/// @param name the display name
 /// @param detail product, version and members, or its address
-/// @param tone colour of the dot: `OK` connected, `DANGER` silent, `NEUTRAL` not opened
-/// @param mark what the cluster is for, where the user has said so
+/// @param tone colour of the dot: `OK` connected, `DANGER` not responding, `NEUTRAL` not opened
+/// @param mark the label that the user gave the connection, e.g. production
 public record ClusterEntry(
         String id, String name, Origin origin, Phrase detail, Tone tone, Optional<Pill> mark) {
-    /// Without a mark.
+    /// Creates an entry without a mark.
     public ClusterEntry(String id, String name, Origin origin, Phrase detail, Tone tone) {
         this(id, name, origin, detail, tone, Optional.empty());
     }
 
-    /// How the console came to know it, in the order of the picker.
+    /// The source of an entry, in the order in which the cluster picker lists them.
     public enum Origin {
-        /// A connection of this console.
+        /// A connection saved in this console.
         SAVED,
         /// Started by this console.
         SANDBOX,
-        /// A remote of the stock client, not opened yet.
+        /// A remote of the `incus` or `lxc` client, not opened yet.
         FOUND
     }
 }

@@ -15,9 +15,9 @@ import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 
-/// What the cluster picker offers: clusters, and what can be done to get another one.
+/// Builds the cluster picker's menu: the known clusters, and the actions that add another one.
 final class ClusterMenu {
-    /// With what the ids of actions begin that belong here; the others are made within a cluster.
+    /// ID prefixes of the actions in this menu; all other actions work within a cluster.
     private static final Set<String> ABOUT_CLUSTERS =
             Set.of("connect", "token", "sandbox", "cluster");
 
@@ -51,7 +51,7 @@ final class ClusterMenu {
         return menu;
     }
 
-    /// The open cluster is shown as it is now, and cannot be opened again.
+    /// Creates a cluster's item. That of the open cluster shows its live state and is disabled.
     private MenuItem item(ClusterEntry offered) {
         var open = shell.clusters().open().get().filter(now -> now.id().equals(offered.id()));
         var entry = open.orElse(offered);
@@ -80,7 +80,8 @@ final class ClusterMenu {
         return new Label(messages.text(title));
     }
 
-    /// Everything stands in the graphic: beside one, texts would begin where the widest ends.
+    /// Puts the whole row into the item's graphic, since JavaFX would indent item texts by the
+    /// width of the widest graphic.
     private static HBox line(Node... parts) {
         var line = new HBox(8, parts);
         line.setAlignment(Pos.CENTER_LEFT);

@@ -5,16 +5,17 @@ import dev.pileus.desktop.i18n.Messages;
 import java.util.Optional;
 import javafx.scene.Node;
 
-/// Something that fills a place of the window. It is opened anew whenever the window is rebuilt in
-/// another language, over the same models.
+/// Creates the nodes for one area of the window. It is opened again, on the same models, whenever a
+/// change of language rebuilds the window.
 @FunctionalInterface
 public interface Content {
     /// Builds the nodes.
     ///
-    /// @param lifetime ends when these nodes are dropped; whatever listens to models belongs to it
+    /// @param lifetime ends when these nodes are discarded; register all model listeners with it
     Node open(Messages messages, Lifetime lifetime);
 
-    /// What this covers for the moment, and is shown again when the user goes back.
+    /// Returns the dialog that this one temporarily covers, which reappears when the user goes
+    /// back.
     default Optional<Content> covered() {
         return Optional.empty();
     }
@@ -24,7 +25,7 @@ public interface Content {
         return false;
     }
 
-    /// Returns whether what it covers goes on working meanwhile.
+    /// Returns whether the covered dialog's background work continues while this one is shown.
     default boolean leavesCoveredRunning() {
         return false;
     }

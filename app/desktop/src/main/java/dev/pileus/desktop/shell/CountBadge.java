@@ -12,7 +12,8 @@ public record CountBadge(long count, Tone tone) {
         return new CountBadge(count, Tone.NEUTRAL);
     }
 
-    /// Stands out while there is something.
+    /// Creates a badge that has the given tone while the count is positive, and is neutral
+    /// otherwise.
     public static CountBadge attention(long count, Tone tone) {
         return new CountBadge(count, count > 0 ? tone : Tone.NEUTRAL);
     }

@@ -13,8 +13,7 @@ import javafx.scene.Scene;
 import javafx.scene.layout.StackPane;
 import org.jspecify.annotations.Nullable;
 
-/// Lies over the window while a dialog is open: dims it, and keeps mouse and keyboard in the
-/// dialog.
+/// The modal overlay for dialogs: dims the window, and confines mouse and focus to the dialog.
 final class DialogLayer extends StackPane {
     private final Scene scene;
     private @Nullable Node before;
@@ -50,7 +49,7 @@ final class DialogLayer extends StackPane {
         }
     }
 
-    /// Who had the focus before the dialog goes on where he was.
+    /// Restores the focus to the node that had it before the dialog, or else to the default node.
     private void giveBack() {
         var wanted = before;
         before = null;
@@ -79,7 +78,7 @@ final class DialogLayer extends StackPane {
     private void focusFirst() {
         var owner = scene.getFocusOwner();
         if (isVisible() && (owner == null || !holds(owner))) {
-            // a pane that scrolls gets its children with its style
+            // a ScrollPane has no children until CSS has created its skin
             applyCss();
             firstFocusable(this).ifPresent(Node::requestFocus);
         }

@@ -30,7 +30,7 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
-/// The places of the window and what stands in them.
+/// Lays out the main window: notices, current view, inspector and activity pane.
 final class FrameController {
     private static final double NARROW = 1280;
 
@@ -52,7 +52,7 @@ final class FrameController {
     private EdgePane right;
     private EdgePane bottom;
 
-    /// @param begin sizes of the panes to begin with
+    /// @param begin the initial sizes of the panes
     FrameController(Shell shell, Messages messages, Lifetime lifetime, PaneSizes begin) {
         this.shell = shell;
         this.messages = messages;
@@ -76,7 +76,8 @@ final class FrameController {
         lifetime.follow(shell.notices(), () -> bars.drawInto(notices));
     }
 
-    /// Hangs up the parts that have controllers of their own.
+    /// Attaches the parts that have their own controllers, and shows the welcome page while no
+    /// cluster is open.
     void furnish(Node topBar, Node navigation) {
         root.setTop(topBar);
         body.getChildren().addFirst(navigation);
@@ -86,7 +87,7 @@ final class FrameController {
                 shell.clusters().open(),
                 open -> {
                     var wanted = open.isPresent() ? body : welcome;
-                    // not with each change of the cluster's state: somebody may be typing
+                    // only on a real change, or each state update would take the focus
                     if (!wanted.equals(root.getCenter())) {
                         root.setCenter(wanted);
                         FxThread.later(this::goHome);
@@ -102,7 +103,7 @@ final class FrameController {
                 shell.activityOpen().get());
     }
 
-    /// A narrow window has no room for an inspector of nothing.
+    /// Shows the inspector if it is open, except in a narrow window without a selection.
     private void showInspector() {
         boolean narrow = root.getWidth() > 0 && root.getWidth() < NARROW;
         boolean empty = shell.selection().entity().get().isEmpty();
@@ -122,7 +123,7 @@ final class FrameController {
         }
     }
 
-    /// A view is opened when it is first shown, and then kept.
+    /// Returns a view's nodes, which are created on first use and then cached.
     private Node opened(View wanted) {
         return opened.computeIfAbsent(
                 wanted, fresh -> fresh.content().open(messages, lifetime.child()));
@@ -133,8 +134,8 @@ final class FrameController {
         lifetime.follow(content, tenant::change);
     }
 
-    /// Who fills a place at the moment: one content moves out, with all that it listens to, before
-    /// the next one moves in.
+    /// Holds the current content of one area. The old content's listeners are released before the
+    /// next content is opened.
     static final class ContentSlot {
         private final Messages messages;
         private final Lifetime house;
@@ -209,10 +210,10 @@ final class FrameController {
         }
     }
 
-    /// A pane at the right or lower edge of a [SplitPane]. Its size is kept in pixels, which a
-    /// split pane by itself does not: it keeps shares.
+    /// A pane at the right or lower edge of a [SplitPane]. Keeps its size in pixels, whereas a
+    /// split pane keeps divider positions as fractions.
     private static final class EdgePane {
-        /// Room for a title line.
+        /// Height in pixels of the folded pane: enough for its title.
         private static final double FOLDED = 44;
 
         private final SplitPane split;
@@ -221,7 +222,7 @@ final class FrameController {
         private boolean placed;
         private boolean folded;
 
-        /// Not shown to begin with.
+        /// Creates the pane hidden.
         EdgePane(SplitPane split, Region pane, double size) {
             this.split = split;
             this.pane = pane;
@@ -229,7 +230,7 @@ final class FrameController {
             split.getItems().remove(pane);
         }
 
-        /// What it measures now, or will when it is shown and unfolded.
+        /// Returns the size in pixels; while hidden or folded, the size that will be restored.
         double size() {
             if (!placed || folded) {
                 return size;
@@ -252,7 +253,7 @@ final class FrameController {
             }
         }
 
-        /// Leaves only the title of a pane at the lower edge.
+        /// Collapses a pane at the lower edge to its title, or expands it again.
         void fold(boolean wanted) {
             size = size();
             folded = wanted;

@@ -2,14 +2,15 @@ package dev.pileus.desktop.shell;
 
 import javafx.scene.Scene;
 
-/// Where the keyboard is when nothing else asks for it: in the view that is shown, on the node of
-/// the style class `keyboard-home`. Arrow keys then work without a click.
+/// Moves the focus to its default node: the one with the style class `keyboard-home` in the current
+/// view. Arrow keys then work without a click.
 final class KeyboardHome {
     private KeyboardHome() {}
 
-    /// Only while no dialog is open: that keeps the focus itself.
+    /// Focuses the default node. Must not be called while a dialog is open, which manages the focus
+    /// itself.
     static void focus(Scene scene) {
-        // a pane of a view that has just come gets its children with its style
+        // the panes of a newly added view have no children until CSS has created their skins
         scene.getRoot().applyCss();
         var home = scene.getRoot().lookup(".keyboard-home");
         (home == null ? scene.getRoot() : home).requestFocus();

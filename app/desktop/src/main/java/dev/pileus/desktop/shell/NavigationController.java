@@ -16,7 +16,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/// The list of views on the left: only those that exist.
+/// Shows the registered views as the navigation list on the left.
 final class NavigationController {
     private static final PseudoClass CHOSEN = PseudoClass.getPseudoClass("chosen");
 

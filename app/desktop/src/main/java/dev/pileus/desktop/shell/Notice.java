@@ -7,14 +7,14 @@ import dev.pileus.desktop.theme.Tone;
 import java.util.List;
 import java.util.Optional;
 
-/// Something that happened and that the user should see without being stopped.
+/// A non-modal message, shown as a bar above the current view.
 ///
-/// @param choices what can be done about it, at most two
+/// @param choices the buttons, at most two
 public record Notice(Tone tone, Phrase text, List<Choice> choices) {
-    /// The title of a choice that takes back what the notice tells of. Ctrl+Z chooses it.
+    /// The title of a choice that undoes the reported change. Ctrl+Z triggers it.
     public static final Phrase UNDO = Phrase.of("plan.undo");
 
-    /// The title of a choice that only shows more.
+    /// The title of a choice that only shows details.
     public static final Phrase DETAILS = Phrase.of("plan.details");
 
     public Notice {
@@ -25,9 +25,9 @@ public record Notice(Tone tone, Phrase text, List<Choice> choices) {
         return new Notice(tone, text, List.of());
     }
 
-    /// A button of the notice. The notice leaves when it is pressed.
+    /// A button of the notice. Pressing it also dismisses the notice.
     public record Choice(Phrase title, Runnable run) {
-        /// Does what an action of the console does; empty when there is none of that id.
+        /// Returns a choice that runs the console action with this ID; empty if there is none.
         public static Optional<Choice> of(Actions actions, String id) {
             return actions.all().stream()
                     .filter(action -> action.id().equals(id))

@@ -4,17 +4,17 @@ import dev.pileus.desktop.i18n.Phrase;
 import java.util.List;
 import java.util.Optional;
 
-/// Something that failed, told so that a user can act on it. Never a stack trace.
+/// A failure, described so that the user can act on it. Never contains a stack trace.
 ///
 /// @param title what was tried: "node3 was not evacuated"
-/// @param words the server's or the system's own words
-/// @param facts where: member, request, time
+/// @param words the original error message of the server or the operating system
+/// @param facts the context: member, request, time
 /// @param advice what to do next
 public record Problem(Phrase title, String words, List<Fact> facts, Optional<Phrase> advice) {
     public Problem {
         facts = List.copyOf(facts);
     }
 
-    /// One circumstance.
+    /// One labelled item of context.
     public record Fact(Phrase name, Phrase value) {}
 }

@@ -8,7 +8,7 @@ import javafx.scene.input.Clipboard;
 import javafx.scene.input.ClipboardContent;
 import javafx.scene.layout.GridPane;
 
-/// Tells a [Problem]: what was tried, what the server said, where, and what to do next.
+/// Shows a [Problem] in a dialog: what was tried, the error message, the context and advice.
 final class ProblemController {
     private final Problem problem;
     private final Messages messages;
@@ -42,7 +42,7 @@ final class ProblemController {
         }
     }
 
-    /// For a bug report or a colleague.
+    /// Copies the title, error message and facts to the clipboard, e.g. for a bug report.
     @FXML
     void copy() {
         var content = new ClipboardContent();

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignM;
 
-/// The field at the top and the list that drops from it: type, go up and down, Enter does it. The
-/// list is part of the window, not a window of its own: those have no shadows everywhere.
+/// The search field in the top bar and its drop-down list: arrow keys select a hit, Enter runs it.
+/// The list is a node of the window, since popup windows lack shadows on some platforms.
 final class SearchField {
     private static final double ROW = 38;
     private static final double FRAME = 14;
@@ -32,8 +32,8 @@ final class SearchField {
     private final ListView<SearchHit> hits = new ListView<>();
     private final Label nothing = new Label();
 
-    /// @param layer over the whole window, where the list lies
-    /// @param shown ends with the window, or with its language
+    /// @param layer the overlay across the whole window that holds the list
+    /// @param shown ends when the window closes or changes its language
     SearchField(TextField field, Search search, Messages messages, Pane layer, Lifetime shown) {
         this.field = field;
         this.search = search;
@@ -124,7 +124,7 @@ final class SearchField {
         hit.run().run();
     }
 
-    /// One line of what was found.
+    /// Renders one search hit.
     private static final class HitCell extends ListCell<SearchHit> {
         private final FontIcon icon = Icons.of(MaterialDesignM.MAGNIFY);
         private final Label title = new Label();

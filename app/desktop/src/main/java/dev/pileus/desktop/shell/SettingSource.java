@@ -15,7 +15,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignD;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
-/// Finds what the settings menu offers, once something is typed.
+/// Finds the entries of the settings menu; none for an empty query.
 final class SettingSource implements SearchSource {
     private final Shell shell;
 

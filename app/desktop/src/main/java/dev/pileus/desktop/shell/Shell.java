@@ -30,8 +30,8 @@ import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 import javafx.scene.Node;
 
-/// What the main window shows, apart from how: features fill it, the window draws it, in any
-/// language, as often as needed. For the screen's thread.
+/// The model of the main window. Features add their content to it, and the window can be rebuilt
+/// from it at any time, in any language. FX thread only.
 public final class Shell {
     private final Clock clock;
     private final Look look;
@@ -56,9 +56,9 @@ public final class Shell {
     private final ObservableList<Notice> notices = FXCollections.observableArrayList();
     private final ObservableList<Phrase> waits = FXCollections.observableArrayList();
 
-    /// An empty window.
+    /// Creates the model of an empty window.
     ///
-    /// @param clock tells the texts what "now" is
+    /// @param clock supplies the current time for relative dates in texts
     public Shell(Clock clock, Language language, Look look, Actions actions, Selection selection) {
         this.clock = clock;
         this.look = look;
@@ -91,12 +91,12 @@ public final class Shell {
         return clusters;
     }
 
-    /// Which of the cluster's projects the tables show.
+    /// Returns the project selection, which filters the tables.
     public ProjectChoice projects() {
         return projects;
     }
 
-    /// What the field at the top finds.
+    /// Returns the search behind the field in the top bar.
     public Search search() {
         return search;
     }
@@ -106,6 +106,7 @@ public final class Shell {
         return messages.getReadOnlyProperty();
     }
 
+    /// Switches texts and fonts to a language, which rebuilds the window.
     public void speak(Language language) {
         if (messages.get().language() != language) {
             look.show(language);
@@ -113,17 +114,19 @@ public final class Shell {
         }
     }
 
-    /// What kind of cluster is open; empty where nobody said so.
+    /// Returns the open connection's label, e.g. production; empty if the user has set none.
     public ObjectProperty<Optional<Pill>> mark() {
         return mark;
     }
 
-    /// Whether the database survives the next failure; empty while unknown.
+    /// Returns the label that shows whether the database survives another member failure; empty
+    /// while unknown.
     public ObjectProperty<Optional<Pill>> quorum() {
         return quorum;
     }
 
-    /// How long the cluster's certificate is still good; empty while unknown.
+    /// Returns the label with the remaining validity of the cluster certificate; empty while
+    /// unknown.
     public ObjectProperty<Optional<Pill>> certificate() {
         return certificate;
     }
@@ -151,12 +154,12 @@ public final class Shell {
         return welcome;
     }
 
-    /// What the window says across the top of the centre, newest last.
+    /// Returns the notices shown above the current view, newest last.
     public ObservableList<Notice> notices() {
         return notices;
     }
 
-    /// What lies over the window and must be answered first; empty: nothing.
+    /// Returns the modal dialog that covers the window; empty if none is open.
     public ObjectProperty<Optional<Content>> dialog() {
         return dialog;
     }
@@ -165,13 +168,13 @@ public final class Shell {
         return unfinished;
     }
 
-    /// Says that the user waits for something, until the returned handle is closed.
+    /// Shows a progress message in the top bar until the returned handle is closed.
     public Wait await(Phrase what) {
         waits.add(what);
         return () -> waits.remove(what);
     }
 
-    /// Does something, or says why that cannot be done now.
+    /// Runs an action, or shows a notice with the reason why it is currently unavailable.
     public void perform(Action action, Entity entity) {
         action.hindrance(entity)
                 .map(why -> Notice.of(Tone.CAUTION, why))
@@ -189,7 +192,7 @@ public final class Shell {
         notices.add(notice);
     }
 
-    /// Tells a problem in a dialog.
+    /// Shows a problem in a dialog.
     public void explain(Problem problem) {
         dialog.set(
                 Optional.of((texts, _) ->
@@ -211,21 +214,21 @@ public final class Shell {
         return new SimpleObjectProperty<>(Optional.empty());
     }
 
-    /// Ends a wait.
+    /// A handle that removes a progress message when it is closed.
     @FunctionalInterface
     public interface Wait extends AutoCloseable {
         @Override
         void close();
     }
 
-    /// What the cluster picker and the welcome page offer. For the screen's thread.
+    /// The clusters listed by the cluster picker and the welcome page. FX thread only.
     public static final class Clusters {
         private final ObservableList<ClusterEntry> offered = FXCollections.observableArrayList();
         private final ObjectProperty<Optional<ClusterEntry>> open =
                 new SimpleObjectProperty<>(Optional.empty());
         private Consumer<ClusterEntry> opener = _ -> {};
 
-        /// Change it freely; both show it.
+        /// Returns the modifiable list that the picker and the welcome page observe.
         public ObservableList<ClusterEntry> offered() {
             return offered;
         }
@@ -235,7 +238,7 @@ public final class Shell {
             return open;
         }
 
-        /// Who opens a cluster that a user picked.
+        /// Sets the handler that opens a cluster picked by the user.
         public void openWith(Consumer<ClusterEntry> opener) {
             this.opener = opener;
         }
@@ -245,7 +248,7 @@ public final class Shell {
         }
     }
 
-    /// Finds what can be done to the console and to what is selected.
+    /// Finds the actions for the console and for the current selection.
     private static final class ActionSource implements SearchSource {
         private final Shell shell;
 
@@ -271,7 +274,7 @@ public final class Shell {
                     target instanceof Entity.Several(var all)
                             ? messages.text("inspector.several", all.size())
                             : shell.projects().qualify(target.name(), target.project());
-            // ranked as it would be if it were not selected
+            // ignore the selection's name, to rank it like the hit for an unselected object
             var rest =
                     target.all().size() == 1 && query.hasWord(target.name())
                             ? query.without(target.name())

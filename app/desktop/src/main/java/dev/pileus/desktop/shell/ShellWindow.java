@@ -22,10 +22,10 @@ import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
-/// The main window: draws a [Shell], again from the start when the language changes, and remembers
-/// where it stood.
+/// The main window: renders a [Shell], rebuilds it when the language changes, and saves its
+/// position, pane sizes and current view on closing.
 public final class ShellWindow {
-    /// Below, dialogs would lose their buttons.
+    /// Minimum size in pixels; in a smaller window, dialogs would have their buttons cut off.
     private static final double LEAST_WIDTH = 800;
 
     private static final double LEAST_HEIGHT = 560;
@@ -49,7 +49,7 @@ public final class ShellWindow {
         shell.views().show(settings.read("view", View.Place.class, View.Place.MAP));
     }
 
-    /// Opens the window where it last stood.
+    /// Opens the window at its saved position and size.
     public void open() {
         settings.read("window", WindowPlace.class, WindowPlace.USUAL).apply(stage);
         show();
@@ -66,7 +66,7 @@ public final class ShellWindow {
         return stage;
     }
 
-    /// Builds and styles the content ahead of opening, while there is nothing else to do.
+    /// Builds and styles the content in advance, to use idle time before the window is opened.
     public void prepare() {
         build();
         scene.getRoot().applyCss();
@@ -129,7 +129,7 @@ public final class ShellWindow {
         settings.save();
     }
 
-    /// How large the user has the panes at the window's edges, in pixels.
+    /// The sizes in pixels and the open state of the inspector and the activity pane.
     record PaneSizes(
             double inspectorWidth,
             boolean inspectorOpen,
@@ -138,9 +138,9 @@ public final class ShellWindow {
         static final PaneSizes USUAL = new PaneSizes(340, true, 206, true);
     }
 
-    /// Where the window stands, in screen coordinates.
+    /// The window's position and size, in screen coordinates.
     record WindowPlace(double x, double y, double width, double height, boolean maximized) {
-        /// Wherever the system puts it.
+        /// The default, which has no position and is therefore centred.
         static final WindowPlace USUAL = new WindowPlace(Double.NaN, Double.NaN, 1440, 900, false);
 
         static WindowPlace of(Stage stage) {
@@ -152,7 +152,7 @@ public final class ShellWindow {
                     stage.isMaximized());
         }
 
-        /// A place on a screen that is gone is not used.
+        /// Positions the stage, or centres it if its title bar would be on no screen.
         void apply(Stage stage) {
             stage.setWidth(width);
             stage.setHeight(height);
@@ -171,17 +171,17 @@ public final class ShellWindow {
         }
     }
 
-    /// A dialog is as high as its content, and scrolls only where the window is lower. A scroll
-    /// pane by itself counts every paragraph as one line.
+    /// Sizes a dialog's scroll pane to its content, so that it scrolls only if the window is too
+    /// low. By itself, a scroll pane measures each wrapped paragraph as one line.
     public static final class DialogScroll {
         private DialogScroll() {}
 
-        /// Keeps a pane that is as wide as its content also as high.
+        /// Keeps the preferred viewport height equal to the height of the content.
         public static void fit(ScrollPane scroll) {
             if (scroll.getContent() instanceof Region content) {
                 content.heightProperty()
                         .subscribe(height ->
-                                // sizes that are set in the midst of a layout are not looked at
+                                // JavaFX ignores sizes that are set during a layout pass
                                 FxThread.later(
                                         () -> scroll.setPrefViewportHeight(height.doubleValue())));
             }

@@ -36,14 +36,15 @@ import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 import javafx.stage.PopupWindow.AnchorLocation;
 
-/// The bar at the top: which cluster, search, verdicts, language and look.
+/// Controls the top bar: cluster and project pickers, search, status labels, language and theme.
 final class TopBarController {
     private static final double ROOM_FOR_WORDS = 280;
 
-    /// Below, the product's name and the cluster's details would push the rest out of the window.
+    /// Width in pixels below which the product name and the cluster details are hidden, as they
+    /// would push the rest out of the window.
     private static final double ROOM_FOR_DETAILS = 1280;
 
-    /// Below, even the verdicts have to be brief.
+    /// Width in pixels below which the status labels use their brief texts.
     private static final double ROOM_FOR_VERDICTS = 1000;
 
     private static final double BRAND_WIDTH = 132;
@@ -53,7 +54,7 @@ final class TopBarController {
 
     private static final double NARROW_PROJECT_WIDTH = 90;
 
-    /// What the project picker takes, and the mark of a connection.
+    /// Width in pixels reserved for the project picker, and again for the connection's mark.
     private static final double EXTRA_WIDTH = 120;
 
     private final Shell shell;
@@ -78,7 +79,7 @@ final class TopBarController {
     @FXML private Button language;
     @FXML private Button settings;
 
-    /// @param layer over the whole window
+    /// @param layer the overlay across the whole window, for the list of search hits
     TopBarController(Shell shell, Messages messages, Lifetime lifetime, Pane layer) {
         this.shell = shell;
         this.messages = messages;
@@ -107,7 +108,7 @@ final class TopBarController {
         settings.setOnAction(_ -> openSettings());
     }
 
-    /// Right under its button, as the button stands at the right edge.
+    /// Opens the settings menu right-aligned under its button, which is at the window's right edge.
     private void openSettings() {
         var menu = new ContextMenu();
         menu.getItems().setAll(new SettingsMenu(shell, messages).items());
@@ -116,7 +117,7 @@ final class TopBarController {
         menu.show(settings, place.getMaxX(), place.getMaxY() + 4);
     }
 
-    /// Only where there is something to choose.
+    /// Fills the project picker, which is visible only if there are several projects.
     private void offerProjects() {
         var offered = shell.projects().offered();
         project.setVisible(offered.size() > 1);
@@ -163,7 +164,7 @@ final class TopBarController {
         show(shell.certificate().get(), certificate);
     }
 
-    /// With what expires besides.
+    /// Opens the certificates view, which also lists the other certificates and tokens that expire.
     @FXML
     void showCertificates() {
         shell.views().show(View.Place.CERTIFICATES);
@@ -187,7 +188,7 @@ final class TopBarController {
         clusterDetail.setText(open.map(ClusterEntry::detail).map(messages::text).orElse(""));
     }
 
-    /// Also as a line under the whole bar, so that nobody overlooks it.
+    /// Shows the connection's mark, also as a coloured line under the bar so that it is not missed.
     private void showMark(Optional<Pill> pill) {
         show(pill, mark);
         bar.getStyleClass().remove("marked");
@@ -209,7 +210,7 @@ final class TopBarController {
         });
     }
 
-    /// Prompts are cut without dots.
+    /// Uses a shorter prompt in a narrow field, since JavaFX clips prompts without an ellipsis.
     private void promptSearch(Number width) {
         boolean roomy = width.doubleValue() >= ROOM_FOR_WORDS;
         search.setPromptText(messages.text(roomy ? "shell.search" : "shell.search.short"));
@@ -225,16 +226,16 @@ final class TopBarController {
         wait.setText(newest.map(messages::text).orElse(""));
     }
 
-    /// The projects of the open cluster, and the one whose things the tables show. For the screen's
-    /// thread.
+    /// The projects of the open cluster, and the selected one that filters the tables. FX thread
+    /// only.
     public static final class ProjectChoice {
-        /// Chosen when all are shown.
+        /// The value that selects all projects.
         public static final String ALL = "";
 
         private final ObservableList<String> offered = FXCollections.observableArrayList();
         private final StringProperty chosen = new SimpleStringProperty(ALL);
 
-        /// Takes over what there is; a project that is gone is no longer chosen.
+        /// Replaces the list of projects. If the selected one is gone, all projects are selected.
         public void offer(List<String> names) {
             if (!offered.equals(names)) {
                 offered.setAll(names);
@@ -257,13 +258,13 @@ final class TopBarController {
             return offered.size() > 1 && !project.isEmpty() ? name + " (" + project + ")" : name;
         }
 
-        /// Whether something is shown; what belongs to no project always is.
+        /// Returns whether objects of this project are shown; those without a project always are.
         public boolean shows(String project) {
             return chosen.get().equals(ALL) || project.isEmpty() || chosen.get().equals(project);
         }
     }
 
-    /// The menu behind the cog.
+    /// Builds the menu of the settings button.
     private static final class SettingsMenu {
         private final Shell shell;
         private final Messages messages;

@@ -18,7 +18,8 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/// Asks before terminals, transfers, unsaved texts or running plans are cut off. For the FX thread.
+/// Asks for confirmation before terminals, transfers, unsaved texts or running plans are aborted.
+/// FX thread only.
 public final class UnfinishedWork {
     private static final int MOST_LISTED = 8;
     private static final double WIDTH = 560;
@@ -32,12 +33,12 @@ public final class UnfinishedWork {
         this.dialog = dialog;
     }
 
-    /// For a window that has no other dialogs; it has to show the [#layer].
+    /// Creates an instance for a window without other dialogs, which must show the [#layer].
     public UnfinishedWork() {
         this(new SimpleObjectProperty<>(Optional.empty()));
     }
 
-    /// Returns the node that covers such a window while it asks.
+    /// Returns the overlay that shows the confirmation dialog in such a window.
     public Node layer(Messages messages, Lifetime lifetime, Scene scene) {
         return new DialogLayer(dialog, messages, lifetime, scene);
     }
@@ -60,7 +61,7 @@ public final class UnfinishedWork {
         owner.atEnd(() -> items.remove(item));
     }
 
-    /// Opens another cluster, if necessary after asking.
+    /// Runs `open` to switch clusters; asks first if active work depends on the connection.
     public void beforeSwitching(Runnable open) {
         confirm(
                 "shell.unfinished.switch",
@@ -68,12 +69,12 @@ public final class UnfinishedWork {
                 open);
     }
 
-    /// Closes a window, if necessary after asking.
+    /// Runs `close` to close a window; asks first if any registered work is active.
     public void beforeClosing(Runnable close) {
         confirm("shell.unfinished.close", items, close);
     }
 
-    /// Closes one part of a window after asking.
+    /// Runs `close` to close one part of a window, once the user has confirmed the loss.
     public void beforeClosing(Phrase loss, Runnable close) {
         confirm("shell.unfinished.close", List.of(new Item(loss, false, () -> true)), close);
     }
@@ -97,7 +98,7 @@ public final class UnfinishedWork {
         }
     }
 
-    /// @param covered the dialog that comes back if the user stays
+    /// @param covered the dialog that is restored when the question is answered
     private record Question(
             ObjectProperty<Optional<Content>> dialog,
             Optional<Content> covered,

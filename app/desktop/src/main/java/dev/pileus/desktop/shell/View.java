@@ -9,7 +9,7 @@ import org.kordamp.ikonli.Ikon;
 /// @param badge may change at any time
 public record View(
         Place place, Ikon icon, Phrase title, ObservableValue<CountBadge> badge, Content content) {
-    /// Where views stand in the navigation, in this order.
+    /// Identifies a view. The navigation lists views in this order.
     public enum Place {
         MAP,
         MEMBERS,
@@ -25,7 +25,8 @@ public record View(
         OPERATIONS,
         WARNINGS;
 
-        /// Whether it stands below the line: about the cluster's own workings.
+        /// Returns whether the view is listed below the separator, among those on cluster
+        /// internals.
         boolean belowTheLine() {
             return compareTo(DATABASE) >= 0;
         }

@@ -8,7 +8,7 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 
-/// The views that exist, and the one that is shown. For the screen's thread.
+/// The registered views and the one currently shown. FX thread only.
 public final class Views {
     private final ObservableList<View> all = FXCollections.observableArrayList();
     private final ObservableList<View> readOnly = FXCollections.unmodifiableObservableList(all);
@@ -16,8 +16,8 @@ public final class Views {
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private View.Place wanted = View.Place.MAP;
 
-    /// Adds a view until the end of `owner`. The first view, or the one that was wanted before it
-    /// existed, is shown at once.
+    /// Adds a view until `owner` ends. It is shown at once if it is the first one, or if it was
+    /// requested before it was added.
     ///
     /// @throws IllegalArgumentException when its place is taken
     public void add(View view, Lifetime owner) {
@@ -32,7 +32,7 @@ public final class Views {
         }
     }
 
-    /// In the order of the navigation.
+    /// Returns an unmodifiable live list of the views, in navigation order.
     public ObservableList<View> all() {
         return readOnly;
     }

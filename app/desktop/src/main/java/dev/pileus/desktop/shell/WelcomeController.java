@@ -20,7 +20,8 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
-/// The page of a console without a cluster: the clusters that are known, and ways to get one.
+/// Controls the welcome page, shown while no cluster is open: the known clusters, and actions to
+/// add one.
 final class WelcomeController {
     private final Shell shell;
     private final Messages messages;

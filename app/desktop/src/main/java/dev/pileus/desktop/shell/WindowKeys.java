@@ -12,9 +12,9 @@ import javafx.scene.control.TextInputControl;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 
-/// Keys that work in the whole window: Ctrl+K searches, Ctrl+1 to 9 show views, Ctrl+I and Ctrl+J
-/// open and close inspector and activity, Ctrl+Z takes back the last change that can be, and
-/// actions have theirs. While a dialog is open they rest.
+/// Handles window-wide shortcuts: Ctrl+K searches, Ctrl+1 to 9 show views, Ctrl+I and Ctrl+J toggle
+/// the inspector and the activity pane, Ctrl+Z undoes the last undoable change, and actions bring
+/// their own. All are disabled while a dialog is open.
 final class WindowKeys {
     private static final List<KeyCode> DIGITS =
             List.of(
@@ -68,7 +68,8 @@ final class WindowKeys {
         return true;
     }
 
-    /// Fields take back by themselves what was typed.
+    /// Runs the Undo choice of the newest notice that has one. Text fields handle Ctrl+Z
+    /// themselves.
     private boolean undoes() {
         for (var notice : shell.notices().reversed()) {
             for (var choice : notice.choices()) {
@@ -88,12 +89,12 @@ final class WindowKeys {
             return false;
         }
         shell.views().show(views.get(index).place());
-        // also when it is shown already: the key asks for the view, not for a change
+        // also if the view is already shown: the shortcut must move the focus into it
         FxThread.later(() -> KeyboardHome.focus(scene));
         return true;
     }
 
-    /// Letters that are typed into a field are not keys of actions.
+    /// Runs the action bound to a key. In a text field, only keys with the shortcut modifier count.
     private boolean acts(KeyEvent key) {
         boolean typing = scene.getFocusOwner() instanceof TextInputControl;
         if (typing && !key.isShortcutDown()) {

@@ -1,5 +1,5 @@
-/// The main window's frame: top bar, navigation, the places for views, inspector and activity, and
-/// what the window says by itself.
+/// The main window's frame: top bar, navigation, the areas for views, inspector and activity, and
+/// notices and dialogs.
 @NullMarked
 package dev.pileus.desktop.shell;
 
