@@ -22,7 +22,7 @@ import javafx.scene.paint.Color;
 import javafx.scene.text.Font;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
-/// How all windows look: theme and fonts, changeable while they are open. For the screen's thread.
+/// The theme and fonts of all windows, which can change while the windows are open. FX thread only.
 public final class Look {
     private final Fonts fonts;
     private final Map<Theme, Palette> palettes = new EnumMap<>(Theme.class);
@@ -53,18 +53,19 @@ public final class Look {
         return palette.getReadOnlyProperty();
     }
 
+    /// Switches all windows to a theme.
     public void show(Theme wanted) {
         Application.setUserAgentStylesheet(wanted.base());
         theme.set(wanted);
         palette.set(palette(wanted));
     }
 
-    /// Sets the fonts of a language; the texts are the window's own business.
+    /// Switches to the fonts of a language. Each window updates its texts itself.
     public void show(Language wanted) {
         language.set(wanted);
     }
 
-    /// Dresses a window's scene, and keeps it dressed until the end of `owner`.
+    /// Applies the style sheets to a scene, and updates them on changes until `owner` ends.
     public void dress(Scene scene, Lifetime owner) {
         Runnable redress = () -> scene.getStylesheets().setAll(sheets(theme.get(), language.get()));
         owner.follow(theme, _ -> redress.run());
@@ -91,11 +92,12 @@ public final class Look {
         return palettes.computeIfAbsent(wanted, Palette::of);
     }
 
-    /// The first installed family of each stack. JavaFX's style sheets take one family, not a list.
+    /// Picks the first installed font family of each list, since JavaFX CSS has no fallback lists.
     private static final class Fonts {
         private static final List<String> TEXT = List.of("Inter", "Noto Sans", "Noto Sans CJK JP");
 
-        /// Japanese forms of the Chinese characters, and one even weight for both scripts.
+        /// Fonts with the Japanese forms of Chinese characters, and one weight for Latin and
+        /// Japanese.
         private static final List<String> JAPANESE = List.of("Noto Sans CJK JP", "Noto Sans JP");
 
         private static final List<String> MONO = List.of("JetBrains Mono", "DejaVu Sans Mono");
@@ -126,8 +128,8 @@ public final class Look {
         }
     }
 
-    /// The colours of one look for code that paints by itself. Read from the same style sheet that
-    /// colours the nodes, so that there is one truth.
+    /// The colours of a theme for code that paints on a canvas. They are parsed from the theme's
+    /// style sheet, so that each colour is defined only once.
     public static final class Palette {
         private static final Pattern DEFINITION =
                 Pattern.compile("(-pileus-[a-z-]+)\\s*:\\s*([^;]+);");

@@ -2,10 +2,10 @@ package dev.pileus.desktop.theme;
 
 import java.util.Locale;
 
-/// The colours by what they are for. In style sheets `ACCENT_SUBTLE` is `-pileus-accent-subtle`;
-/// the values stand in `css/light.css` and `css/dark.css` and nowhere else.
+/// Semantic colour names. In style sheets `ACCENT_SUBTLE` is `-pileus-accent-subtle`; the values
+/// are defined only in `css/light.css` and `css/dark.css`.
 public enum Swatch {
-    /// Behind everything.
+    /// The window's background.
     CANVAS,
     /// Bars, panes and cards.
     SURFACE,
@@ -16,12 +16,12 @@ public enum Swatch {
     BORDER,
     /// Text.
     INK,
-    /// Text of less weight.
+    /// Secondary text.
     MUTED,
     ACCENT,
-    /// Behind what is chosen.
+    /// The background of selected items.
     ACCENT_SUBTLE,
-    /// Text on the accent.
+    /// Text on the accent colour.
     ON_ACCENT,
     OK,
     OK_SUBTLE,
@@ -33,16 +33,17 @@ public enum Swatch {
     CAUTION_SUBTLE,
     DANGER,
     DANGER_SUBTLE,
-    /// Text on danger.
+    /// Text on the danger colour.
     ON_DANGER,
     LEADER,
     LEADER_SUBTLE,
-    /// Roles outside the database.
+    /// Member roles other than database roles, such as `event-hub`.
     HUB,
-    /// Over the window while a dialog is open.
+    /// The overlay that dims the window while a dialog is open.
     SCRIM,
     SHADOW;
 
+    /// Returns the name of the looked-up colour in style sheets.
     public String lookup() {
         return "-pileus-" + name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -7,7 +7,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.application.ColorScheme;
 
-/// The two looks: AtlantaFX Primer below, our colours (`css/light.css`, `css/dark.css`) above.
+/// The two themes: AtlantaFX Primer, overlaid with the colours of `css/light.css` or
+/// `css/dark.css`.
 public enum Theme {
     LIGHT(new PrimerLight()),
     DARK(new PrimerDark());
@@ -20,7 +21,7 @@ public enum Theme {
         this.sheet = "/css/" + code() + ".css";
     }
 
-    /// `light`, `dark`.
+    /// Returns the name in lower case: `light` or `dark`.
     public String code() {
         return name().toLowerCase(Locale.ROOT);
     }
@@ -33,7 +34,7 @@ public enum Theme {
         return Stream.of(values()).filter(theme -> theme.code().equals(code)).findFirst();
     }
 
-    /// The look that goes with the system's.
+    /// Returns the theme that matches the operating system's colour scheme.
     public static Theme following(ColorScheme scheme) {
         return scheme == ColorScheme.DARK ? DARK : LIGHT;
     }
@@ -42,7 +43,7 @@ public enum Theme {
         return base;
     }
 
-    /// Resource with this look's colours.
+    /// Returns the resource path of the style sheet with this theme's colours.
     String sheet() {
         return sheet;
     }

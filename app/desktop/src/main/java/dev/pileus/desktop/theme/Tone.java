@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import javafx.scene.Node;
 
-/// What a colour says. In style sheets `Tone.OK` is the class `tone-ok`.
+/// The meaning of a status colour. In style sheets `Tone.OK` is the class `tone-ok`.
 public enum Tone {
     NEUTRAL,
     ACCENT,
@@ -18,10 +18,10 @@ public enum Tone {
         return styleClass;
     }
 
-    /// Gives a node this tone and no other.
+    /// Sets this tone's style class on a node and removes those of the other tones.
     public void paint(Node node) {
         if (node.getStyleClass().contains(styleClass)) {
-            return; // any change of its classes has it matched against all rules again
+            return; // any change of style classes makes JavaFX match all CSS rules again
         }
         node.getStyleClass().removeAll(Stream.of(values()).map(Tone::styleClass).toList());
         node.getStyleClass().add(styleClass());

@@ -1,4 +1,4 @@
-/// Colours and type: the light and the dark look, for nodes and for canvases alike.
+/// Colours and fonts of the light and the dark theme, for both nodes and canvases.
 @NullMarked
 package dev.pileus.desktop.theme;
 
