@@ -22,10 +22,10 @@ import java.util.stream.Stream;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
-/// All that gives access, and until when: the certificate of the cluster, those that it trusts, in
-/// the columns of `incus config trust list`, and the tokens that nobody has used yet.
+/// Lists credentials with their expiry: the cluster certificate, the trusted certificates in the
+/// columns of `incus config trust list`, and unused join and trust tokens.
 final class CertificateTable implements TableDefinition<CertificateTable.Row> {
-    /// A certificate, or the token for one that is still to come.
+    /// A certificate, or an unused token shown as a placeholder certificate.
     ///
     /// @param expiry [Instant#MAX] where there is none; the epoch where it cannot be read
     record Row(Entity entity, Certificate certificate, Instant expiry) {
@@ -36,7 +36,7 @@ final class CertificateTable implements TableDefinition<CertificateTable.Row> {
                     ClusterCertificate.expiry(certificate.certificate()).orElse(Instant.EPOCH));
         }
 
-        /// @param name of who is to use it
+        /// @param name of the client or member that the token was issued for
         static Row ofToken(Entity entity, String name, Instant expiry) {
             return new Row(
                     entity,
@@ -45,10 +45,10 @@ final class CertificateTable implements TableDefinition<CertificateTable.Row> {
         }
     }
 
-    /// As much of a fingerprint as the stock client shows.
+    /// Number of fingerprint digits shown, as in the `incus` client.
     private static final int SHORT = 12;
 
-    /// The cluster's own first, then what expires first.
+    /// Sorts the cluster certificate first, then by expiry.
     private static final Comparator<Row> ORDER =
             Comparator.comparing(
                             (Row row) -> !row.certificate().type().equals(ClusterCertificate.TYPE))
@@ -99,7 +99,8 @@ final class CertificateTable implements TableDefinition<CertificateTable.Row> {
         return Stream.concat(certificates(image).stream(), tokens(image)).sorted(ORDER).toList();
     }
 
-    /// Certificates are decoded only when they changed; images come every second.
+    /// Decodes the certificates only when they have changed, since a cluster image arrives every
+    /// second.
     private List<Row> certificates(ClusterImage image) {
         var all = ClusterCertificate.withTrusted(image);
         if (!read.equals(all)) {

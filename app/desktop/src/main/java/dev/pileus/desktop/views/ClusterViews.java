@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
 
-/// Hangs the tables into the window.
+/// Registers the table views of the open cluster with the main window.
 public final class ClusterViews {
     private final Shell shell;
     private final ShownCluster cluster;
@@ -53,7 +53,7 @@ public final class ClusterViews {
                 _ -> keepSelectionIf(one -> shell.projects().shows(one.project())));
     }
 
-    /// Keys such as Delete must not reach what has gone out of sight.
+    /// Clears the selection if any of it is hidden, so that keys such as Delete cannot act on it.
     private void keepSelectionIf(Predicate<Entity> visible) {
         if (!shell.selection().entity().get().map(Entity::all).orElse(List.of()).stream()
                 .allMatch(visible)) {
@@ -78,7 +78,7 @@ public final class ClusterViews {
                                         listing, shell, cluster, settings, messages, lifetime)));
     }
 
-    /// No number where nothing could be read: that is not the same as none.
+    /// Returns no badge if the rows could not be read, since 0 would claim that there are none.
     private static CountBadge badge(
             TableDefinition<?> listing, ClusterImage image, String project) {
         boolean unread =

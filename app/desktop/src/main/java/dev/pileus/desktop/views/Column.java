@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param id names it in filters (`status:running`) and in the settings; its title is the text
 ///   `views.column.ID`
-/// @param raw what the server calls the value, where the text is translated: filters know both
-/// @param order null: by the text, numbers in it counted as numbers
+/// @param raw the server's value behind a translated text; filters match both
+/// @param order null to sort by the text in natural order
 /// @param manner how it is drawn
 record Column<T>(
         String id,
@@ -27,7 +27,7 @@ record Column<T>(
     /// How a column is drawn.
     ///
     /// @param dot colour of a dot before the text
-    /// @param code whether it is for machines rather than people: even letters
+    /// @param code whether it uses a monospaced font
     /// @param spare whether it is hidden until the user asks for it
     record Manner<T>(Optional<Function<T, Tone>> dot, boolean code, boolean spare) {
         static <T> Manner<T> plain() {
@@ -35,17 +35,17 @@ record Column<T>(
         }
     }
 
-    /// What the server sent, as it is.
+    /// Creates a column that shows the server's value untranslated.
     static <T> Column<T> of(String id, Function<T, String> value) {
         return new Column<>(id, value.andThen(Phrase::verbatim), value, null, Manner.plain());
     }
 
-    /// A word that is translated.
+    /// Creates a column with a translated text.
     static <T> Column<T> word(String id, Function<T, Phrase> text, Function<T, String> raw) {
         return new Column<>(id, text, raw, null, Manner.plain());
     }
 
-    /// A moment; [Instant#MAX] stands for "never", the epoch for "unknown".
+    /// Creates a timestamp column; [Instant#MAX] stands for "never", the epoch for "unknown".
     static <T> Column<T> moment(String id, Function<T, Instant> value) {
         return new Column<>(
                 id,
@@ -78,17 +78,17 @@ record Column<T>(
                 Manner.plain());
     }
 
-    /// The same with a dot.
+    /// Returns a copy with a coloured dot before the text.
     Column<T> dotted(Function<T, Tone> tone) {
         return drawn(new Manner<>(Optional.of(tone), manner.code(), manner.spare()));
     }
 
-    /// The same in even letters.
+    /// Returns a copy that uses a monospaced font.
     Column<T> code() {
         return drawn(new Manner<>(manner.dot(), true, manner.spare()));
     }
 
-    /// The same, hidden until the user asks for it.
+    /// Returns a copy that is hidden by default.
     Column<T> spare() {
         return drawn(new Manner<>(manner.dot(), manner.code(), true));
     }

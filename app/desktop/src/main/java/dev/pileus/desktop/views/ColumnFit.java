@@ -7,21 +7,20 @@ import javafx.scene.control.TableView;
 import javafx.scene.text.Font;
 import javafx.scene.text.Text;
 
-/// Makes every column as wide as its texts, within limits, until the user gives it a width, and
-/// lets the last one take the room that is left. Where they need more room than there is, the table
-/// scrolls instead of making them unreadable.
+/// Fits each column to its texts, within limits, until the user resizes it; the last column takes
+/// the remaining width. If the columns need more, the table scrolls instead of squeezing them.
 final class ColumnFit {
-    /// Of the vertical scroll bar, whether it shows or not.
+    /// Pixels reserved for the vertical scroll bar, whether or not it is visible.
     private static final double SCROLL_BAR = 18;
 
     private static final double WIDEST = 300;
 
-    /// What the last column keeps, however little room there is; more if its head is wider.
+    /// Pixels that the last column keeps when space runs out; more if its header is wider.
     private static final double LEAST = 80;
 
     private static final double DEFAULT_WIDTH = 80;
 
-    /// Of a cell, with a little to spare.
+    /// Horizontal padding of a cell in pixels, with a small margin.
     private static final double PADDING = 22;
 
     /// Width of a letter of the style class `mono`, rounded up.
@@ -38,7 +37,7 @@ final class ColumnFit {
         ruler.setFont(new Font(12.5));
     }
 
-    /// Begins to watch a table whose columns are complete.
+    /// Starts fitting the columns. Call it after all columns have been added.
     void install() {
         view.setColumnResizePolicy(TableView.UNCONSTRAINED_RESIZE_POLICY);
         view.widthProperty().addListener((_, _, _) -> fit());
@@ -53,7 +52,7 @@ final class ColumnFit {
 
     /// Widens a column for a text, unless the user has chosen its width.
     ///
-    /// @param graphic what stands before the text
+    /// @param graphic width in pixels of the graphic before the text
     void makeRoom(TableColumn<?, ?> column, String text, boolean monospaced, double graphic) {
         double letters = monospaced ? text.length() * MONOSPACED_LETTER + PADDING : measure(text);
         double width = Math.min(WIDEST, letters + graphic);
@@ -68,7 +67,7 @@ final class ColumnFit {
         return ruler.getLayoutBounds().getWidth() + PADDING;
     }
 
-    /// The width that the user gave a column, apart from what it takes as the last one; 0 for none.
+    /// Returns the width in pixels set by the user, or 0. Excludes the last column's stretching.
     double chosen(TableColumn<?, ?> column) {
         return chosen.getOrDefault(column, 0.0);
     }
@@ -79,7 +78,7 @@ final class ColumnFit {
         }
     }
 
-    /// In whole pixels, as the table draws them.
+    /// Returns the wanted width, rounded up to whole pixels as the table draws it.
     private double width(TableColumn<?, ?> column) {
         double wanted = chosen.getOrDefault(column, needed.getOrDefault(column, 0.0));
         return Math.ceil(Math.max(column.getMinWidth(), wanted));
@@ -111,8 +110,8 @@ final class ColumnFit {
         fitting = false;
     }
 
-    /// Returns the width that was set. JavaFX fits a column that has its default width to the
-    /// content, which would look like a choice of the user.
+    /// Sets a column's width and returns it. Avoids the default width, at which JavaFX auto-sizes
+    /// the column, because that would be mistaken for a resize by the user.
     private static double resize(TableColumn<?, ?> column, double width) {
         column.setPrefWidth(width == DEFAULT_WIDTH ? width + 1 : width);
         return column.getPrefWidth();

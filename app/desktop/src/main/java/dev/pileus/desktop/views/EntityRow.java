@@ -6,7 +6,8 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.jspecify.annotations.Nullable;
 
-/// A row that stays while its value changes: selection and scrolling hang on it.
+/// A table row that keeps its identity when its value changes, which preserves the selection and
+/// the scroll position.
 final class EntityRow<T> {
     private final Entity entity;
     private final ReadOnlyObjectWrapper<T> value;
@@ -32,7 +33,7 @@ final class EntityRow<T> {
         }
     }
 
-    /// What filters search, computed once for each value.
+    /// Returns the text that filters search, cached for the current value.
     String text(Function<T, String> format) {
         if (text == null) {
             text = format.apply(value.get());
@@ -40,7 +41,7 @@ final class EntityRow<T> {
         return text;
     }
 
-    /// Between two searches: it takes memory, and may name a day as today.
+    /// Drops the cached text between searches: it takes memory, and "today" in it may become stale.
     void forgetText() {
         text = null;
     }

@@ -49,7 +49,7 @@ final class EntityTable<T> {
     private List<EntityRow<T>> sorted = List.of();
     private boolean arranging;
 
-    /// @param columns as the user had them
+    /// @param columns the saved widths and visibility, by column ID
     EntityTable(
             TableView<EntityRow<T>> view,
             TableDefinition<T> listing,
@@ -71,7 +71,7 @@ final class EntityTable<T> {
             fit.choose(shown, state.width());
         }
         fit.install();
-        // after a sort policy the table would compare each selected row with every other
+        // no sort policy: after it, TableView would compare each selected row with every other
         view.setOnSort(event -> {
             event.consume();
             sort();
@@ -116,7 +116,7 @@ final class EntityTable<T> {
         return rows.all();
     }
 
-    /// Marks what was selected elsewhere, where it is among the rows.
+    /// Selects the rows of a selection made elsewhere in the window, and scrolls to it.
     void mark(Optional<Entity> entity) {
         var model = view.getSelectionModel();
         if (arranging || selected().equals(entity)) {
@@ -218,7 +218,7 @@ final class EntityTable<T> {
                         .orElse(List.of()));
     }
 
-    /// The rows of a table through the images of a cluster: the same thing keeps the same row.
+    /// Maps entities to rows, so that an entity keeps its row across cluster images.
     private static final class EntityRows<T> {
         private final TableDefinition<T> listing;
         private Map<Entity, EntityRow<T>> rows = Map.of();
@@ -252,8 +252,8 @@ final class EntityTable<T> {
         }
     }
 
-    /// What filters can ask of a row: fields by the column's id or by its title in the user's
-    /// language, values as shown and as the server calls them.
+    /// Provides the texts that filters match. A field is named by its column's ID or localised
+    /// title; its text holds both the displayed and the raw value.
     private static final class FieldTexts<T> {
         private final List<Column<T>> columns;
         private final Map<String, List<Column<T>>> byField = new HashMap<>();
@@ -266,7 +266,7 @@ final class EntityTable<T> {
 
         /// The texts of a field, in lower case.
         ///
-        /// @param field in lower case; the beginning is enough; empty: all fields
+        /// @param field a lower-case prefix of the field's name; empty for all fields
         String of(EntityRow<T> row, String field) {
             return field.isEmpty()
                     ? row.text(value -> join(columns, value))
@@ -282,7 +282,7 @@ final class EntityTable<T> {
                     || messages.text(column.titleKey()).toLowerCase(Locale.ROOT).startsWith(field);
         }
 
-        /// One text on each line, so that nothing typed matches across two.
+        /// Joins the texts with line breaks, so that no search term matches across two of them.
         private String join(List<Column<T>> wanted, T row) {
             var text = new StringBuilder();
             for (var column : wanted) {
@@ -293,8 +293,8 @@ final class EntityTable<T> {
         }
     }
 
-    /// A cell that says one column's text of a row, with a dot where the column has one. A text
-    /// that does not fit can be read in a tooltip.
+    /// Shows a column's text for one row, with a dot if the column has one. A truncated text is
+    /// shown in full in a tooltip.
     private static final class ValueCell<T> extends TableCell<EntityRow<T>, T> {
         private final Column<T> column;
         private final Messages messages;
@@ -314,7 +314,7 @@ final class EntityTable<T> {
             }
         }
 
-        /// Made on demand: a tooltip is a window with a scene of its own.
+        /// Creates the tooltip lazily, since each is a window with its own scene.
         private Tooltip whole() {
             if (whole == null) {
                 whole = new Tooltip();

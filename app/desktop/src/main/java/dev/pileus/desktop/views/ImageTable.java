@@ -14,9 +14,9 @@ import java.util.Optional;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 
-/// What instances are made from, of all projects.
+/// The images of all projects.
 final class ImageTable implements TableDefinition<ImageTable.Held> {
-    /// An image and where it lies.
+    /// An image and its copies on the members.
     record Held(Image image, Phrase copies, boolean isOnlyCopy, boolean isReplicated) {
         Tone tone() {
             return isOnlyCopy ? Tone.CAUTION : isReplicated ? Tone.OK : Tone.NEUTRAL;

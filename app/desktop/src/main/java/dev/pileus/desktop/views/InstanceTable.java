@@ -23,7 +23,7 @@ final class InstanceTable implements TableDefinition<InstanceTable.Row> {
     /// An instance.
     ///
     /// @param silent whether its member does not answer
-    /// @param hindrance what keeps it on its member; empty when it can move
+    /// @param hindrance why it cannot be migrated; empty if it can
     record Row(
             Instance instance,
             List<String> ipv4,

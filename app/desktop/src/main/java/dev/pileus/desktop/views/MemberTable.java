@@ -55,7 +55,7 @@ final class MemberTable implements TableDefinition<MemberImage> {
                 Column.word("message", States::message, member -> member.member().message()));
     }
 
-    /// How full each pool is there.
+    /// Describes the usage of each storage pool on a member.
     private static Phrase storage(MemberImage member) {
         return new Phrase.Joined(
                 " · ",
@@ -80,7 +80,7 @@ final class MemberTable implements TableDefinition<MemberImage> {
                 .sorted(Map.Entry.comparingByKey());
     }
 
-    /// How much of a pool is in use.
+    /// Returns the used share of a pool in percent, rounded down.
     static int percent(Usage usage) {
         return (int) (100.0 * usage.used() / usage.total());
     }

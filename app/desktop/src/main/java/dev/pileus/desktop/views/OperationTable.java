@@ -62,7 +62,8 @@ final class OperationTable implements TableDefinition<Operation> {
         return new Entity.Operation(row.id());
     }
 
-    /// As many as the activity pane shows: a token waits to be used, nothing is being done.
+    /// Counts unfinished operations as the activity pane does: without tokens, which only wait to
+    /// be used.
     @Override
     public CountBadge badge(ClusterImage image) {
         return CountBadge.of(

@@ -52,7 +52,7 @@ final class PoolUsageGrid {
     private final VBox node;
     private List<String> pools = List.of();
 
-    /// @param usages by pool; without those of which the member tells nothing
+    /// @param usages by pool name; lacks pools for which the member reports no usage
     private record Row(String member, Tone tone, Map<String, Usage> usages) {
         static Row of(MemberImage member) {
             return new Row(

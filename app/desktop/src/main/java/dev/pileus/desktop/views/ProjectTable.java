@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 
-/// Rooms of their own for instances, and for more.
+/// The projects of the cluster.
 final class ProjectTable implements TableDefinition<Project> {
     @Override
     public View.Place place() {

@@ -18,13 +18,13 @@ import java.util.Optional;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignD;
 
-/// Where instances and volumes lie, for the cluster as a whole.
+/// The storage pools, with their usage summed over the cluster.
 final class StoragePoolTable implements TableDefinition<StoragePoolTable.Row> {
     /// A storage pool.
     ///
-    /// @param used bytes on all members that tell
-    /// @param total bytes on all members that tell
-    /// @param fullest the member that has the least room left for its size
+    /// @param used bytes, summed over the members that report usage
+    /// @param total bytes, summed over the members that report usage
+    /// @param fullest the member with the highest percentage in use
     record Row(StoragePool pool, long used, long total, Fill fullest) {
         static Row of(StoragePool pool, ClusterImage image) {
             var usages =
@@ -32,7 +32,7 @@ final class StoragePoolTable implements TableDefinition<StoragePoolTable.Row> {
                             .flatMap(member -> member.load().stream())
                             .flatMap(load ->
                                     Optional.ofNullable(load.pools().get(pool.name())).stream())
-                            // each member tells the same of a shared one
+                            // every member reports the same usage for a shared pool
                             .limit(pool.isShared() ? 1 : image.members().size())
                             .toList();
             return new Row(
@@ -45,7 +45,7 @@ final class StoragePoolTable implements TableDefinition<StoragePoolTable.Row> {
 
     /// How full a pool is on a member.
     ///
-    /// @param member empty: no member tells, or the pool is the same on all
+    /// @param member empty if no member reports usage, or if the pool is shared
     record Fill(String member, int percent) {
         private static final Fill UNKNOWN = new Fill("", 0);
 

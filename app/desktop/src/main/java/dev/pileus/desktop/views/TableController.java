@@ -133,7 +133,8 @@ final class TableController<T> {
         listing.adding().ifPresent(action -> shell.actions().offer(add, action));
     }
 
-    /// Projects may use networks, images and profiles of the default one.
+    /// Returns whether an entity is in the selected project, or is a network, image or profile that
+    /// this project shares with the default project.
     private boolean isShown(Entity entity, ClusterImage image) {
         var feature =
                 switch (entity) {
@@ -167,7 +168,7 @@ final class TableController<T> {
         caution.setManaged(!warning.isBlank());
     }
 
-    /// Esc takes the filter away, the arrow down goes on with what it lets through.
+    /// Moves the focus from the filter to the table on Down or Esc; Esc also clears the filter.
     private void leaveFilter(KeyEvent key) {
         if (key.getCode() == KeyCode.ESCAPE) {
             filter.clear();
@@ -178,7 +179,7 @@ final class TableController<T> {
         }
     }
 
-    /// The first arrow selects the first row, wherever the table thinks that its focus is.
+    /// Selects the first row on Up or Down if none is selected, regardless of the focused row.
     private void begin(KeyEvent key) {
         boolean arrow = key.getCode() == KeyCode.DOWN || key.getCode() == KeyCode.UP;
         if (arrow && table.getSelectionModel().isEmpty() && !table.getItems().isEmpty()) {
@@ -186,7 +187,7 @@ final class TableController<T> {
             key.consume();
         }
         if (key.getCode() == KeyCode.F2) {
-            // A table would take it to edit a cell, which none here lets one do.
+            // Pass F2 on: TableView would consume it to edit a cell, and none is editable.
             root.fireEvent(key);
             key.consume();
         }
@@ -198,11 +199,11 @@ final class TableController<T> {
         }
     }
 
-    /// How the user has the columns: table to column to state.
+    /// The column settings that are saved, by table name and column ID.
     record ColumnMemory(Map<String, Map<String, State>> tables) {
         private static final String SECTION = "columns";
 
-        /// How one column is.
+        /// The width and visibility of one column.
         ///
         /// @param width in pixels; 0 where the user has not chosen it
         record State(double width, boolean visible) {
@@ -211,7 +212,7 @@ final class TableController<T> {
             }
         }
 
-        /// What was remembered.
+        /// Copies the saved settings.
         ///
         /// @param tables null where a settings file has none
         ColumnMemory(@Nullable Map<String, Map<String, State>> tables) {
@@ -233,8 +234,8 @@ final class TableController<T> {
         }
     }
 
-    /// What a user typed to see fewer rows: `status:running location:node1 -web "two words"`. All
-    /// tokens must hold; a minus turns one round; a token without a field looks in every field.
+    /// A parsed row filter such as `status:running location:node1 -web "two words"`. All tokens
+    /// must match; a minus negates a token; a token without a field searches all fields.
     ///
     /// @param tokens in the order they were typed
     record TableFilter(List<Token> tokens) {
@@ -268,10 +269,10 @@ final class TableController<T> {
             return tokens.isEmpty();
         }
 
-        /// Whether a row is shown.
+        /// Returns whether a row passes the filter.
         ///
-        /// @param fields the row's text in lower case by the name of the field; the empty name asks
-        ///   for all fields
+        /// @param fields maps a field name to the row's lower-case text; the empty name means all
+        ///   fields
         boolean lets(Function<String, String> fields) {
             for (var token : tokens) {
                 if (fields.apply(token.field()).contains(token.value()) != token.wanted()) {

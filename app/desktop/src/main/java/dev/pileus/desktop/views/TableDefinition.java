@@ -13,21 +13,22 @@ import java.util.List;
 import java.util.Optional;
 import org.kordamp.ikonli.Ikon;
 
-/// One kind of thing as a table.
+/// Defines the table view for one kind of entity.
 ///
-/// @param <T> a row; equal rows need no drawing
+/// @param <T> the row type; a row that equals its previous value is not redrawn
 interface TableDefinition<T> {
-    /// Also names its texts: `views.members.title`, `views.members.none`.
+    /// Returns the view's place, which also names its texts: `views.members.title`,
+    /// `views.members.none`.
     View.Place place();
 
     Ikon icon();
 
-    /// The part of the image that the rows are read from.
+    /// Returns the part of the cluster image that the rows are read from.
     UnreadPart.Part part();
 
     List<Column<T>> columns();
 
-    /// A filter that makes sense here, as an example.
+    /// Returns an example filter for the prompt of the filter field.
     String filter();
 
     /// Returns why a filter may miss some of the rows.
@@ -37,15 +38,15 @@ interface TableDefinition<T> {
 
     List<T> rows(ClusterImage image);
 
-    /// What makes a row the same row in a later image.
+    /// Returns the entity that identifies a row across cluster images.
     Entity entity(T row);
 
-    /// The action that makes another one; empty where there is none.
+    /// Returns the ID of the action behind the add button; empty if there is none.
     default Optional<String> adding() {
         return Optional.empty();
     }
 
-    /// Returns what stands below the table.
+    /// Returns the content shown below the table, if any.
     default Optional<Content> footer(Shell shell, ShownCluster cluster) {
         return Optional.empty();
     }

@@ -13,7 +13,7 @@ import javafx.scene.control.Label;
 import javafx.scene.control.ProgressIndicator;
 import javafx.scene.layout.VBox;
 
-/// What a table says in place of rows, and above rows that may be stale.
+/// Provides the placeholder of an empty table, and the warning above rows that may be stale.
 final class TableHints {
     private final String name;
     private final UnreadPart.Part part;
@@ -27,7 +27,7 @@ final class TableHints {
         this.clearFilter = clearFilter;
     }
 
-    /// For a table without rows.
+    /// Returns the node that explains why the table has no rows.
     Node placeholder(ClusterImage image, String filter) {
         if (!filter.isBlank()) {
             return nothingMatches(filter);
@@ -46,9 +46,9 @@ final class TableHints {
                 messages.text("views." + name + ".none.detail"));
     }
 
-    /// What to know about the rows; empty when they can be trusted.
+    /// Returns a warning that the rows may be stale; empty if they are current.
     ///
-    /// @param empty whether there are none: then the placeholder says why
+    /// @param empty whether there are no rows, in which case the placeholder shows the read error
     String caution(ClusterImage image, boolean empty) {
         var unread =
                 trouble(image)

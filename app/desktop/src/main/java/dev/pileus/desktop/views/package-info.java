@@ -1,4 +1,5 @@
-/// The cluster's things as tables: sorted, filtered, kept up to date without losing one's place.
+/// Sortable, filterable tables of the cluster's objects, whose updates keep the selection and the
+/// scroll position.
 @NullMarked
 package dev.pileus.desktop.views;
 
