@@ -18,25 +18,25 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignD;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignE;
 
-/// What has to be so, or to happen, line by line.
+/// Renders a list of preconditions or steps, each with a status icon.
 public final class CheckList {
     private CheckList() {}
 
-    /// One of several things that have to be so, or to happen.
+    /// A precondition or step.
     ///
-    /// @param detail at the right end; may be empty
+    /// @param detail shown at the right end of the line; may be empty
     public record Check(Mark mark, Phrase text, Phrase detail) {
         public Check(Mark mark, Phrase text) {
             this(mark, text, Phrase.verbatim(""));
         }
     }
 
-    /// How it stands with a [Check].
+    /// The status of a [Check].
     public enum Mark {
         DONE,
-        /// Happens at the moment.
+        /// In progress.
         RUNNING,
-        /// Is still to come.
+        /// Not started yet.
         OPEN,
         DOUBTFUL,
         FAILED;

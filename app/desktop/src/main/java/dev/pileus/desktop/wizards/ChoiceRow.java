@@ -13,9 +13,9 @@ import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 
-/// Buttons side by side, of which exactly one is pressed, with what belongs to each.
+/// A row of toggle buttons of which exactly one is selected, each with its own content.
 ///
-/// @param contents what belongs to the pressed one
+/// @param contents shows the content of the selected button
 record ChoiceRow(Node buttons, Node contents) {
     static <E> ChoiceRow of(
             Messages messages,
@@ -48,7 +48,8 @@ record ChoiceRow(Node buttons, Node contents) {
         return index == 0 ? "left-pill" : index == count - 1 ? "right-pill" : "center-pill";
     }
 
-    /// A click on the pressed button releases it, unless it is pressed again.
+    /// Selects the value's button and shows its content. Also reselects a button that a second
+    /// click has deselected.
     private static <E> void press(Map<Choice<E>, ToggleButton> buttons, E value) {
         buttons.forEach((choice, button) -> {
             var pressed = choice.value().equals(value);

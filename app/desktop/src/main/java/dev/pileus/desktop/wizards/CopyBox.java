@@ -23,22 +23,22 @@ import javafx.stage.FileChooser;
 public final class CopyBox {
     private CopyBox() {}
 
-    /// A text to copy.
+    /// Creates a box that shows and copies the same text.
     public static Node of(Messages messages, String text) {
         return of(messages, text, Phrase.of("wizard.copy"), text);
     }
 
-    /// A text that stands for another one, which is copied.
+    /// Creates a box that shows `text` but copies `copied`.
     ///
     /// @param title of the button
     public static Node of(Messages messages, String text, Phrase title, String copied) {
         return box(text, button(messages, title, copied));
     }
 
-    /// A text to copy, or to save as a file.
+    /// Creates a box with buttons to copy a text and to save it as a file.
     ///
-    /// @param shown stands for it
-    /// @param name of the file
+    /// @param shown displayed in place of the text
+    /// @param name the suggested file name
     public static Node savable(Messages messages, String shown, String text, String name) {
         var save = new Button(messages.text("wizard.save"));
         save.getStyleClass().add("plain");
@@ -64,7 +64,8 @@ public final class CopyBox {
         return box;
     }
 
-    /// It may hold a token: for its owner only, where the file system knows owners.
+    /// Writes the file and returns the outcome for the button. It may hold a token, so on POSIX
+    /// file systems only its owner can read it.
     private static Phrase saved(Path file, String text) {
         try {
             Files.deleteIfExists(file);
@@ -84,7 +85,7 @@ public final class CopyBox {
         }
     }
 
-    /// Puts a text into the clipboard, and says so.
+    /// Creates a button that copies a text to the clipboard and confirms that in its label.
     public static Button button(Messages messages, Phrase title, String copied) {
         var button = new Button(messages.text(title));
         button.getStyleClass().add("link");

@@ -14,7 +14,7 @@ public final class FactTable {
 
     /// A line of the table.
     ///
-    /// @param code whether people compare the value letter by letter
+    /// @param code whether the value is monospaced, for comparing it character by character
     public record Fact(Phrase name, Phrase value, boolean code) {
         public Fact(String name, Phrase value) {
             this(Phrase.of(name), value, false);

@@ -37,9 +37,8 @@ import javafx.stage.FileChooser;
 import javafx.util.StringConverter;
 import org.jspecify.annotations.Nullable;
 
-/// A page described by data: sections from top to bottom, each with a title and what belongs to it.
-/// Fields are bound to properties that outlive the page, so that neither Back nor another language
-/// loses what was typed.
+/// Builds a wizard page from titled sections, top to bottom. Fields are bound to properties that
+/// outlive the page, so that input survives both Back and a change of language.
 public final class Form {
     private static final int BETWEEN_SECTIONS = 14;
     private static final int WITHIN_SECTION = 6;
@@ -50,34 +49,36 @@ public final class Form {
     private @Nullable VBox section;
     private @Nullable Label sectionTitle;
 
-    /// @param lifetime of the page
+    /// Creates an empty form.
+    ///
+    /// @param lifetime of the page; its end releases all bindings
     public Form(Messages messages, Lifetime lifetime) {
         this.messages = messages;
         this.lifetime = lifetime;
     }
 
-    /// A remark on what was typed.
+    /// A coloured message about the input, such as a validation error.
     public record Note(Tone tone, Phrase text) {}
 
-    /// One of several ways, with what belongs to it.
+    /// An alternative of [Form#choice], with the form that is shown while it is selected.
     public record Choice<E>(E value, String id, Phrase title, Form content) {}
 
-    /// One of several ways that take a sentence to tell.
+    /// An alternative of [Form#options].
     ///
-    /// @param hint what it means
+    /// @param hint a sentence that explains it
     public record Option<E>(E value, String id, Phrase title, Phrase hint) {}
 
-    /// A form for a part of this one, e.g. for one of several ways.
+    /// Creates an empty form with the same language and lifetime, e.g. for the content of a choice.
     public Form part() {
         return new Form(messages, lifetime);
     }
 
-    /// The finished page.
+    /// Returns the page's root node.
     public Parent node() {
         return page;
     }
 
-    /// The language of the page.
+    /// Returns the texts in the page's language.
     public Messages messages() {
         return messages;
     }
@@ -87,19 +88,19 @@ public final class Form {
         return this;
     }
 
-    /// What the page is about.
+    /// Adds the page's title and an explanation below it.
     public Form heading(Phrase title, Phrase explanation) {
         return heading(title, () -> explanation);
     }
 
-    /// The same with an explanation that changes.
+    /// Adds the page's title and an explanation that is updated when one of the causes changes.
     public Form heading(Phrase title, Supplier<Phrase> explanation, ObservableValue<?>... causes) {
         var hint = label("quiet-text");
         follow(() -> hint.setText(messages.text(explanation.get())), causes);
         return block(new VBox(4, label("page-title", title), hint));
     }
 
-    /// A coloured box with an outcome.
+    /// Adds a coloured box that reports an outcome.
     public Form verdict(Tone tone, Phrase headline, Phrase explanation) {
         var box = new VBox(4, label("verdict-title", headline));
         if (!messages.text(explanation).isEmpty()) {
@@ -109,7 +110,7 @@ public final class Form {
         return block(box);
     }
 
-    /// A quiet paragraph of its own.
+    /// Adds a paragraph of muted text outside any section.
     public Form explanation(Phrase text) {
         return block(label("quiet-text", text));
     }
@@ -122,7 +123,7 @@ public final class Form {
         return this;
     }
 
-    /// Anything else, in the section that has begun, or by itself.
+    /// Adds a node to the current section, or to the page if no section has begun.
     public Form add(Node node) {
         if (section == null) {
             return block(node);
@@ -136,12 +137,12 @@ public final class Form {
         return this;
     }
 
-    /// A field of one line.
+    /// Adds a single-line text field.
     public Form text(String id, StringProperty value, Phrase prompt) {
         return text(id, value, prompt, new TextField());
     }
 
-    /// The same for what is compared letter by letter.
+    /// Adds a single-line text field in a monospaced font.
     public Form code(String id, StringProperty value, Phrase prompt) {
         var field = new TextField();
         field.getStyleClass().add("mono");
@@ -155,7 +156,7 @@ public final class Form {
         return this;
     }
 
-    /// The path of a file of this computer: typed, or chosen in the system's own dialog.
+    /// Adds a field for a local file path, with a button that opens the system's file chooser.
     public Form file(String id, StringProperty value, Phrase prompt) {
         var field = new TextField();
         field.setId(id);
@@ -172,12 +173,12 @@ public final class Form {
         return labelled(new HBox(8, field, choose));
     }
 
-    /// A field that shows nothing of what is typed.
+    /// Adds a password field.
     public Form secret(String id, StringProperty value) {
         return field(id, new PasswordField(), value);
     }
 
-    /// A token; see [TokenArea].
+    /// Adds a field for a token; see [TokenArea].
     ///
     /// @param enter what Enter does
     public Form token(String id, StringProperty value, Runnable enter) {
@@ -191,13 +192,13 @@ public final class Form {
         return labelled(field);
     }
 
-    /// A field that offers what there is already, and takes anything else.
+    /// Adds an editable combo box, which suggests values and accepts any other.
     public Form suggesting(String id, StringProperty value, ObservableList<String> offered) {
         var box = new ComboBox<>(offered);
         box.setEditable(true);
         box.setMaxWidth(Double.MAX_VALUE);
         box.getEditor().setId(id);
-        // Both: the box puts its value back into the field when it was not chosen but typed.
+        // Bind both: otherwise the box overwrites typed text with its previous value.
         box.valueProperty().bindBidirectional(value);
         box.getEditor().textProperty().bindBidirectional(value);
         lifetime.atEnd(() -> {
@@ -207,12 +208,12 @@ public final class Form {
         return labelled(box);
     }
 
-    /// One of a few.
+    /// Adds a drop-down list.
     public Form select(String id, StringProperty chosen, List<String> offered) {
         return select(id, chosen, offered, Phrase.verbatim(""));
     }
 
-    /// The same with a word for the empty choice.
+    /// Adds a drop-down list that shows the empty value as `none`.
     public Form select(String id, StringProperty chosen, List<String> offered, Phrase none) {
         var box = new ComboBox<String>();
         box.setId(id);
@@ -241,7 +242,7 @@ public final class Form {
         }
     }
 
-    /// Several lines.
+    /// Adds a monospaced text area in which Tab moves the focus.
     public Form lines(String id, StringProperty value, int rows) {
         var area = new TextArea();
         area.setPrefRowCount(rows);
@@ -258,7 +259,7 @@ public final class Form {
         return field(id, area, value);
     }
 
-    /// Boxes to tick, side by side; each has the id `ID-NAME`.
+    /// Adds a row of check boxes; each has the id `ID-NAME`.
     public Form ticks(String id, Map<String, BooleanProperty> boxes) {
         var row = new FlowPane(16, 8);
         boxes.forEach((name, ticked) -> {
@@ -272,7 +273,7 @@ public final class Form {
         return add(row);
     }
 
-    /// A single box to tick.
+    /// Adds a single check box.
     public Form tick(String id, Phrase title, BooleanProperty ticked) {
         var box = new CheckBox(messages.text(title));
         box.setId(id);
@@ -288,12 +289,12 @@ public final class Form {
         return add(input);
     }
 
-    /// A quiet line below a field.
+    /// Adds a line of muted text below a field.
     public Form note(Phrase text) {
         return add(label("field-note", text));
     }
 
-    /// The same, looked at again whenever one of the causes changes.
+    /// Adds a note that is updated when one of the causes changes, and hidden while it is empty.
     public Form note(Supplier<Note> note, ObservableValue<?>... causes) {
         var label = label("field-note");
         follow(
@@ -307,7 +308,8 @@ public final class Form {
         return add(label);
     }
 
-    /// What comes and goes with its causes.
+    /// Adds content that is recomputed when one of the causes changes, and hidden while it is
+    /// absent.
     public Form changing(
             String id, Supplier<Optional<Node>> content, ObservableValue<?>... causes) {
         var place = new VBox();
@@ -316,7 +318,7 @@ public final class Form {
                 () -> {
                     var node = content.get();
                     show(node.isPresent(), place);
-                    // the same node keeps the keyboard
+                    // re-adding the same node would take its focus away
                     if (!place.getChildren().equals(node.stream().toList())) {
                         place.getChildren().setAll(node.stream().toList());
                     }
@@ -325,7 +327,7 @@ public final class Form {
         return add(place);
     }
 
-    /// A coloured line, for [#changing].
+    /// Creates a coloured message for use with [#changing].
     public static Node remark(Messages messages, Note note) {
         var label = new Label(messages.text(note.text()));
         label.setWrapText(true);
@@ -334,7 +336,7 @@ public final class Form {
         return label;
     }
 
-    /// A command to type elsewhere.
+    /// Adds a shell command with a button that copies it.
     public Form command(String command) {
         var text = label("mono", Phrase.verbatim(command));
         text.setMaxWidth(Double.MAX_VALUE);
@@ -346,23 +348,23 @@ public final class Form {
         return add(line);
     }
 
-    /// Two lines of eight groups, which people can compare.
+    /// Formats a fingerprint for visual comparison: two lines of eight groups of four digits.
     public static String grouped(Fingerprint fingerprint) {
         return fingerprint.hex().replaceAll("(.{4})(?=.)", "$1 ").replaceFirst("(.{39}) ", "$1\n");
     }
 
-    /// Names and values in two columns.
+    /// Adds a two-column table of names and values.
     public Form facts(List<Fact> facts) {
         return add(FactTable.of(messages, facts));
     }
 
-    /// Buttons side by side, of which exactly one is pressed, and below them what belongs to it.
+    /// Adds a row of toggle buttons, and below it the content of the selected one.
     public <E> Form choice(ObjectProperty<E> chosen, List<Choice<E>> choices) {
         var row = ChoiceRow.of(messages, chosen, choices, lifetime);
         return block(row.buttons()).block(row.contents());
     }
 
-    /// Ways below each other, of which exactly one is chosen.
+    /// Adds a vertical list of radio buttons, each with an explanation.
     public <E> Form options(ObjectProperty<E> chosen, List<Option<E>> options) {
         return add(OptionList.of(messages, chosen, options, lifetime));
     }

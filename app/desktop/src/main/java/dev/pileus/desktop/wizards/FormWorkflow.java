@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Optional;
 import javafx.scene.Node;
 
-/// A wizard of one page: what is filled in is handed over at once.
+/// A single-page wizard whose button submits the form directly.
 public abstract class FormWorkflow extends WizardWorkflow<FormWorkflow.Page> {
     private final Phrase title;
     private final Phrase button;
 
-    /// There is only one.
+    /// The wizard's only page.
     public enum Page {
         FORM
     }
@@ -26,9 +26,9 @@ public abstract class FormWorkflow extends WizardWorkflow<FormWorkflow.Page> {
 
     protected abstract void fill(Form form);
 
-    /// Fills what stands beside the form, such as the command that does the same.
+    /// Fills the side panel, e.g. with the equivalent command line.
     ///
-    /// @return false if there is nothing
+    /// @return false if there is no side panel
     protected boolean fillBeside(Form form) {
         return false;
     }

@@ -32,7 +32,7 @@ public final class NameWorkflow extends FormWorkflow {
         watch(List.of(name));
     }
 
-    /// Checks the name of a snapshot.
+    /// Returns an error message if a snapshot name is empty or contains a slash or white space.
     public static Optional<Phrase> checkSnapshot(String name) {
         return name.matches("[^/\\s]+")
                 ? Optional.empty()

@@ -11,7 +11,7 @@ import javafx.scene.control.RadioButton;
 import javafx.scene.control.ToggleGroup;
 import javafx.scene.layout.VBox;
 
-/// Ways below each other, of which exactly one is chosen.
+/// Renders a vertical list of radio buttons, each with an explanation.
 final class OptionList {
     private static final PseudoClass CHOSEN = PseudoClass.getPseudoClass("chosen");
 
@@ -29,7 +29,7 @@ final class OptionList {
             button.setId(option.id());
             button.setToggleGroup(group);
             button.getStyleClass().add("verdict-title");
-            // arrow keys select without an action
+            // arrow keys change the selection without firing an action event
             button.selectedProperty()
                     .addListener((_, _, selected) -> {
                         if (selected) {

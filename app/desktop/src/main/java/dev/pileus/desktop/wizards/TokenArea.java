@@ -5,8 +5,8 @@ import javafx.scene.control.TextArea;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 
-/// A field for a token: one long line that is shown in several. Tab and Enter mean what they mean
-/// in a field of one line.
+/// A text area for a token, which wraps one long line. Tab and Enter behave as in a single-line
+/// field.
 final class TokenArea extends TextArea {
     private static final int ROWS = 5;
 

@@ -32,19 +32,19 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
-/// The frame of every wizard: title, steps, the page, what went wrong, what is awaited, buttons.
+/// Controls the frame of every wizard: title, steps, current page, error, progress and buttons.
 final class WizardController<P> {
     private static final int LONGEST_WORDS = 400;
 
-    /// Pixels, with something beside the page and without.
+    /// Dialog width in pixels with a side panel; the next constant is the width without one.
     private static final int WIDE = 960;
 
     private static final int NARROW = 640;
 
-    /// Pixels; keeps the buttons in place from one short page to the next.
+    /// Minimum height in pixels, which keeps the buttons in place from one short page to the next.
     private static final int STEADY_HEIGHT = 420;
 
-    /// The second half of a double click is not meant for the next page.
+    /// How long after a page change the second click of a double click on Next is ignored.
     private static final Duration DOUBLE_CLICK = Duration.ofMillis(300);
 
     private final WizardWorkflow<P> workflow;
@@ -110,7 +110,7 @@ final class WizardController<P> {
         workflow.back();
     }
 
-    /// While something is awaited, only that is given up.
+    /// Closes the wizard; while background work runs, only stops that work, if it can be stopped.
     @FXML
     void cancel() {
         if (workflow.state().get().waiting().isPresent()) {
@@ -158,7 +158,7 @@ final class WizardController<P> {
         });
     }
 
-    /// What the button does can depend on what was chosen.
+    /// Updates the buttons, whose titles and state can depend on the input.
     private void showButtons() {
         showExtra(workflow.extra(workflow.page()));
         var text = workflow.nextTitle(workflow.page());
@@ -169,15 +169,15 @@ final class WizardController<P> {
         Form.show(workflow.question().isPresent(), agreement);
     }
 
-    /// On a new page the keyboard begins where something is to be typed, else on the button that
-    /// leads on: Enter presses whatever button has the focus. It stays where the user has moved it.
+    /// Focuses the first input of a new page, or else the Next button, since Enter presses the
+    /// focused button. Leaves the focus alone if it is already within the same page.
     private void focus(P opened) {
         var scene = next.getScene();
         if (scene == null || (opened.equals(focused) && isIn(page, scene.getFocusOwner()))) {
             return;
         }
         focused = opened;
-        // a pane that scrolls takes its content in with its style; until then the page has no scene
+        // a ScrollPane attaches its content only when CSS is applied; until then it has no scene
         scene.getRoot().applyCss();
         scene.getRoot().layout(); // a list makes its rows only then
         firstInput(page)
@@ -200,11 +200,12 @@ final class WizardController<P> {
         }
     }
 
-    /// JavaFX would press the chosen button, or the box that was just ticked, once more.
+    /// Makes Enter on a toggle button or check box advance the wizard; JavaFX would toggle it
+    /// again.
     private void advanceFromChoice(KeyEvent key) {
         boolean choice =
                 key.getTarget() instanceof ToggleButton || key.getTarget() instanceof CheckBox;
-        // a list would take Enter and Escape from the fields in its rows
+        // a ListView would consume Enter and Escape from the fields in its rows
         boolean inGrid =
                 key.getTarget() instanceof Node target
                         && page.lookup(".member-grid") instanceof ListView<?> grid
@@ -252,12 +253,12 @@ final class WizardController<P> {
         });
     }
 
-    /// Servers that are none can be talkative.
+    /// Truncates an error message, since a server that is not LXD or Incus may send a long one.
     private static String shortened(String text) {
         return text.length() > LONGEST_WORDS ? text.substring(0, LONGEST_WORDS) + "…" : text;
     }
 
-    /// Where typing begins: the first field or list that can be seen and used.
+    /// Returns the first visible and enabled text field, combo box or list within a node.
     static Optional<Node> firstInput(Node place) {
         if (!place.isVisible() || place.isDisabled()) {
             return Optional.empty();

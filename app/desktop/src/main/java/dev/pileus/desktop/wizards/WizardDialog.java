@@ -13,9 +13,9 @@ import javafx.animation.PauseTransition;
 import javafx.scene.Node;
 import javafx.util.Duration;
 
-/// One run of a wizard over the window, until its lifetime ends.
+/// Shows a wizard as a modal dialog until its lifetime ends.
 public final class WizardDialog {
-    /// Whoever waits no longer than this sees nothing of it.
+    /// How long work may take before [#showWhenNeeded] shows the dialog.
     private static final Duration UNNOTICED = Duration.millis(300);
 
     private final Shell shell;
@@ -34,14 +34,15 @@ public final class WizardDialog {
 
     /// Shows a wizard.
     ///
-    /// @param owner with whose end the wizard ends, too
-    /// @param workflow gets what closes the wizard
+    /// @param owner closes the wizard when it ends
+    /// @param workflow creates the workflow, given a callback that closes the wizard
     public static void open(
             Shell shell, Lifetime owner, Function<Runnable, WizardWorkflow<?>> workflow) {
         var lifetime = owner.child();
         new WizardDialog(shell, workflow.apply(lifetime::close), lifetime).show();
     }
 
+    /// Shows the dialog, unless it was already shown or its lifetime has ended.
     public void show() {
         if (shown || lifetime.hasEnded()) {
             return;
@@ -57,7 +58,7 @@ public final class WizardDialog {
         lifetime.follow(shell.dialog(), this::endWhenReplaced);
     }
 
-    /// Appears only when the way takes long or needs the user.
+    /// Shows the dialog only if the work takes more than 300 ms or the user's input is needed.
     public void showWhenNeeded() {
         var timeout = new PauseTransition(UNNOTICED);
         timeout.setOnFinished(_ -> show());
@@ -91,7 +92,8 @@ public final class WizardDialog {
         }
     }
 
-    /// A plan for what was filled in covers the wizard; the user may want to go back to it.
+    /// Ends the wizard when another dialog replaces it, but not when one only covers it, such as
+    /// the plan for its input: the user may go back.
     private void endWhenReplaced(Optional<Content> dialog) {
         var below =
                 Stream.iterate(

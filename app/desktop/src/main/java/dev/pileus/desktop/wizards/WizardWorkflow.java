@@ -22,10 +22,10 @@ import javafx.scene.Node;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The way through a wizard: which page is shown, what is awaited, why it does not go on. Each
-/// wizard extends it with its pages and its work. Needs no window; for the FX thread.
+/// The state machine of a wizard: current page, pending background work and error. Each wizard
+/// extends it with its pages and work. Needs no window; FX thread only.
 ///
-/// @param <P> the pages, with what they show, apart from what the user types
+/// @param <P> a page with the data that it shows, excluding the user's input
 public abstract class WizardWorkflow<P> implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WizardWorkflow.class);
 
@@ -38,7 +38,7 @@ public abstract class WizardWorkflow<P> implements AutoCloseable {
     private Lifetime attempt = lifetime.child();
     private Optional<Phrase> question = Optional.empty();
 
-    /// Whether the user has said yes to the question.
+    /// Whether the user has ticked the confirmation box; see [#askFirst].
     final BooleanProperty agreed = new SimpleBooleanProperty();
 
     protected WizardWorkflow(Tasks tasks, P first) {
@@ -47,31 +47,31 @@ public abstract class WizardWorkflow<P> implements AutoCloseable {
         observe(agreed);
     }
 
-    /// Goes on after [#close]: what was typed is still there.
+    /// Makes the workflow usable again after [#close], with its input preserved.
     public final void beginAgain() {
         lifetime = new Lifetime();
         stop();
     }
 
-    /// Asks something before the cluster is changed.
+    /// Requires the user to tick a confirmation box with this text before the cluster is changed.
     public final void askFirst(Phrase wanted) {
         question = Optional.of(wanted);
     }
 
-    /// What is asked on the current page.
+    /// Returns the confirmation that the current page requires, if any.
     final Optional<Phrase> question() {
         return question.filter(_ -> changesCluster(page()));
     }
 
-    /// Whether going on from a page changes the cluster at once, without a plan that asks.
+    /// Returns whether advancing from a page changes the cluster directly, with no plan to confirm.
     protected boolean changesCluster(P page) {
         return false;
     }
 
-    /// Where a wizard stands.
+    /// The current state of a wizard.
     ///
-    /// @param waiting what it waits for; empty: for the user
-    /// @param error why it did not get further
+    /// @param waiting describes the pending background work; empty while waiting for the user
+    /// @param error why the wizard could not advance
     public record State<P>(P page, Optional<Phrase> waiting, Optional<WizardError> error) {
         static <P> State<P> at(P page) {
             return new State<>(page, Optional.empty(), Optional.empty());
@@ -80,10 +80,10 @@ public abstract class WizardWorkflow<P> implements AutoCloseable {
 
     public abstract Phrase title();
 
-    /// The steps as the user counts them; a step may have several pages.
+    /// Returns the titles in the steps bar; a step may have several pages.
     protected abstract List<Phrase> steps();
 
-    /// Which of the steps a page belongs to.
+    /// Returns the step that a page belongs to.
     protected abstract Phrase step(P page);
 
     /// Draws a page.
@@ -91,60 +91,60 @@ public abstract class WizardWorkflow<P> implements AutoCloseable {
     /// @param shown ends when the page is left or the window changes its language
     protected abstract Node open(P page, Messages messages, Lifetime shown);
 
-    /// Returns whether a page needs the room that otherwise only one with something beside it gets.
+    /// Returns whether a page needs the wide dialog even without a side panel.
     protected boolean isWide(P page) {
         return false;
     }
 
-    /// Draws what stands beside a page.
+    /// Draws a page's side panel, if it has one.
     ///
     /// @param shown ends when the page is left or the window changes its language
     protected Optional<Node> openBeside(P page, Messages messages, Lifetime shown) {
         return Optional.empty();
     }
 
-    /// What the button says that leads on; empty where no way leads on.
+    /// Returns the title of the Next button; empty to hide the button.
     protected abstract Optional<Phrase> nextTitle(P page);
 
     /// Whether the page holds all that [#advance] needs.
     protected abstract boolean isComplete(P page);
 
-    /// Goes on with what a complete page holds.
+    /// Processes the input of a complete page when the user presses Next.
     protected abstract void advance(P page);
 
-    /// What is said when work broke off in a way that nobody foresaw.
+    /// Converts an exception of the background work into the error to show.
     protected WizardError explain(P page, Throwable failure) {
         return WizardError.unexpected(failure);
     }
 
-    /// Whether all is done on this page: Cancel only closes the wizard.
+    /// Returns whether this is a final page, on which Cancel becomes Close.
     protected boolean isEnd(P page) {
         return false;
     }
 
-    /// Whether a way leads back from this page.
+    /// Returns whether Back is allowed on this page.
     protected boolean leadsBack(P page) {
         return !isEnd(page);
     }
 
-    /// A further button, e.g. to take back what the wizard has made.
+    /// Returns an additional button, e.g. to undo what the wizard has created.
     protected Optional<Remedy> extra(P page) {
         return Optional.empty();
     }
 
-    /// Whether Back leads to the first page: what was answered in between is settled.
+    /// Returns whether Back jumps to the first page, because the pages in between no longer apply.
     protected boolean settlesPagesBefore(P page) {
         return false;
     }
 
-    /// Names what the user types and chooses. It outlives the pages, and changing it takes an error
-    /// away.
+    /// Registers the input properties, which outlive the pages. A change of one updates the buttons
+    /// and clears the error.
     protected final void watch(List<? extends Observable> typed) {
         causes.addAll(typed);
         typed.forEach(input -> input.addListener(changed));
     }
 
-    /// Names what else decides which buttons there are.
+    /// Registers another value whose changes update the buttons, without clearing the error.
     protected final void observe(Observable cause) {
         causes.add(cause);
     }
@@ -164,8 +164,7 @@ public abstract class WizardWorkflow<P> implements AutoCloseable {
                 && (agreed.get() || question().isEmpty());
     }
 
-    /// Runs now, and whenever the page changes, something that the user types, or what else decides
-    /// on the buttons.
+    /// Runs the listener now, and whenever the state, an input or an observed value changes.
     final void follow(Lifetime listening, Runnable listener) {
         InvalidationListener change = _ -> listener.run();
         var followed = new ArrayList<>(causes);
@@ -183,13 +182,14 @@ public abstract class WizardWorkflow<P> implements AutoCloseable {
         return hasPageBefore() && state.get().waiting().isEmpty();
     }
 
+    /// Advances from the current page; does nothing unless [#isReady] is true.
     public final void next() {
         if (isReady()) {
             advance(page());
         }
     }
 
-    /// To the page before, with all that was typed there.
+    /// Returns to the previous page, keeping all input. Does nothing unless [#canGoBack] is true.
     public final void back() {
         if (!canGoBack()) {
             return;
@@ -201,7 +201,7 @@ public abstract class WizardWorkflow<P> implements AutoCloseable {
         }
     }
 
-    /// To the first page, with all that was typed.
+    /// Cancels pending work and returns to the first page, keeping all input.
     protected final void startOver() {
         var first = firstPage();
         newAttempt();
@@ -209,18 +209,18 @@ public abstract class WizardWorkflow<P> implements AutoCloseable {
         state.set(State.at(first));
     }
 
-    /// Whether what is awaited on a page can be given up.
+    /// Returns whether the user may cancel the background work of a page.
     protected boolean canStop(P page) {
         return true;
     }
 
-    /// No longer waits; the page stays.
+    /// Cancels pending work and stays on the current page.
     public void stop() {
         newAttempt();
         state.set(new State<>(page(), Optional.empty(), state.get().error()));
     }
 
-    /// Ends what is under way.
+    /// Cancels all background work and releases its resources.
     @Override
     public void close() {
         lifetime.close();
@@ -240,24 +240,24 @@ public abstract class WizardWorkflow<P> implements AutoCloseable {
         return pagesBefore.isEmpty() ? page() : pagesBefore.getLast();
     }
 
-    /// Gives up what is under way.
+    /// Cancels the current attempt and begins a new one.
     ///
-    /// @return ends when this attempt is given up as well; whatever is opened for it belongs to it
+    /// @return the new attempt's lifetime, with which to register the resources opened for it
     protected final Lifetime newAttempt() {
         attempt.close();
         attempt = lifetime.child();
         return attempt;
     }
 
-    /// Works in the background, as part of the newest attempt, while the page waits.
+    /// Runs background work as part of the current attempt; the page is disabled meanwhile.
     ///
-    /// @param done gets the result on the FX thread, unless the attempt was given up
+    /// @param done gets the result on the FX thread, unless the attempt was cancelled
     protected final <T> void await(Phrase what, Callable<T> work, Consumer<? super T> done) {
         state.set(new State<>(page(), Optional.of(what), Optional.empty()));
         tasks.start("wizard", attempt, work, done, this::failed);
     }
 
-    /// Looks for something in the background while the user goes on.
+    /// Runs background work without disabling the page.
     ///
     /// @param done gets the result on the FX thread, unless the wizard was closed
     protected final <T> void look(
@@ -273,30 +273,32 @@ public abstract class WizardWorkflow<P> implements AutoCloseable {
         fail(explain(page(), failure));
     }
 
-    /// Once something else was typed, what went wrong before is no longer true.
+    /// Clears the error, which no longer applies once the input has changed.
     private void forgetError() {
         if (state.get().error().isPresent()) {
             state.set(State.at(page()));
         }
     }
 
-    /// Why a wizard does not go on.
+    /// The reason why a wizard cannot advance.
     ///
-    /// @param words the server's or the system's own, with the request; may be empty
+    /// @param words the original message of the server or operating system, with the request; may
+    ///   be empty
     /// @param advice what to do next
-    /// @param remedy what the wizard can do about it
+    /// @param remedy a button that resolves the error
     public record WizardError(
             Phrase headline, Phrase words, Phrase advice, Optional<Remedy> remedy) {
-        /// A button.
+        /// A button that offers a corrective action.
         ///
-        /// @param loses whether something is lost for good
+        /// @param loses whether the action destroys something irreversibly
         public record Remedy(Phrase title, Runnable run, boolean loses) {
             public Remedy(Phrase title, Runnable run) {
                 this(title, run, false);
             }
         }
 
-        /// Whether nothing has failed: the user has to say yes to a loss.
+        /// Returns whether this asks to confirm a destructive action rather than reporting a
+        /// failure.
         public boolean isQuestion() {
             return remedy.filter(Remedy::loses).isPresent();
         }
@@ -316,7 +318,7 @@ public abstract class WizardWorkflow<P> implements AutoCloseable {
                     Phrase.of("wizard.unexpected.advice"));
         }
 
-        /// What an exception says of itself.
+        /// Returns an exception's message, or its simple class name if it has none.
         public static String wordsOf(Throwable failure) {
             return failure.getMessage() == null
                     ? failure.getClass().getSimpleName()

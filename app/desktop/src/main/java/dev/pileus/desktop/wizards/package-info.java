@@ -1,4 +1,4 @@
-/// What all wizards share.
+/// The framework that all wizards share: workflow, dialog and form builder.
 @NullMarked
 package dev.pileus.desktop.wizards;
 

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Saved connections and found remotes as the picker shows them.
+/// Maps saved connections and remotes of the stock clients to entries of the cluster picker.
 final class ClusterPicker {
     private static final String SAVED = "saved:";
 
@@ -29,7 +29,7 @@ final class ClusterPicker {
         return SAVED + saved.name();
     }
 
-    /// A remote that was saved as a connection is offered once.
+    /// Returns all entries, omitting remotes that are unusable or already saved as a connection.
     List<ClusterEntry> all() {
         var saved = book.connections().stream().map(ClusterPicker::saved);
         var found =
@@ -47,7 +47,7 @@ final class ClusterPicker {
                         .map(Offer::connection);
     }
 
-    /// How an open connection is shown.
+    /// Returns the entry for an open connection: that of its saved connection or remote, if any.
     ClusterEntry entry(SavedConnection connection) {
         return book.named(connection.name())
                 .filter(saved -> sameServer(saved, connection))
@@ -56,7 +56,7 @@ final class ClusterPicker {
                 .orElseGet(() -> saved(connection));
     }
 
-    /// What a stock client calls a server; empty when none knows it.
+    /// Returns the server's remote name in a stock client; empty if no client has it.
     String stockName(SavedConnection connection) {
         return offerOf(connection).map(Offer::name).orElse("");
     }

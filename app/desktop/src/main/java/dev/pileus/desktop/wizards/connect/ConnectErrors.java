@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Says why a connection was not opened, and what to do next.
+/// Converts connection failures into wizard errors with advice.
 final class ConnectErrors {
     private static final String INTRODUCTION = "POST /1.0/certificates: ";
 
@@ -29,9 +29,10 @@ final class ConnectErrors {
         return say(kind(failed.trouble()), server, failed.trouble().words());
     }
 
-    /// The same for a cluster that was opened before.
+    /// Describes a failure to open a known cluster. Offers repair if it is unreachable or has no
+    /// leader.
     ///
-    /// @param repair opens it though it does not answer
+    /// @param repair opens the cluster although it does not answer
     static WizardError ofKnown(Opening.Failed failed, Runnable repair) {
         var error = of(failed);
         return switch (failed.trouble()) {

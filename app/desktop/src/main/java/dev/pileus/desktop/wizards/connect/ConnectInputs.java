@@ -13,9 +13,9 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 
-/// What the user typed and chose, and whether it can be used. Holds secrets; never log it.
+/// The input of the connect wizard, and its validation. Holds secrets; never log it.
 final class ConnectInputs {
-    /// How the server is named.
+    /// How the user specifies the server.
     enum Way {
         FOUND,
         ADDRESS,
@@ -23,7 +23,7 @@ final class ConnectInputs {
         SOCKET
     }
 
-    /// How the server gets to trust this console.
+    /// How the console's certificate is added to the server's trust store.
     enum Introduction {
         TOKEN,
         PASSWORD,
@@ -57,12 +57,12 @@ final class ConnectInputs {
 
     final ObjectProperty<Way> way = new SimpleObjectProperty<>(Way.FOUND);
 
-    /// Which of the found servers.
+    /// The selected remote of a stock client.
     final ObjectProperty<Optional<Offer>> offer = new SimpleObjectProperty<>(Optional.empty());
 
     final StringProperty address = new SimpleStringProperty("");
 
-    /// A token instead of an address.
+    /// A trust token, entered instead of an address.
     final StringProperty token = new SimpleStringProperty("");
 
     final StringProperty socket = new SimpleStringProperty("");
@@ -75,7 +75,7 @@ final class ConnectInputs {
     final StringProperty trustToken = new SimpleStringProperty("");
     final StringProperty password = new SimpleStringProperty("");
 
-    /// Of the connection.
+    /// The name under which the connection is saved.
     final StringProperty name = new SimpleStringProperty("");
 
     private final InstantSource time;
@@ -104,7 +104,8 @@ final class ConnectInputs {
         password.set("");
     }
 
-    /// Whether a server is named, so far as that can be told without asking it.
+    /// Returns whether the input specifies a server, as far as can be checked without contacting
+    /// it.
     boolean nameServer() {
         return switch (way.get()) {
             case FOUND -> offer.get().filter(Offer::usable).isPresent();
@@ -114,7 +115,7 @@ final class ConnectInputs {
         };
     }
 
-    /// Whether there is something with which the server can get to trust this console.
+    /// Returns whether the selected trust method has its input: a usable token or a password.
     boolean introduce() {
         return switch (introduction.get()) {
             case TOKEN -> readTrustToken() instanceof TokenReading.Usable;
@@ -135,7 +136,7 @@ final class ConnectInputs {
         return "unix:" + socket.get().strip();
     }
 
-    /// What is wrong with the address; nothing while there is none.
+    /// Returns an error message if the address is invalid; empty if it is valid or blank.
     Optional<Phrase> addressFault() {
         var text = address.get();
         return text.isBlank() || isEndpoint(text)

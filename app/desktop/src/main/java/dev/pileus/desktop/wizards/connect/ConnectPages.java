@@ -253,7 +253,7 @@ final class ConnectPages {
         return new Choice<>(value, id, Phrase.of(title), content);
     }
 
-    /// With a button for an admin at another machine.
+    /// Shows the client certificate, with a button that copies it for an administrator elsewhere.
     private Node ownCertificate(ConnectPage.Trust page) {
         var shown = page.refusal().shown();
         var fingerprint = new Label(Form.grouped(shown.fingerprint()));
@@ -326,15 +326,15 @@ final class ConnectPages {
                 .node();
     }
 
-    /// A page of the connect wizard with all that it shows, apart from what the user types.
+    /// A page of the connect wizard with the data that it shows, excluding the user's input.
     sealed interface ConnectPage {
-        /// Which server?
+        /// Asks which server to connect to.
         record Choose() implements ConnectPage {}
 
         /// A connection that was picked elsewhere is being opened.
         record Reach(SavedConnection connection) implements ConnectPage {}
 
-        /// Is this the right server? A person compares.
+        /// Asks the user to verify the fingerprint of an unknown server certificate.
         record Compare(SavedConnection connection, X509Certificate presented)
                 implements ConnectPage {
             Fingerprint fingerprint() {
@@ -342,7 +342,8 @@ final class ConnectPages {
             }
         }
 
-        /// Not the right server, or its certificate was replaced. Here the way ends.
+        /// Reports an unexpected certificate: the wrong server, or a replaced certificate. The
+        /// wizard cannot advance from here.
         record Mismatch(
                 SavedConnection connection,
                 Fingerprint expected,
@@ -363,9 +364,9 @@ final class ConnectPages {
             }
         }
 
-        /// Who said which certificate to expect.
+        /// The source of the expected fingerprint.
         enum Expectation {
-            /// A saved connection, or a stock client.
+            /// The certificate pinned by a saved connection or a stock client.
             PIN,
             TOKEN
         }
@@ -379,7 +380,7 @@ final class ConnectPages {
             }
         }
 
-        /// Connected; what should it be called?
+        /// Asks for the name under which to save the established connection.
         record Name(ClusterConnection cluster) implements ConnectPage {}
     }
 }

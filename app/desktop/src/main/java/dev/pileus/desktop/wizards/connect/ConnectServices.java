@@ -24,10 +24,10 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// What connecting works with.
+/// The dependencies needed to open and save connections.
 ///
-/// @param remotes looks for the remotes of the stock clients; touches files
-/// @param self what servers call this console in their trust lists
+/// @param remotes reads the remotes of the stock clients; performs file I/O
+/// @param self this console's name in the servers' trust stores
 public record ConnectServices(
         Connector connector,
         ConnectionBook book,
@@ -35,14 +35,14 @@ public record ConnectServices(
         Supplier<FoundRemotes> remotes,
         InstantSource time,
         String self) {
-    /// With the files of a configuration directory and the remotes of this machine.
+    /// Creates the services for a configuration directory, with the remotes of this machine.
     ///
     /// @param directory of the console's configuration; need not exist
     public static ConnectServices in(Path directory, InstantSource time) throws IOException {
         return in(directory, time, () -> FoundRemotes.in(ClientEnvironment.real()));
     }
 
-    /// The same with other remotes.
+    /// Creates the services for a configuration directory, with the given source of remotes.
     public static ConnectServices in(
             Path directory, InstantSource time, Supplier<FoundRemotes> remotes) throws IOException {
         var self = System.getProperty("user.name") + "@" + hostName();
@@ -53,18 +53,19 @@ public record ConnectServices(
                 new Connector(book, remotes, own, time), book, own, remotes, time, self);
     }
 
-    /// Saves a connection under a name that is free, with every address that the cluster told.
+    /// Saves a connection with all member addresses, under a name that no other cluster uses.
     public void remember(ClusterConnection cluster) throws IOException {
         book.save(
                 cluster.withLearnedAddresses()
                         .renamed(new ConnectionNames(book).proposed(cluster)));
     }
 
-    /// Expects another certificate in all saved connections that expected this one. An authority
-    /// that vouched for the old one may not know the new one.
+    /// Pins a new cluster certificate in all saved connections that pinned the old one. Also pins
+    /// it for the open connection if that has no pin and no trusted CA has issued the new
+    /// certificate.
     ///
-    /// @param now with those of its issuers
-    /// @param open to the cluster that presents it now
+    /// @param now the new certificate, followed by those of its issuers
+    /// @param open the connection to the cluster that presents it
     public void expect(Fingerprint before, List<X509Certificate> now, ClusterConnection open)
             throws IOException {
         boolean vouched = isVouchedFor(now);

@@ -31,7 +31,7 @@ final class ConnectWizard {
         this.finished = finished;
     }
 
-    /// Asks which server.
+    /// Opens the wizard on the page that asks for a server.
     void ask() {
         var lifetime = begin();
         remotes.refresh();
@@ -58,7 +58,7 @@ final class ConnectWizard {
         new WizardDialog(shell, workflow, lifetime).showWhenNeeded();
     }
 
-    /// Ends what is under way.
+    /// Closes the running wizard, if any.
     void leave() {
         current.close();
     }

@@ -25,7 +25,8 @@ import java.util.function.Consumer;
 import javafx.scene.Node;
 import org.jspecify.annotations.Nullable;
 
-/// From a server that somebody named to an open cluster.
+/// The connect wizard: choose a server, verify its certificate, gain its trust, and name the
+/// connection.
 final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
     private static final Phrase SERVER = Phrase.of("connect.step.server");
     private static final Phrase CERTIFICATE = Phrase.of("connect.step.certificate");
@@ -64,7 +65,7 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
         watch(inputs.all());
     }
 
-    /// What comes out. Whoever gets it closes the cluster connection.
+    /// The wizard's result. The receiver must close the cluster connection.
     ///
     /// @param connection as it was saved, or as it was picked
     record Result(ClusterConnection cluster, SavedConnection connection) {}
@@ -165,7 +166,7 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
                 : super.explain(page, failure);
     }
 
-    /// Saving is no wait that could be given up.
+    /// Cancels pending work, except on the last page, where saving cannot be cancelled.
     @Override
     public void stop() {
         if (!(page() instanceof ConnectPage.Name)) {
@@ -173,7 +174,7 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
         }
     }
 
-    /// Closes what was opened as well, unless it was handed over.
+    /// Also clears the secrets and closes the connection, unless it was passed to the receiver.
     @Override
     public void close() {
         inputs.forgetSecrets();
@@ -184,7 +185,7 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
         return Comparison.of(inputs.expected.get(), page.fingerprint());
     }
 
-    /// What is wrong with the name.
+    /// Returns an error message if another cluster's connection has the entered name.
     Optional<Phrase> nameFault(ConnectPage.Name page) {
         return new ConnectionNames(services.book())
                 .takenBy(inputs.name.get(), page.cluster().connection())
@@ -206,7 +207,7 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
         }
     }
 
-    /// A known address brings its pin and its certificate along.
+    /// Opens an address. If it is known, its pinned fingerprint and client certificate are reused.
     private void resolve(String address) {
         var target = new Target.Address(Endpoint.parse(address));
         newAttempt();
@@ -257,8 +258,8 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
         return Phrase.of("connect.wait.trust", ConnectionNames.addressOf(connection));
     }
 
-    /// What is opened is closed when the next attempt begins or the wizard ends, also when it
-    /// arrives only then; unless it was handed over.
+    /// Opens a connection in the background. Unless it is passed to the receiver, it is closed when
+    /// the next attempt begins or the wizard ends, even if it is established only after that.
     private void reach(Phrase what, Callable<Opening> work) {
         var attempt = newAttempt();
         await(
@@ -329,7 +330,7 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
         };
     }
 
-    /// What was picked and needed nobody's help has its name already.
+    /// Asks for a name, unless the connection was picked elsewhere and opened unchanged.
     private void opened(ClusterConnection cluster) {
         if (firstPage() instanceof ConnectPage.Reach(var picked)
                 && picked.equals(cluster.connection())) {

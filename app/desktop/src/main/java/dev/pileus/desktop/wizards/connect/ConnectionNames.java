@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// What connections are called, each name once, and where their servers are, as people say it.
+/// Proposes unique names for connections, and formats their addresses for display.
 final class ConnectionNames {
     private static final String NAMELESS = "local";
 
@@ -20,7 +20,8 @@ final class ConnectionNames {
         this.book = book;
     }
 
-    /// A free name close to the obvious one; the saved one for a cluster that was saved before.
+    /// Returns the default name, with a numeric suffix if another cluster has it. A cluster that is
+    /// already saved keeps its name.
     String proposed(ClusterConnection cluster) {
         var connection = cluster.connection();
         var obvious = obvious(cluster);
@@ -33,13 +34,13 @@ final class ConnectionNames {
                 .orElseThrow();
     }
 
-    /// Another cluster that has this name.
+    /// Returns the saved connection with this name if it belongs to another cluster.
     Optional<SavedConnection> takenBy(String name, SavedConnection connection) {
         return book.named(name.strip())
                 .filter(other -> Collections.disjoint(other.endpoints(), connection.endpoints()));
     }
 
-    /// Whether a connection has only the name that its socket gives it.
+    /// Returns whether a connection's name is merely the path of its Unix socket.
     static boolean isPath(String name) {
         return name.startsWith("unix:");
     }
@@ -53,7 +54,7 @@ final class ConnectionNames {
         return server.isBlank() ? NAMELESS : server;
     }
 
-    /// `10.0.1.11:8443`, or the path of a socket.
+    /// Formats an endpoint as `10.0.1.11:8443`, or as the path of its socket.
     static String addressOf(Endpoint endpoint) {
         return switch (endpoint) {
             case Endpoint.Https https -> https.toString().substring("https://".length());

@@ -63,15 +63,15 @@ public final class Connections {
     /// Gets a cluster that was opened, and shows it instead of the one before.
     @FunctionalInterface
     public interface Receiver {
-        /// Takes over.
+        /// Takes ownership of an opened cluster connection.
         ///
         /// @param cluster to be closed by the receiver
         /// @param entry as the picker shows it
-        /// @param remote what the stock client calls it; empty when it does not know it
+        /// @param remote its remote name in a stock client; empty if it has none
         void open(ClusterConnection cluster, ClusterEntry entry, String remote);
     }
 
-    /// Fills the picker, now and whenever something changes.
+    /// Fills the picker, keeps it up to date, and registers the actions for connections and tokens.
     public void start() {
         shell.clusters().openWith(this::pick);
         lifetime.follow(remotes.found(), _ -> refresh());
@@ -127,8 +127,8 @@ public final class Connections {
                 failed -> say(WizardError.unexpected(failed)));
     }
 
-    /// How the picker shows a cluster that was opened. One that was only named by its socket is
-    /// called like the member behind it.
+    /// Returns the picker entry of an opened cluster. One that is known only by its socket path is
+    /// named after the member behind the socket.
     public ClusterEntry entryOf(ClusterConnection cluster) {
         var entry = picker.entry(cluster.connection());
         return ConnectionNames.isPath(entry.name())
@@ -141,7 +141,7 @@ public final class Connections {
                 : entry;
     }
 
-    /// Remembers what was learned of a saved cluster since it was opened: all its addresses.
+    /// Saves, in the background, the member addresses learned since a saved connection was opened.
     public void remember(ClusterConnection cluster, ClusterEntry entry) {
         if (entry.origin() != ClusterEntry.Origin.SAVED) {
             return;
@@ -177,7 +177,7 @@ public final class Connections {
                         () -> shell.dialog().set(Optional.empty())));
     }
 
-    /// The open cluster may have got another name.
+    /// Refreshes the picker, and the open cluster's entry if its connection was renamed.
     private void changed(SavedConnection before, Optional<SavedConnection> now) {
         var open = shell.clusters().open();
         var id = ClusterPicker.id(before);

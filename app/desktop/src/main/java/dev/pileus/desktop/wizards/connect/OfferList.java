@@ -18,8 +18,8 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
-/// The servers that the stock clients of this machine know, one of them chosen; below them what
-/// could not be read.
+/// Lists the remotes of this machine's stock clients for selection, followed by the errors met
+/// while reading their configuration.
 final class OfferList extends VBox {
     private static final int MOST_ROWS = 4;
     private static final double ROW = 54;
@@ -89,7 +89,7 @@ final class OfferList extends VBox {
         return label;
     }
 
-    /// Name and product, below them where it is and what is known of it.
+    /// Shows a remote's name, product and certificate status, and its addresses below.
     private final class OfferCell extends ListCell<Offer> {
         private final Label name = label("offer-name");
         private final Label product = label("pill");

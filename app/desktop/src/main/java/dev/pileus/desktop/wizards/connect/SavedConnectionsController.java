@@ -20,7 +20,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/// The saved connections, to be renamed and removed.
+/// Controls the dialog for renaming and removing saved connections.
 final class SavedConnectionsController {
     private final ConnectionBook book;
     private final Tasks tasks;
@@ -32,9 +32,8 @@ final class SavedConnectionsController {
     @FXML private VBox entries;
     @FXML private Label fault;
 
-    /// @param lifetime of the connections: a change that was begun is made, with this dialog or
-    ///   without
-    /// @param changed told of each connection that was renamed or removed
+    /// @param lifetime outlives the dialog, so that a change completes even if the dialog is closed
+    /// @param changed gets the old and the renamed connection; the latter is empty after a removal
     SavedConnectionsController(
             ConnectionBook book,
             Tasks tasks,
@@ -97,7 +96,7 @@ final class SavedConnectionsController {
         return entry;
     }
 
-    /// The first press only asks.
+    /// Creates a button that asks for confirmation on the first press and removes on the second.
     private Button removeButton(SavedConnection connection) {
         var remove = new Button(messages.text("connect.book.remove"));
         remove.setMinWidth(Button.USE_PREF_SIZE);

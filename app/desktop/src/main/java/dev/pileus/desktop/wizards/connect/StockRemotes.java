@@ -18,7 +18,7 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What the stock clients of this machine know, looked up in the background. For the FX thread.
+/// Reads the remotes of the stock clients (`incus`, `lxc`) in the background. FX thread only.
 final class StockRemotes {
     private static final Logger LOG = LoggerFactory.getLogger(StockRemotes.class);
 
@@ -34,7 +34,7 @@ final class StockRemotes {
         this.lifetime = lifetime;
     }
 
-    /// What is known.
+    /// The result of reading the clients' configuration.
     ///
     /// @param problems files that could not be used
     record Found(List<Offer> offers, List<Phrase> problems) {
@@ -44,7 +44,7 @@ final class StockRemotes {
         }
     }
 
-    /// Empty until the first look.
+    /// Returns the latest result; empty until the first read has finished.
     ReadOnlyObjectProperty<Optional<Found>> found() {
         return found.getReadOnlyProperty();
     }
@@ -85,10 +85,10 @@ final class StockRemotes {
     /// A server that a stock client knows, or whose socket was found on this machine.
     ///
     /// @param id unique, e.g. `incus:prod`
-    /// @param product whose client knows it
+    /// @param product Incus or LXD, after the client that has the remote
     /// @param where its addresses
-    /// @param knowledge what the wizard need not ask for
-    /// @param usable false for a sign-on that the console cannot do
+    /// @param knowledge a note on its authentication, e.g. that its certificate is already known
+    /// @param usable false for single sign-on, which the console does not support
     record Offer(
             String id,
             String name,

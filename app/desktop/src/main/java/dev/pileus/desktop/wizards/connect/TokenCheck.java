@@ -28,7 +28,7 @@ import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import javafx.scene.Node;
 
-/// Looks at any token: what it says, and whether its servers still present its certificate.
+/// Decodes a join or trust token, and checks that its servers still present its certificate.
 final class TokenCheck extends FormWorkflow {
     private static final Timeouts SHORT =
             new Timeouts(Duration.ofSeconds(3), Duration.ofSeconds(5), Duration.ofSeconds(8));
@@ -106,7 +106,7 @@ final class TokenCheck extends FormWorkflow {
         return usable(token.get()).isPresent();
     }
 
-    /// Asks all servers at once.
+    /// Checks the certificates at all of the token's addresses in parallel.
     @Override
     protected void finish() {
         asking.close();

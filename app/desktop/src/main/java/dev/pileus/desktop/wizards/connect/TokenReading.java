@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import javafx.scene.Node;
 
-/// What a pasted text turns out to be, while it is being pasted. Never holds the secret.
+/// The result of decoding the text of a token field. Never holds the token's secret.
 sealed interface TokenReading {
     /// The field is empty.
     record Nothing() implements TokenReading {}
@@ -40,17 +40,17 @@ sealed interface TokenReading {
         }
     }
 
-    /// Who needs it. The tokens look alike, and are often mistaken for each other.
+    /// Distinguishes join tokens from trust tokens, which look alike and are often confused.
     enum Purpose {
-        /// A server that joins a cluster.
+        /// A join token, for a new cluster member.
         MEMBER,
-        /// A client that wants to be trusted.
+        /// A trust token, for a client.
         CLIENT
     }
 
     record Unusable(Phrase why) implements TokenReading {}
 
-    /// Any token, however old.
+    /// Decodes a token of either purpose, even an expired one.
     static TokenReading of(String text) {
         if (text.isBlank()) {
             return new Nothing();
@@ -65,7 +65,7 @@ sealed interface TokenReading {
         }
     }
 
-    /// A token with which a client can become trusted now.
+    /// Decodes a trust token; a join token or an expired token is reported as unusable.
     static TokenReading forClient(String text, Instant now) {
         var reading = of(text);
         if (!(reading instanceof Usable token)) {
@@ -85,7 +85,7 @@ sealed interface TokenReading {
                 .orElse(token);
     }
 
-    /// What it says, as a table, or why it says nothing.
+    /// Renders the token's fields as a table, or the reason why it is unusable.
     default Optional<Node> draw(Messages messages) {
         return switch (this) {
             case Nothing _ -> Optional.empty();

@@ -1,5 +1,5 @@
-/// From an address, a trust token, a unix socket or a remote of the stock clients to an open
-/// cluster; and the saved connections in the cluster picker.
+/// Connects to a cluster by address, trust token, Unix socket or remote of the stock clients, and
+/// lists the saved connections in the cluster picker.
 @NullMarked
 package dev.pileus.desktop.wizards.connect;
 
