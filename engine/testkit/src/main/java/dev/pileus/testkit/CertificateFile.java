@@ -11,7 +11,7 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.HexFormat;
 
-/// A PEM file of a daemon.
+/// A daemon's certificate file in PEM format.
 record CertificateFile(Path file) {
     X509Certificate read() {
         try (var pem = Files.newInputStream(file)) {

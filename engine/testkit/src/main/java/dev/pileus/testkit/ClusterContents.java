@@ -18,7 +18,8 @@ import tools.jackson.databind.JsonNode;
 record ClusterContents(Map<String, Map<String, Object>> objects) {
     private static final String OPERATIONS = "/1.0/operations/";
 
-    /// Database roles move with elections; times and users follow from other objects.
+    /// Fields that are ignored: database roles change with elections, and timestamps and `used_by`
+    /// follow from other objects.
     private static final Set<String> VOLATILE_FIELDS =
             Set.of("used_by", "last_used_at", "updated_at", "message", "database");
 

@@ -7,15 +7,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// How a cluster should look. Immutable; each method answers a changed copy.
+/// The layout and configuration of a test cluster. Immutable; the setters return a changed copy.
 ///
 /// @param members names in the order of joining; the first one bootstraps
 /// @param failureDomains by member; `default` for the others
-/// @param groups members by group, besides the group `default` that everybody is in
-/// @param offlineThreshold without a heartbeat for so long a member counts as offline; the peers
-///   take 11 s and more
+/// @param groups members by group, besides the group `default` that contains all members
+/// @param offlineThreshold how long a member may miss heartbeats before it counts as offline; Incus
+///   and LXD require at least 11 s
 /// @param config server configuration, set before the others join
-/// @param environment further variables of the daemons
+/// @param environment additional environment variables of the daemons
 public record ClusterOptions(
         List<String> members,
         Map<String, String> failureDomains,
@@ -23,7 +23,7 @@ public record ClusterOptions(
         Duration offlineThreshold,
         Map<String, String> config,
         Map<String, String> environment) {
-    /// The least that the peers accept.
+    /// The lowest offline threshold that Incus and LXD accept.
     public static final Duration SHORTEST_OFFLINE_THRESHOLD = Duration.ofSeconds(11);
 
     public ClusterOptions {
@@ -40,6 +40,7 @@ public record ClusterOptions(
         }
     }
 
+    /// Returns options for the named members, with the shortest offline threshold.
     public static ClusterOptions of(String... members) {
         return new ClusterOptions(
                 List.of(members),
@@ -50,7 +51,7 @@ public record ClusterOptions(
                 Map.of());
     }
 
-    /// Members `m1` to `mN`.
+    /// Returns options for members named `m1` to `mN`.
     public static ClusterOptions size(int members) {
         var names = new ArrayList<String>();
         for (int i = 1; i <= members; i++) {
@@ -105,7 +106,7 @@ public record ClusterOptions(
         return names;
     }
 
-    /// The server configuration with the threshold in it.
+    /// Returns the server configuration including `cluster.offline_threshold`.
     Map<String, String> serverConfig() {
         var all = new LinkedHashMap<String, String>(config);
         all.put("cluster.offline_threshold", Long.toString(offlineThreshold.toSeconds()));

@@ -29,26 +29,30 @@ public record Command(
         return of(List.of(words));
     }
 
+    /// Creates a command with this process's environment, no input and a timeout of two minutes.
     public static Command of(List<String> words) {
         return new Command(words, System.getenv(), "", TIMEOUT);
     }
 
+    /// Returns a copy that runs with exactly these environment variables.
     public Command in(Map<String, String> environment) {
         return new Command(words, environment, input, timeout);
     }
 
+    /// Returns a copy that gets this text on standard input.
     public Command reading(String input) {
         return new Command(words, environment, input, timeout);
     }
 
+    /// Returns a copy with this timeout.
     public Command within(Duration timeout) {
         return new Command(words, environment, input, timeout);
     }
 
-    /// What a finished process left: UTF-8 text.
+    /// The exit code, standard output and standard error of a process, decoded as UTF-8.
     public record Result(int exitCode, String output, String errors) {}
 
-    /// Standard output, without the final line break.
+    /// Runs the command and returns its standard output without trailing white space.
     ///
     /// @throws CommandFailedException on an exit code other than 0, on a timeout, on an interrupt
     public String output() {
@@ -59,7 +63,7 @@ public record Command(
         return result.output().stripTrailing();
     }
 
-    /// Runs it and answers with whatever exit code it ended with.
+    /// Runs the command and returns its result, whatever the exit code.
     ///
     /// @throws CommandFailedException on a timeout, on an interrupt
     public Result run() {
@@ -111,7 +115,8 @@ public record Command(
         return text;
     }
 
-    /// A command ended badly; the message holds what it wrote to standard error.
+    /// Signals that a command failed or timed out; the message includes its standard error, if
+    /// captured.
     public static final class CommandFailedException extends RuntimeException {
         private final String errors;
 
@@ -128,7 +133,7 @@ public record Command(
             this.errors = result.errors().strip();
         }
 
-        /// Standard error of the command, for assertions on the peer's words.
+        /// Returns the command's standard error, for assertions on the server's error message.
         public String errors() {
             return errors;
         }

@@ -5,11 +5,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// What our engine needs to start containers. Knows no JUnit: it serves the bench as well.
+/// Checks the Pileus engine's prerequisites for containers. Free of JUnit, as the bench uses it
+/// too.
 final class ContainerTools {
     private ContainerTools() {}
 
-    /// What is missing here, with the command that installs it; empty when nothing.
+    /// Describes the first missing prerequisite and how to get it; empty if none is missing.
     static Optional<String> missing() {
         if (!isRoot()) {
             return Optional.of("Containers need root: run the tests as root");

@@ -67,7 +67,7 @@ final class DaemonProcess {
         return process != null && process.isAlive();
     }
 
-    /// Returns at once; see [#awaitReady()].
+    /// Starts the process unless it is running, without waiting; see [#awaitReady()].
     synchronized void start() {
         if (isRunning()) {
             return;
@@ -84,7 +84,7 @@ final class DaemonProcess {
         }
     }
 
-    /// Waits until the daemon has finished its start, as `waitready` does, only less sleepily.
+    /// Waits until the daemon is ready, like `waitready` but with a shorter polling interval.
     void awaitReady() {
         await("daemon of " + name + " ready")
                 .atMost(READY_WITHIN)
@@ -94,12 +94,12 @@ final class DaemonProcess {
                 .until(this::isReady);
     }
 
-    /// Orderly (SIGTERM): hands database roles over; containers keep running.
+    /// Stops the daemon with SIGTERM: it hands over its database roles; containers keep running.
     void stop() {
         end(false);
     }
 
-    /// As a crash does (SIGKILL): no goodbye; containers keep running.
+    /// Kills the daemon with SIGKILL to simulate a crash; containers keep running.
     void kill() {
         end(true);
     }
@@ -162,7 +162,7 @@ final class DaemonProcess {
         return Optional.ofNullable(restartedAt);
     }
 
-    /// Asks without the stock client, of which each call would take a process.
+    /// Sends a GET request over the Unix socket; the stock client would cost a process per call.
     private Answer get(String path) throws IOException {
         try (var channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
             channel.connect(UnixDomainSocketAddress.of(socket()));
@@ -179,7 +179,7 @@ final class DaemonProcess {
         }
     }
 
-    /// @param status its first line, in whichever version of HTTP
+    /// @param status the status line, of HTTP 1.0 or 1.1
     record Answer(String status, String body) {
         boolean isOk() {
             return status.matches("HTTP/1\\.. 200\\b.*");
@@ -196,7 +196,7 @@ final class DaemonProcess {
         }
     }
 
-    /// The end of what a daemon that has ended printed.
+    /// Describes the daemon's exit with the last ten lines of its output.
     String lastWords() {
         try {
             var lines = Files.readAllLines(stateDir.resolveSibling(name + ".out"));

@@ -2,9 +2,8 @@ package dev.pileus.testkit;
 
 import java.util.List;
 
-/// A cluster to look at: `DemoCluster` starts three members of Incus (`--lxd`: two of LXD) with six
-/// running containers, says where they are, and takes everything away when it is ended by Ctrl-C or
-/// SIGTERM.
+/// Starts a cluster for manual testing: three Incus members (`--lxd`: two LXD members) with six
+/// running containers. Prints how to connect, and removes everything on Ctrl-C or SIGTERM.
 public final class DemoCluster {
     private static final List<String> CONTAINERS =
             List.of("web-1", "web-2", "db-1", "db-2", "cache-1", "build-1");

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/// How started daemons become the cluster that was asked for.
+/// Starts the daemons and forms the cluster that the options describe.
 record Formation(RealCluster cluster, ClusterOptions options) {
     void run() throws IOException {
         Files.createDirectories(cluster.root().resolve("templates/common.conf.d"));
@@ -37,7 +37,7 @@ record Formation(RealCluster cluster, ClusterOptions options) {
         send("PATCH", "/1.0", Map.of("config", config));
     }
 
-    /// One after the other: the peers accept only one newcomer at a time.
+    /// Joins the members sequentially, since Incus and LXD accept only one join at a time.
     private void joinOthers() {
         for (var member : cluster.members().subList(1, options.members().size())) {
             cluster.init(member, TestPreseed.join(member, cluster.joinToken(member.name())));
@@ -48,7 +48,7 @@ record Formation(RealCluster cluster, ClusterOptions options) {
         for (var group : options.groups().keySet()) {
             send("POST", "/1.0/cluster/groups", Map.of("name", group, "members", List.of()));
         }
-        // an update repeats the roles, and the cluster may just be changing them
+        // retried: the PUT repeats the roles, which the cluster may be changing concurrently
         await("members described")
                 .ignoreExceptionsInstanceOf(CommandFailedException.class)
                 .pollDelay(Duration.ZERO)
@@ -71,18 +71,18 @@ record Formation(RealCluster cluster, ClusterOptions options) {
         cluster.client("query", "-X", method, path, "-d", Json.mapper().writeValueAsString(body));
     }
 
-    /// What `init --preseed` reads. JSON is YAML.
+    /// Builds the input of `init --preseed` as JSON, which is valid YAML.
     static final class TestPreseed {
         static final String POOL = "default";
 
         private TestPreseed() {}
 
-        /// The first member. Containers are privileged: whether the sub-user ids of a machine can
-        /// carry unprivileged ones is not for tests to depend on (Incus and LXD installed side by
-        /// side leave two ranges in `/etc/subuid` which no kernel accepts together).
+        /// Returns the preseed of the first member. Containers are privileged, so that tests do not
+        /// depend on the host's subordinate IDs (Incus and LXD installed side by side leave two
+        /// ranges in `/etc/subuid` which no kernel accepts together).
         ///
         /// Only the address is configured here: `cluster.*` keys make a standalone Incus 6.0.4 and
-        /// LXD 5.0.2 hang up.
+        /// LXD 5.0.2 drop the connection.
         static String bootstrap(PeerMember member) {
             return json(
                     Map.of(

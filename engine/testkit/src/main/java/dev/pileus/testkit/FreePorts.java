@@ -12,8 +12,8 @@ import java.util.stream.IntStream;
 
 /// Free ports of 127.0.0.1 below the kernel's range for outgoing connections (32768 and up on
 /// Linux): a port from that range could be taken by any connection while its daemon is stopped.
-/// Test JVMs that run side by side each have a range of their own, and none hands out a port twice:
-/// daemons do not listen at once.
+/// Parallel test JVMs each use their own range and cycle through it rather than repeat a port,
+/// since a daemon does not bind its port immediately.
 public final class FreePorts {
     private static final int LOWEST = 10_000;
     private static final int HIGHEST = 32_000;
@@ -27,6 +27,7 @@ public final class FreePorts {
 
     private FreePorts() {}
 
+    /// Returns the next port of this JVM's range that is not bound at the moment.
     public static int free() {
         while (true) {
             int port = CLAIM.getLocalPort() + Math.floorMod(NEXT.getAndIncrement(), RANGE);

@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
-/// The smallest system worth a container: busybox, and an init that ends at once when asked to
-/// (SIGPWR is how LXC asks). Everything else in the container dies with it.
+/// Builds a minimal container image: busybox, and an init that exits at once on SIGPWR, LXC's
+/// shutdown signal. All other processes of the container end with it.
 public final class GuestImage {
     static final Path BUSYBOX = Path.of("/bin/busybox");
 
@@ -33,8 +33,8 @@ public final class GuestImage {
                     "tmp",
                     "root");
 
-    /// What can be executed directly. In the shell every applet of busybox works without a link,
-    /// and each link adds a millisecond or two to every launch.
+    /// The applets that get a symlink, so that they can be executed directly. The shell runs all
+    /// applets without one, and each link adds a millisecond or two to every launch.
     private static final List<String> LINKS =
             List.of(
                     "sh",

@@ -11,8 +11,9 @@ import java.util.stream.Stream;
 
 /// The bridges that a cluster made on the host, and their firewall rules. They outlive the daemons.
 ///
-/// Ours is what a member keeps a directory for under `networks`, unless the host had a link of this
-/// name before: a daemon that was refused because of such a link has the directory as well.
+/// A bridge belongs to the cluster if a member has a directory for it under `networks`, unless the
+/// host already had a link of that name: a creation that failed on the name conflict leaves the
+/// directory as well.
 ///
 /// @param root the directory of the cluster
 record HostLinks(Path root) {
@@ -22,12 +23,12 @@ record HostLinks(Path root) {
     /// Firewall tables of the two products; other daemons of the host may use them as well.
     private static final List<String> TABLES = List.of("incus", "lxd");
 
-    /// Before the first daemon starts.
+    /// Records the host's existing links. Call it before the first daemon starts.
     void rememberOthers() throws IOException {
         Files.write(root.resolve(OTHERS), namesIn(LINKS));
     }
 
-    /// Once no daemon runs any more.
+    /// Deletes the cluster's bridges and their rules. Call it after all daemons have ended.
     void deleteOurs() {
         try {
             for (var link : ours()) {
@@ -44,7 +45,7 @@ record HostLinks(Path root) {
     private Set<String> ours() throws IOException {
         var others = root.resolve(OTHERS);
         if (Files.notExists(others)) {
-            // the files are deleted after the links: those are gone already
+            // the files are deleted after the links, so the links are already gone
             return Set.of();
         }
         var names = new TreeSet<String>();
@@ -58,8 +59,8 @@ record HostLinks(Path root) {
         return names;
     }
 
-    /// The chains of a bridge are called `in.NAME`, `out.NAME` and so on. A table without chains is
-    /// of no use to anybody; its daemon makes it when it needs it.
+    /// Deletes a bridge's nftables chains, named `in.NAME`, `out.NAME` and so on. A table that
+    /// becomes empty is deleted too; a daemon recreates it on demand.
     private static void deleteRules(String link) {
         if (Programs.find("nft").isEmpty()) {
             return;
@@ -77,7 +78,7 @@ record HostLinks(Path root) {
         }
     }
 
-    /// Empty as well when there is no such table.
+    /// Returns the names of a table's chains; empty if the table does not exist.
     private static List<String> chainsOf(String table) {
         return nft("list", "table", "inet", table)
                 .lines()

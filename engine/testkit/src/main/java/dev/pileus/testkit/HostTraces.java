@@ -32,7 +32,7 @@ record HostTraces(Path root) {
     private static final Path PARENT = Path.of("/tmp");
     private static final String PREFIX = "pileus-tk-";
 
-    /// File in the directory of a cluster that names the JVM which takes care of it.
+    /// File in a cluster's directory that identifies the JVM responsible for removing the cluster.
     private static final String OWNER = "owner";
 
     private static final Logger LOG = LoggerFactory.getLogger(HostTraces.class);
@@ -42,9 +42,9 @@ record HostTraces(Path root) {
     /// How long the monitor of a dead container may take to remove its control groups.
     private static final Duration MONITOR_TIMEOUT = Duration.ofSeconds(3);
 
-    /// Makes a directory for a cluster of this JVM: directly in `/tmp` because the path of a unix
-    /// socket must fit into 108 bytes, and open to search for the sub-users of unprivileged
-    /// containers.
+    /// Creates a directory for a cluster of this JVM. It is directly in `/tmp` because the path of
+    /// a Unix socket is limited to 108 bytes, and world-searchable for the subordinate users of
+    /// unprivileged containers.
     static HostTraces inNewDirectory() {
         try {
             var unique = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt());
@@ -58,14 +58,15 @@ record HostTraces(Path root) {
         }
     }
 
-    /// In one step: a file that names nobody yet would tell others that nobody cares.
+    /// Writes the owner file atomically: other JVMs would take an empty one for an abandoned
+    /// cluster.
     private static void own(Path root) throws IOException {
         var complete = root.resolve("next-owner");
         Files.writeString(complete, identity(ProcessHandle.current()));
         Files.move(complete, root.resolve(OWNER), StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /// Erases what clusters of other JVMs left that were killed without a chance to clean up.
+    /// Erases the clusters of JVMs that were killed before they could clean up.
     static void eraseAbandoned() {
         try (var directories = Files.newDirectoryStream(PARENT, PREFIX + "*")) {
             for (var directory : directories) {
@@ -79,8 +80,8 @@ record HostTraces(Path root) {
         }
     }
 
-    /// Only one of several JVMs that see an abandoned cluster succeeds in moving the file away.
-    /// What another user put there is not for us to obey.
+    /// Takes over an abandoned cluster; the atomic move lets only one of several JVMs succeed.
+    /// Owner files of other users are not trusted, and are skipped.
     private static boolean claim(Path root) throws IOException {
         var owner = root.resolve(OWNER);
         try {
@@ -99,8 +100,8 @@ record HostTraces(Path root) {
         }
     }
 
-    /// The pid and the time of the start, in ticks since the host's own start: the one that Java
-    /// tells changes with the host's clock, and living clusters would be erased.
+    /// Returns the PID and the start time in ticks since boot. The start time that Java reports
+    /// shifts with the host's clock, which would get live clusters erased.
     private static String identity(ProcessHandle process) {
         var status = read(process, "stat");
         var fields = status.substring(status.lastIndexOf(')') + 1).split(" ", -1);
@@ -148,8 +149,9 @@ record HostTraces(Path root) {
         return read(process, "cmdline").startsWith("[lxc monitor] " + root + "/");
     }
 
-    /// A process whose root file system lies in our directory. The path in `mountinfo` is relative
-    /// to the file system of the directory, hence only its last part is looked for.
+    /// Returns whether a process has its root file system in the cluster's directory. The path in
+    /// `mountinfo` is relative to that directory's file system, so only the last segment is
+    /// matched.
     private boolean isGuest(ProcessHandle process) {
         return read(process, "mountinfo")
                 .lines()
@@ -188,8 +190,8 @@ record HostTraces(Path root) {
         }
     }
 
-    /// Again and again because a start that is being aborted may still be writing files. The owner
-    /// is named to the last: a deletion that is itself cut short is then completed by another JVM.
+    /// Deletes the directory, with retries because an aborted start may still be writing files. The
+    /// owner file goes last, so that another JVM can complete an interrupted deletion.
     private void delete() {
         await("deletion of " + root)
                 .atMost(ERASED_WITHIN)

@@ -86,7 +86,8 @@ public final class ImageServer implements AutoCloseable {
         return PemCertificates.text(identity.chain());
     }
 
-    /// Returns the variables with which daemons of all products take it for an authority.
+    /// Returns the environment variables that make daemons of all products trust this server's
+    /// certificate. Writes the trust stores into the served directory.
     public Map<String, String> trustingEnvironment() throws IOException, GeneralSecurityException {
         var store = KeyStore.getInstance("PKCS12");
         store.load(null, null);
@@ -103,8 +104,8 @@ public final class ImageServer implements AutoCloseable {
                         .formatted(file, PASSWORD));
     }
 
-    /// Offers one image instead of any other, with documents as `incus-simplestreams add` writes
-    /// them.
+    /// Publishes an image in place of the previous one, with index files like those that
+    /// `incus-simplestreams add` writes.
     ///
     /// @param image a tar archive
     /// @return its fingerprint

@@ -10,12 +10,12 @@ public sealed class IncusCluster extends RealCluster permits Incus6Cluster {
         super(peer, options);
     }
 
-    /// Three members `m1` to `m3`.
+    /// Starts three members `m1` to `m3`.
     public static IncusCluster start() {
         return start(ClusterOptions.size(3));
     }
 
-    /// Starts a cluster as wanted.
+    /// Starts a cluster with these options.
     ///
     /// @throws IllegalStateException when Incus cannot run here, saying why
     public static IncusCluster start(ClusterOptions options) {

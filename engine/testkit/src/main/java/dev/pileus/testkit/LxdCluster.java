@@ -12,12 +12,12 @@ public final class LxdCluster extends RealCluster {
         super(Peer.LXD, options);
     }
 
-    /// Two members `m1` and `m2`.
+    /// Starts two members `m1` and `m2`.
     public static LxdCluster start() {
         return start(ClusterOptions.size(2));
     }
 
-    /// Starts a cluster as wanted.
+    /// Starts a cluster with these options.
     ///
     /// @throws IllegalStateException when LXD cannot run here, saying why
     public static LxdCluster start(ClusterOptions options) {

@@ -5,12 +5,12 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/// On a cluster parameter: not the shared cluster but a new one, closed after the test (or after
-/// the class, for a parameter of `@BeforeAll`). A test with further wishes calls
+/// Requests a new cluster for a parameter instead of the shared one. It is closed after the test
+/// (or after the class, for a parameter of `@BeforeAll`). A test that needs other options calls
 /// `IncusCluster.start(ClusterOptions)` itself.
 @Target(ElementType.PARAMETER)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface OwnCluster {
-    /// Names of the members; none: as many as the shared cluster has.
+    /// The members' names; if empty, the cluster is as large as the shared one.
     String[] value() default {};
 }

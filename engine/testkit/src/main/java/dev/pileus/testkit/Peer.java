@@ -32,7 +32,7 @@ enum Peer {
             "incus admin init --preseed",
             "apt-get install -t bookworm-backports incus incus-client"),
     LXD("LXD", "LXD", "lxd", "lxc", "lxd init --preseed", "apt-get install lxd lxd-client"),
-    /// Our own engine, as built last, driven by the client of Incus 6.
+    /// The latest build of the Pileus engine, driven by the client of Incus 6.
     PILEUS(
             "Pileus",
             "INCUS",
@@ -76,8 +76,8 @@ enum Peer {
         return List.of(init.split(" ", -1));
     }
 
-    /// What is missing to run this peer here, with the command that installs it; empty when
-    /// nothing.
+    /// Describes a missing prerequisite of this product and how to get it; empty if none is
+    /// missing.
     Optional<String> missing() {
         if (this == PILEUS && PileusScript.find().isEmpty()) {
             return Optional.of("The engine is not built: ./pileus test, or mvn package");
@@ -107,7 +107,8 @@ enum Peer {
         return Optional.empty();
     }
 
-    /// Whether a cluster of it can have containers; ours does without where it has to.
+    /// Returns whether its clusters run containers; Pileus runs without them if their prerequisites
+    /// are missing.
     boolean runsInstances() {
         return this != PILEUS || ContainerTools.missing().isEmpty();
     }
@@ -143,7 +144,8 @@ enum Peer {
         return List.of(binary.toString(), "--logfile", logFile.toString(), "--group", "root");
     }
 
-    /// Nothing of the developer's own environment gets in: no proxy, no remote, no project.
+    /// Returns the client's environment, which inherits no proxy, remote or project from the
+    /// developer's.
     Map<String, String> clientEnvironment(Path root, Path stateDir) {
         return Map.of(
                 "PATH",
@@ -158,9 +160,9 @@ enum Peer {
                 stateDir.toString());
     }
 
-    /// The template directory is empty on purpose: the one of the host brings hooks of lxcfs, and
-    /// among them `lxc.reboot.hook`, which sleeps half a second at every stop. The list of instance
-    /// types would be fetched from the internet.
+    /// Returns the daemon's environment. The LXC template directory is empty on purpose: the host's
+    /// has lxcfs hooks, of which `lxc.reboot.hook` sleeps half a second at every stop. Instance
+    /// types are skipped because they would be fetched from the internet.
     Map<String, String> daemonEnvironment(Path root, Path stateDir) {
         if (this == PILEUS) {
             return PileusScript.environment(root);
@@ -182,17 +184,16 @@ enum Peer {
                 root.toString());
     }
 
-    /// The project's door, `pileus`, above the directory in which the tests run, with the engine
-    /// that the build has just packaged behind it.
+    /// Locates the launcher script `pileus` in or above the working directory, which runs the
+    /// engine that the build has packaged.
     private static final class PileusScript {
-        /// Where below each module Maven has put what is tested; `./pileus bench` names another
-        /// one.
+        /// The name of each module's Maven build directory; `./pileus bench` sets another one.
         private static final String BUILD =
                 Optional.ofNullable(System.getenv("PILEUS_BUILD")).orElse("target");
 
         private PileusScript() {}
 
-        /// Empty when there is no door, or nothing packaged behind it.
+        /// Returns the script; empty if it is not found or the engine is not packaged.
         static Optional<Path> find() {
             return Stream.iterate(Path.of("").toAbsolutePath(), at -> at != null, Path::getParent)
                     .map(at -> at.resolve("pileus"))
@@ -201,7 +202,8 @@ enum Peer {
                     .findFirst();
         }
 
-        /// It does not build, and uses the JDK that the tests use.
+        /// Returns an environment in which the script does not build, and uses the JDK of the
+        /// tests.
         static Map<String, String> environment(Path root) {
             return Map.of(
                     "PATH",

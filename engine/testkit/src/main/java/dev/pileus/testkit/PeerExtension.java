@@ -12,7 +12,7 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
-/// Gives clusters of one product to tests; see [RealIncus].
+/// Injects clusters of one product into tests; see [RealIncus].
 abstract class PeerExtension<C extends RealCluster>
         implements ExecutionCondition, ParameterResolver, AfterEachCallback {
     private final Peer peer;
@@ -27,7 +27,7 @@ abstract class PeerExtension<C extends RealCluster>
         this.start = start;
     }
 
-    /// @throws IllegalStateException instead of a skip where nothing may be skipped
+    /// @throws IllegalStateException instead of skipping the test if `CI=true` is set
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
         return verdict(peer.missing(), "true".equals(System.getenv("CI")));
@@ -56,7 +56,7 @@ abstract class PeerExtension<C extends RealCluster>
                 .orElseGet(() -> shared(parameter, context));
     }
 
-    /// Closed by the store at the end of the test, or of the class.
+    /// Starts a dedicated cluster, which JUnit's store closes after the test or the class.
     private C own(OwnCluster own, int index, ExtensionContext context) {
         var names = List.of(own.value());
         var options =
@@ -67,7 +67,7 @@ abstract class PeerExtension<C extends RealCluster>
                 .getOrComputeIfAbsent(index, none -> start.apply(options), type);
     }
 
-    /// Closed by the root store at the end of the run.
+    /// Acquires the shared cluster, which JUnit's root store closes at the end of the run.
     private C shared(ParameterContext parameter, ExtensionContext context) {
         if (parameter.getDeclaringExecutable().isAnnotationPresent(BeforeAll.class)) {
             throw new ParameterResolutionException(

@@ -7,11 +7,11 @@ import java.nio.file.Path;
 ///
 /// @param address `https://127.0.0.1:port`
 /// @param socket the unix socket that gives full trust
-/// @param stateDir what `INCUS_DIR` or `LXD_DIR` of the member is
+/// @param stateDir the member's `INCUS_DIR` or `LXD_DIR`
 /// @param pid of the daemon; of the last one while it is down
 public record PeerMember(
         String name, URI address, Path socket, Path stateDir, long pid, Path logFile) {
-    /// `127.0.0.1:port`, as the `addresses` of tokens and `core.https_address` have it.
+    /// Returns `127.0.0.1:port`, the form used in tokens and in `core.https_address`.
     public String hostAndPort() {
         return address.getAuthority();
     }

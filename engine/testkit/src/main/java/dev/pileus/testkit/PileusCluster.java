@@ -2,7 +2,7 @@ package dev.pileus.testkit;
 
 /// A cluster of our own engine, each member a process, formed by the stock client of Incus.
 public final class PileusCluster extends RealCluster {
-    /// What a distribution's image brings along.
+    /// The `udhcpc` script that applies a DHCP lease, which a distribution's image would include.
     private static final String SETTING_UP =
             """
             #!/bin/sh
@@ -16,7 +16,7 @@ public final class PileusCluster extends RealCluster {
         super(Peer.PILEUS, options);
     }
 
-    /// Starts a cluster as wanted.
+    /// Starts a cluster with these options.
     ///
     /// @throws IllegalStateException when the engine cannot run here, saying why
     public static PileusCluster start(ClusterOptions options) {
@@ -38,13 +38,12 @@ public final class PileusCluster extends RealCluster {
         return lastLine(client("config", "trust", "add", clientName));
     }
 
-    /// Has an instance ask for an address on its first interface, as the images of distributions
-    /// do.
+    /// Makes an instance request a DHCP lease on eth0, as the images of distributions do.
     public void takeAddress(String name) {
         takeAddress(name, name);
     }
 
-    /// The same by an instance that calls itself something else.
+    /// Makes an instance request a DHCP lease on eth0 with the host name `called`.
     public void takeAddress(String name, String called) {
         var member = client("list", name, "-f", "csv", "-c", "L");
         var script =

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/// Where programs are, whatever search path the tests were started with.
+/// Locates executables independently of the `PATH` that the tests were started with.
 final class Programs {
     /// Debian and Zabbly keep the Incus daemon outside of the usual path, and `PATH` of root often
     /// lacks the `sbin` directories.
@@ -20,7 +20,8 @@ final class Programs {
                     "/usr/libexec/incus",
                     "/opt/incus/bin");
 
-    /// For the daemons, which call `ip`, `rsync`, `setfattr`, `tar`, `unsquashfs`, `xz` and others.
+    /// The search path for daemons, which call `ip`, `rsync`, `setfattr`, `tar`, `unsquashfs`, `xz`
+    /// and others.
     static final String PATH = String.join(":", DIRECTORIES);
 
     private Programs() {}

@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 
 /// A cluster of real daemons on 127.0.0.1, with a storage pool `default` (dir) and an image
-/// `busybox`. It lives in one directory and leaves nothing behind when closed; a shutdown hook
-/// closes it when nobody else does.
+/// `busybox`. All its files are in one directory, and closing it leaves nothing behind; a shutdown
+/// hook closes it if it is still open.
 public abstract sealed class RealCluster implements AutoCloseable
         permits IncusCluster, LxdCluster, PileusCluster {
     /// Alias of the image that [#launch] uses.
@@ -57,8 +57,8 @@ public abstract sealed class RealCluster implements AutoCloseable
                                 new DaemonProcess(peer, root(), name, options.environment())));
     }
 
-    /// Forms a cluster of a peer. In rare cases one of their daemons ends while it joins. That says
-    /// nothing of ours, so it is tried once more.
+    /// Forms an Incus or LXD cluster, with one retry: in rare cases their daemons exit while
+    /// joining, which is no fault of the code under test.
     static <C extends RealCluster> C formPeers(Supplier<C> cluster) {
         var first = cluster.get();
         try {
@@ -72,7 +72,8 @@ public abstract sealed class RealCluster implements AutoCloseable
         return second;
     }
 
-    /// Called by the factory methods once the object is complete.
+    /// Forms the cluster, and closes it on failure. Called by the factory methods after
+    /// construction.
     final void form() {
 
         Runtime.getRuntime().addShutdownHook(closing);
@@ -107,7 +108,7 @@ public abstract sealed class RealCluster implements AutoCloseable
         return peer.runsInstances();
     }
 
-    /// What this product adds to the server's configuration.
+    /// Returns the server configuration with this product's additional keys.
     Map<String, String> serverConfig(Map<String, String> wanted) {
         return wanted;
     }
@@ -119,12 +120,12 @@ public abstract sealed class RealCluster implements AutoCloseable
                 .output();
     }
 
-    /// In the order of joining.
+    /// Returns the members in join order.
     public List<PeerMember> members() {
         return daemons.values().stream().map(DaemonProcess::member).toList();
     }
 
-    /// One member.
+    /// Returns the member with this name.
     ///
     /// @throws IllegalArgumentException for a name that is not in [#members()]
     public PeerMember member(String name) {
@@ -135,9 +136,9 @@ public abstract sealed class RealCluster implements AutoCloseable
         return member(member).socket();
     }
 
-    /// The members as the cluster itself sees them.
+    /// Returns the members as the cluster's API reports them.
     ///
-    /// @throws UncheckedIOException when the first member that is up does not tell
+    /// @throws UncheckedIOException when the first running member does not answer, or refuses
     public List<ClusterMember> clusterMembers() {
         return firstUp().clusterMembers();
     }
@@ -211,32 +212,31 @@ public abstract sealed class RealCluster implements AutoCloseable
                 .until(() -> client("list", instance, "-f", "csv", "-c", "s").equals("STOPPED"));
     }
 
-    /// Orderly (SIGTERM); containers keep running.
+    /// Stops a member's daemon with SIGTERM and waits for its exit; containers keep running.
     public void stopDaemon(String member) {
         daemon(member).stop();
     }
 
-    /// As a crash does it (SIGKILL); containers keep running.
+    /// Kills a member's daemon with SIGKILL to simulate a crash; containers keep running.
     public void killDaemon(String member) {
         daemon(member).kill();
     }
 
-    /// A daemon that hangs: its connections stay open, and nothing comes over them.
-    ///
-    /// @param member of the cluster, until the result is closed
+    /// Suspends a member's daemon with SIGSTOP until the result is closed. This simulates a hang:
+    /// its connections stay open but carry no data.
     public Closeable pause(String member) {
         var pid = Long.toString(member(member).pid());
         Command.of("kill", "-STOP", pid).output();
         return () -> Command.of("kill", "-CONT", pid).output();
     }
 
-    /// Returns when the daemon answers; see [#awaitOnline()].
+    /// Starts a member's daemon and waits until it answers; see [#awaitOnline()].
     public void startDaemon(String member) {
         start(daemon(member));
         daemon(member).awaitReady();
     }
 
-    /// Returns at once: a member that is alone does not get as far as to answer.
+    /// Starts a member's daemon without waiting, since one that lacks a quorum never becomes ready.
     public void launchDaemon(String member) {
         start(daemon(member));
     }
@@ -252,14 +252,14 @@ public abstract sealed class RealCluster implements AutoCloseable
         return member(name);
     }
 
-    /// Ends the daemon of a newcomer that is no member (any more).
+    /// Kills a daemon that is not, or no longer, a cluster member, and drops it from [#members()].
     public void dismiss(String newcomer) {
         daemon(newcomer).kill();
         daemons.remove(newcomer);
     }
 
-    /// Starts a member's server anew, without anything that it knew. The cluster must have
-    /// forgotten it.
+    /// Restarts a member's daemon with an empty state directory. The member must already have been
+    /// removed from the cluster.
     public PeerMember startAnew(String member) {
         var state = member(member).stateDir();
         dismiss(member);
@@ -278,8 +278,8 @@ public abstract sealed class RealCluster implements AutoCloseable
         daemon.start();
     }
 
-    /// Waits until every member is Online and has been heard since its restart. Before that it is
-    /// Online by an old heartbeat, and may still turn Offline.
+    /// Waits until every member is Online and has been heard from since its restart. Before that,
+    /// its status rests on an old heartbeat and may still turn Offline.
     public void awaitOnline() {
         awaitMembers("online", members -> members.stream().allMatch(this::staysOnline));
     }
@@ -291,8 +291,8 @@ public abstract sealed class RealCluster implements AutoCloseable
                 && restart.map(time -> peer.hasHeard(this, name, time)).orElse(true);
     }
 
-    /// Waits until a member has a status in the eyes of the cluster. Offline takes a little longer
-    /// than the offline threshold.
+    /// Waits up to 60 s until the cluster reports this status for a member. Offline takes a little
+    /// longer than the offline threshold.
     public void awaitStatus(String member, MemberStatus status) {
         awaitMembers(
                 "%s: %s".formatted(member, status),
@@ -314,7 +314,7 @@ public abstract sealed class RealCluster implements AutoCloseable
     /// Starts all daemons, deletes the instances of the default project and restores evacuated
     /// members. Other objects and settings stay as they are.
     ///
-    /// @throws IllegalStateException when members came or went
+    /// @throws IllegalStateException when members have joined or left
     public void tidy() {
         startDaemons();
         deleteInstances();
@@ -372,7 +372,7 @@ public abstract sealed class RealCluster implements AutoCloseable
         return text.lines().reduce("", (before, line) -> line);
     }
 
-    /// Ends everything: daemons and containers at once, without their consent.
+    /// Kills all daemons and containers, and removes the cluster's mounts, bridges and files.
     @Override
     public void close() {
         erase();

@@ -9,15 +9,14 @@ import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/// The tests of this class, or this test, start containers by our own engine. Without root,
-/// liblxc's tools or busybox they are skipped and say so; with the environment variable `CI=true`
-/// they fail.
+/// Marks tests that start containers with the Pileus engine. Without root, liblxc's tools or
+/// busybox they are skipped with the reason; with the environment variable `CI=true` they fail.
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(RealContainers.RealContainersExtension.class)
 public @interface RealContainers {
 
-    /// Looks whether our engine can start containers here; see [RealContainers].
+    /// Checks whether the engine can start containers on this host; see [RealContainers].
     final class RealContainersExtension implements ExecutionCondition {
         @Override
         public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {

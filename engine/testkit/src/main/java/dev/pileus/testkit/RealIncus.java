@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(RealIncus.IncusExtension.class)
 public @interface RealIncus {
 
-    /// What stands behind [RealIncus].
+    /// Provides the clusters of [RealIncus].
     final class IncusExtension extends PeerExtension<IncusCluster> {
         IncusExtension() {
             super(Peer.INCUS, IncusCluster.class, 3, IncusCluster::start);

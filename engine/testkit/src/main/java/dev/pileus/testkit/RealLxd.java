@@ -8,13 +8,13 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// The tests of this class need a real LXD. A parameter of type [LxdCluster] is the cluster that
-/// all such classes of the run share: two members `m1` and `m2`, started for the first one that
-/// asks. After each class it is made tidy again ([RealCluster#tidy()]); what else a test changes,
-/// it takes back. A test that needs a cluster for itself marks the parameter with [OwnCluster].
+/// Marks tests that need a real LXD. A parameter of type [LxdCluster] is the cluster that all such
+/// tests of a JVM share: two members `m1` and `m2`, started on first use. After each test it is
+/// reset to its baseline, beginning with [RealCluster#tidy()], or replaced. A test that needs a
+/// cluster for itself marks the parameter with [OwnCluster].
 ///
-/// Where LXD cannot run, the class is skipped with the command that installs it; with the
-/// environment variable `CI=true` it fails.
+/// Where LXD cannot run, the tests are skipped with the command that installs it; with the
+/// environment variable `CI=true` they fail.
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @Inherited
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(RealLxd.LxdExtension.class)
 public @interface RealLxd {
 
-    /// What stands behind [RealLxd].
+    /// Provides the clusters of [RealLxd].
     final class LxdExtension extends PeerExtension<LxdCluster> {
         LxdExtension() {
             super(Peer.LXD, LxdCluster.class, 2, LxdCluster::start);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(RealPileus.PileusExtension.class)
 public @interface RealPileus {
 
-    /// What stands behind [RealPileus].
+    /// Provides the clusters of [RealPileus].
     final class PileusExtension extends PeerExtension<PileusCluster> {
         PileusExtension() {
             super(Peer.PILEUS, PileusCluster.class, 3, PileusCluster::start);

@@ -76,8 +76,8 @@ final class SharedCluster implements AutoCloseable {
         }
     }
 
-    /// Roles are assigned in the background after a join or a restart. Fewer than three members
-    /// have one voter.
+    /// Waits for the voters, since roles are assigned in the background after a join or a restart.
+    /// A cluster of fewer than three members has one voter.
     private static void awaitVoters(RealCluster cluster) {
         int voters = cluster.members().size() < 3 ? 1 : 3;
         await(voters + " voters")

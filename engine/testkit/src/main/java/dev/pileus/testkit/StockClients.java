@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 @ExtendWith(StockClients.StockClientsExtension.class)
 public @interface StockClients {
 
-    /// Looks whether the stock clients are there; see [StockClients].
+    /// Checks whether the stock clients are installed; see [StockClients].
     final class StockClientsExtension implements ExecutionCondition {
         @Override
         public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {

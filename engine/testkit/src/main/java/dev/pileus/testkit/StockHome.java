@@ -4,11 +4,11 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Somebody who uses the stock clients, with configurations of his own that begin empty, and
-/// nothing of the developer's environment.
+/// An isolated home directory for the stock clients: their configurations begin empty, and nothing
+/// is inherited from the developer's environment.
 ///
-/// @param folder where their configurations are kept
-/// @param stateDir of the server that they reach through its socket
+/// @param folder holds the clients' configurations
+/// @param stateDir of the server that the clients reach through its Unix socket
 public record StockHome(Path folder, Path stateDir) {
     public Command incus(String... arguments) {
         return command("incus", "INCUS", arguments);

@@ -1,5 +1,5 @@
-/// Real Incus and LXD clusters on this machine as JUnit fixtures: started in seconds, gone without
-/// a trace.
+/// Real Incus, LXD and Pileus clusters on this machine as JUnit fixtures, started in seconds and
+/// removed completely afterwards.
 @NullMarked
 package dev.pileus.testkit;
 
