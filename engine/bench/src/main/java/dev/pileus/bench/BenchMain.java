@@ -13,8 +13,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// `./pileus bench`: forms a cluster of each product that is installed, has each of them do the
-/// same in turn, and prints a table with ratios.
+/// Implements `./pileus bench`: forms a cluster of each installed product, runs the same benchmarks
+/// on each in turn, and prints a table with ratios.
 @Command(
         name = "pileus bench",
         description = "Measures our engine and the installed peers side by side (needs root).",
@@ -87,13 +87,13 @@ public final class BenchMain implements Runnable {
         }
     }
 
-    /// Something that is measured.
+    /// A timed operation.
     ///
     /// @param name as the table shows it
     /// @param course what is timed, on one contender
     record Benchmark(String name, Consumer<Contender> course) {
-        /// Turns about: each evacuation is followed by the restoration that makes the next one
-        /// possible.
+        /// Returns the evacuation and restore benchmarks, which must alternate: each restore makes
+        /// the next evacuation possible.
         static List<Benchmark> maintenance() {
             return List.of(
                     new Benchmark(
@@ -104,8 +104,9 @@ public final class BenchMain implements Runnable {
                             on -> on.finish(on.client().members().restore(on.victim(), ""))));
         }
 
-        /// What a console asks for when it opens. An instance that is stopped costs a server a look
-        /// at what it knows, and with its state a look at the host.
+        /// Returns benchmarks of the instance lists that a console requests when it opens. A
+        /// stopped instance costs the server a database lookup; its state also costs a query of the
+        /// host.
         static List<Benchmark> lists() {
             return List.of(
                     new Benchmark(
@@ -123,13 +124,14 @@ public final class BenchMain implements Runnable {
         }
     }
 
-    /// All who take part, their clusters running at the same time.
+    /// The clusters under comparison, which all run at the same time.
     record Contenders(List<Contender> contenders) implements AutoCloseable {
         Contenders {
             contenders = List.copyOf(contenders);
         }
 
-        /// Starts whoever can run here, and says of the others why not.
+        /// Starts a cluster of each product that can run here, and prints why the others are
+        /// skipped.
         static Contenders of(List<MeasuredProduct> products, PrintWriter out) {
             var started = new ArrayList<Contender>();
             for (var product : products) {
@@ -154,10 +156,10 @@ public final class BenchMain implements Runnable {
         }
     }
 
-    /// Has the contenders run in turn, round by round, so that whatever else this computer does
-    /// hits all of them alike.
+    /// Runs the benchmarks on each contender in turn, round by round, so that background load
+    /// affects all of them alike.
     ///
-    /// @param rounds that count; one more before them warms up
+    /// @param rounds the number of measured rounds, which follow one warm-up round
     record Rounds(Contenders field, Results results, int rounds, PrintWriter out) {
         void run(List<Benchmark> disciplines) {
             for (int round = 0; round <= rounds; round++) {
@@ -186,8 +188,8 @@ public final class BenchMain implements Runnable {
         }
     }
 
-    /// The results as text: a line for each discipline, and for each contender after the first its
-    /// ratio to the first.
+    /// Formats the results: one row per benchmark, with each contender's median and its ratio to
+    /// that of the first contender.
     record Table(Results results) {
         String text() {
             var rows = new ArrayList<List<String>>();

@@ -19,10 +19,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.IntConsumer;
 
-/// A running cluster of a product, driven over the socket of its first member as any client does
-/// it.
+/// A running cluster of one product, driven through the API on its first member's Unix socket.
 final class Contender implements AutoCloseable {
-    /// Two commands at a time: as many as a small machine has cores.
+    /// Number of concurrent client commands: the core count of a small machine.
     private static final int HANDS = 2;
 
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
@@ -42,7 +41,7 @@ final class Contender implements AutoCloseable {
         this.version = client.server().get().environment().serverVersion();
     }
 
-    /// Forms its cluster.
+    /// Forms a cluster of the product.
     ///
     /// @throws IllegalStateException when it cannot run here, saying why
     static Contender start(MeasuredProduct product) {
@@ -61,22 +60,22 @@ final class Contender implements AutoCloseable {
         return cluster.members().size();
     }
 
-    /// The member that is evacuated: not the one that is asked.
+    /// Returns the member to evacuate: the last one, which does not receive the requests.
     String victim() {
         return cluster.members().getLast().name();
     }
 
-    /// Containers on the victim.
+    /// Launches containers on the member to be evacuated.
     void launch(int count) {
         all(count, number -> cluster.launch(runner(number), victim()));
     }
 
-    /// Takes them away.
+    /// Deletes the containers started by [#launch].
     void remove(int count) {
         all(count, number -> cluster.client("delete", "-f", runner(number)));
     }
 
-    /// Instances without anything in them, in turn on each member.
+    /// Creates empty, stopped instances, distributed round-robin over the members.
     void define(int count) {
         var members = cluster.members().stream().map(PeerMember::name).toList();
         all(
@@ -88,7 +87,7 @@ final class Contender implements AutoCloseable {
                 });
     }
 
-    /// Waits until the server has done what it has accepted.
+    /// Waits for the request's background operation, if it has one.
     ///
     /// @throws IllegalStateException when it fails
     void finish(Accepted accepted) {
@@ -128,11 +127,11 @@ final class Contender implements AutoCloseable {
         cluster.close();
     }
 
-    /// Who is measured.
+    /// The products that can be benchmarked.
     enum MeasuredProduct {
         PILEUS("Pileus"),
         INCUS("Incus"),
-        /// Two members, the others have three: more would not change what is measured.
+        /// Runs with two members instead of three; more would not change what is measured.
         LXD("LXD");
 
         private final String title;
@@ -145,7 +144,7 @@ final class Contender implements AutoCloseable {
             return title;
         }
 
-        /// Forms its cluster.
+        /// Forms a cluster of the product's default size.
         ///
         /// @throws IllegalStateException when it cannot run here, saying why
         RealCluster cluster() {

@@ -36,8 +36,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.TrustManagerFactory;
 
-/// Stands in for a cluster that is larger than this computer could run: it answers the reads of a
-/// console over HTTPS, and changes nothing. For `./pileus bench console`.
+/// Simulates a cluster larger than this computer could run: it serves fixed answers to a console's
+/// read requests over HTTPS. Used by `./pileus bench console`.
 public final class LargeCluster {
     private static final char[] NO_PASSWORD = {};
     private static final int DOMAINS = 20;
@@ -53,8 +53,8 @@ public final class LargeCluster {
 
     private final Map<String, byte[]> answers;
 
-    /// Answered in turn. The second one lacks an instance, by which a console's measurement knows
-    /// that it has arrived.
+    /// Two instance lists, served alternately. The second lacks one instance, which lets the
+    /// console's measurement detect that a refresh has arrived.
     private final List<byte[]> instanceLists;
 
     private final AtomicInteger listed = new AtomicInteger();
@@ -107,7 +107,7 @@ public final class LargeCluster {
         save(Path.of(arguments[0]), server.getAddress().getPort(), identity);
     }
 
-    /// A real cluster has been running for long when a console comes.
+    /// Warms up the JIT compiler, since a real cluster is long running when a console connects.
     private static void warmUp(int port, SSLContext tls) throws IOException {
         var members = URI.create("https://127.0.0.1:" + port + "/1.0/cluster/members").toURL();
         for (int request = 0; request < WARM_UP; request++) {
@@ -116,14 +116,14 @@ public final class LargeCluster {
             connection.setHostnameVerifier((_, _) -> true);
             connection.setRequestProperty("Connection", "close");
             try (var answer = connection.getInputStream()) {
-                // a console begins with a full handshake
+                // prevent session resumption, since a console begins with a full handshake
                 connection.getSSLSession().ifPresent(SSLSession::invalidate);
                 answer.readAllBytes();
             }
         }
     }
 
-    /// Waits until the compilers have finished: they would take a processor from the console.
+    /// Waits until the JIT compilers are idle, as they would take a CPU from the console.
     private static void awaitIdle() throws InterruptedException {
         Duration before;
         do {
@@ -137,7 +137,8 @@ public final class LargeCluster {
         return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
     }
 
-    /// The connections are there when the server answers. A console that has saved one has a key.
+    /// Writes a client key, as a console with a saved connection has one, and then
+    /// `connections.json`, whose existence signals that the server is ready.
     private static void save(Path folder, int port, ClientIdentity identity) throws IOException {
         IdentityFiles.in(folder).save(identity);
         var connection =
@@ -303,7 +304,7 @@ public final class LargeCluster {
         exchange.getRequestBody().readAllBytes();
         exchange.sendResponseHeaders(200, body.length);
         try (var output = exchange.getResponseBody()) {
-            // in pieces: the server would copy all of it first
+            // in chunks, since the server would otherwise copy the whole body first
             for (int from = 0; from < body.length; from += PIECE) {
                 output.write(body, from, Math.min(PIECE, body.length - from));
             }

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 
-/// What was measured, in the order in which it came.
+/// Collects measurements by benchmark and contender, in insertion order.
 final class Results {
-    /// What a number means; times are in seconds.
+    /// The unit of a measurement; times are in seconds.
     enum Unit {
         TIME,
         PERCENT,
@@ -61,7 +61,7 @@ final class Results {
         return List.copyOf(contenders);
     }
 
-    /// Empty where nothing was measured.
+    /// Returns the median (the upper one of an even count); empty if nothing was measured.
     Optional<Double> median(String discipline, String contender) {
         var taken = values.getOrDefault(discipline, Map.of()).getOrDefault(contender, List.of());
         return taken.isEmpty()

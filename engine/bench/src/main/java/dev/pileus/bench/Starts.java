@@ -19,14 +19,14 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.ObjIntConsumer;
 import java.util.function.ToDoubleFunction;
 
-/// Measures how fast members start and form clusters, how fast they write and read in their first
-/// minute, and what they cost while nothing happens. Each product is alone while it is measured.
+/// Measures how fast members start and form clusters, their write and read rates in the first
+/// minute, and their idle CPU and memory use. Only one product runs at a time.
 record Starts(Results results, PrintWriter out) {
     private static final Duration ASKING = Duration.ofSeconds(10);
     private static final Duration SETTLING = Duration.ofSeconds(20);
     private static final Duration IDLE = Duration.ofSeconds(20);
 
-    /// What `/proc/PID/stat` counts in.
+    /// Clock ticks per second, the unit of CPU times in `/proc/PID/stat`.
     private static final double TICKS_PER_SECOND = 100;
 
     void run(List<MeasuredProduct> products, int rounds) {
@@ -87,9 +87,9 @@ record Starts(Results results, PrintWriter out) {
         return cluster;
     }
 
-    /// One after the other.
+    /// Returns how many sequential requests per second a member serves.
     ///
-    /// @param work gets how often it was done before
+    /// @param work sends one request; gets the number of requests sent before
     private static double perSecond(
             RealCluster cluster, PeerMember member, ObjIntConsumer<ServerClient> work) {
         try (var client = ServerClient.open(ClientSettings.unix(cluster.socket(member.name())))) {

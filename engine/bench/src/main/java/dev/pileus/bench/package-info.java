@@ -1,4 +1,4 @@
-/// Measures our engine beside the real peers, on this computer and in one run.
+/// Benchmarks the Pileus engine against real Incus and LXD, on this computer and in one run.
 @NullMarked
 package dev.pileus.bench;
 
