@@ -160,15 +160,15 @@ record DefinitionRequest(
         return settings.entrySet().stream().map(one -> one.getKey() + "=" + one.getValue());
     }
 
-    /// Returns the command for a correction, such as
-    /// `incus storage set fast source=/dev/sdb --target node1`.
+    /// Returns the command for a correction, such as `incus storage set fast source=/dev/sdb
+    /// --target node1`.
     String correction(StockCommands commands, String member) {
         var more = Stream.concat(settings(member), Stream.of("--target", member));
         return commands.of(kind.command + " set", name, project, more.toArray(String[]::new));
     }
 
-    /// Returns the command for a step, such as
-    /// `incus storage create fast zfs source=/dev/sdb --target node1`.
+    /// Returns the command for a step, such as `incus storage create fast zfs source=/dev/sdb
+    /// --target node1`.
     ///
     /// @param member empty for the last step
     String command(StockCommands commands, String member) {
