@@ -214,6 +214,7 @@ class OtherClustersIT {
             window.connect(pileus.issueTrustToken("console"), "far");
             window.connect(incus.issueTrustToken("seamstress"), "near");
             window.awaitImage("the cluster", TIMEOUT, image -> !image.groups().isEmpty());
+            window.awaitImage("its server", TIMEOUT, image -> image.server().isTrusted());
             assertThat(window.image().server().environment().server()).isEqualTo("incus");
             window.click("#search");
             window.type("#search", "needle");
