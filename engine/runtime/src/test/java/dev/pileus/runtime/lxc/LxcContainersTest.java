@@ -2,6 +2,7 @@ package dev.pileus.runtime.lxc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ class LxcContainersTest {
 
     @Test
     void learnsOfARebootFromAMonitorThatIsStillClearingUp() throws Exception {
+        assumeTrue("root".equals(System.getProperty("user.name")), "monitors must belong to root");
         var monitor = monitor();
         try (var containers = new LxcContainers(stateDir)) {
             var reboot = new AtomicBoolean();
