@@ -64,6 +64,7 @@ class ImageFolderTest {
 
     @Test
     void keepsAndUnpacksAUnifiedImage() throws Exception {
+        assumeRoot();
         var tar =
                 TestTar.image()
                         .folder("templates")
@@ -113,6 +114,7 @@ class ImageFolderTest {
 
     @Test
     void fingerprintOfASplitImageIsOfBothFiles() throws Exception {
+        assumeRoot();
         var metadata = TestTar.metadata().write(temporary.resolve("meta"));
         var rootfs =
                 new TestTar()
@@ -137,6 +139,7 @@ class ImageFolderTest {
 
     @Test
     void takesASquashfsRootFileSystem() throws Exception {
+        assumeRoot();
         assumeTrue(HostProgram.find("mksquashfs").isPresent(), "mksquashfs is not installed");
         var tree = temporary.resolve("tree");
         Files.writeString(Files.createDirectories(tree.resolve("etc")).resolve("hostname"), "c3\n");
@@ -320,5 +323,9 @@ class ImageFolderTest {
             digest.update(Files.readAllBytes(file));
         }
         return HexFormat.of().formatHex(digest.digest());
+    }
+
+    private static void assumeRoot() {
+        assumeTrue("root".equals(System.getProperty("user.name")), "only root can set owners");
     }
 }
