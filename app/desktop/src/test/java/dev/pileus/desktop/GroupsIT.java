@@ -67,7 +67,11 @@ class GroupsIT {
             robot.push(KeyCode.F2);
             window.type("#group-name", "fast");
             // somebody else adds a member meanwhile
-            cluster.client("cluster", "group", "assign", "m1", "gpu,default");
+            if (cluster instanceof IncusCluster) { // the 7.0 client does not split at commas
+                cluster.client("cluster", "group", "assign", "m1", "gpu", "default");
+            } else {
+                cluster.client("cluster", "group", "assign", "m1", "gpu,default");
+            }
             window.click("#wizard-next");
             awaitGroups(window, groups -> members(groups, "fast").equals(List.of("m1", "m2")));
             cluster.client("cluster", "group", "assign", "m1", "default");
