@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The scripts behind `./pileus test`.
-@DisabledOnOs(OS.WINDOWS)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "The scripts need bash")
 class TestScriptsTest {
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
     private static final String PASSED = "  <testcase name=\"works\" classname=\"a.OneTest\"/>\n";
