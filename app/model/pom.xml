@@ -24,6 +24,14 @@
       <artifactId>pileus-client</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.pileus</groupId>
+      <artifactId>pileus-scriptlet</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.xerial</groupId>
+      <artifactId>sqlite-jdbc</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.github.mwiede</groupId>
       <artifactId>jsch</artifactId>
     </dependency>

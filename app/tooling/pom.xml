@@ -55,16 +55,6 @@
       <artifactId>archunit-junit5</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>dev.pileus</groupId>
-      <artifactId>pileus-scriptlet</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.pileus</groupId>
-      <artifactId>pileus-starlark</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>

@@ -21,9 +21,13 @@ public record View(
         PROJECTS,
         GROUPS,
         DATABASE,
+        HEALTH,
+        HISTORY,
+        ROLLING,
         CERTIFICATES,
         OPERATIONS,
-        WARNINGS;
+        WARNINGS,
+        SETTINGS;
 
         /// Returns whether the view is listed below the separator, among those on cluster
         /// internals.
