@@ -12,6 +12,7 @@
 
   <modules>
     <module>model</module>
+    <module>cli</module>
     <module>desktop</module>
     <module>tooling</module>
   </modules>

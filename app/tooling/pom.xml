@@ -22,6 +22,11 @@
     </dependency>
     <dependency>
       <groupId>dev.pileus</groupId>
+      <artifactId>pileus-app-cli</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.pileus</groupId>
       <artifactId>pileus-cli</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -2,12 +2,12 @@ package dev.pileus.desktop;
 
 import dev.pileus.desktop.Startup.StartException;
 import dev.pileus.desktop.settings.Settings;
-import dev.pileus.desktop.settings.Settings.ConfigDirectory;
 import dev.pileus.desktop.shell.Notice;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.ShellWindow;
 import dev.pileus.desktop.theme.Look;
 import dev.pileus.desktop.wizards.connect.ConnectServices;
+import dev.pileus.model.connections.ConfigDirectory;
 import dev.pileus.model.connections.Target;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;

@@ -28,7 +28,10 @@ class BundlesTest {
     private static final Path RESOURCES = Path.of("../../ui-fxml/src/main/resources");
     private static final Path BUNDLES = Path.of("../model/src/main/resources/i18n");
     private static final List<Path> CODE =
-            List.of(Path.of("src/main/java"), Path.of("../model/src/main/java"));
+            List.of(
+                    Path.of("src/main/java"),
+                    Path.of("../model/src/main/java"),
+                    Path.of("../cli/src/main/java"));
 
     /// Configuration keys and file names that begin like message keys.
     private static final Set<String> NOT_MESSAGES =

@@ -60,6 +60,7 @@ class HouseRulesTest {
     private static final DescribedPredicate<JavaClass> OUTSIDE_CAPABILITIES =
             resideInAPackage("dev.pileus.model..")
                     .or(resideInAPackage("dev.pileus.desktop.."))
+                    .or(resideInAPackage("dev.pileus.command.."))
                     .and(not(named("Capabilities").or(named("ServerRules"))));
 
     /// Fails for a module that the POM of this one does not depend on.
@@ -145,7 +146,7 @@ class HouseRulesTest {
     static final ArchRule modelKnowsNoJavaFx =
             noClasses()
                     .that()
-                    .resideInAPackage("dev.pileus.model..")
+                    .resideInAnyPackage("dev.pileus.model..", "dev.pileus.command..")
                     .should()
                     .dependOnClassesThat()
                     .resideInAnyPackage("javafx..", "dev.pileus.desktop..")
@@ -208,7 +209,7 @@ class HouseRulesTest {
     static final ArchRule theWindowOnlyReadsServers =
             noClasses()
                     .that()
-                    .resideInAPackage("dev.pileus.desktop..")
+                    .resideInAnyPackage("dev.pileus.desktop..", "dev.pileus.command..")
                     .should()
                     .accessTargetWhere(
                             DescribedPredicate.describe(

@@ -86,6 +86,11 @@ public final class ConnectionBook {
         write(document);
     }
 
+    /// Saves a connection with all member addresses, under a name that no other cluster uses.
+    public void remember(ClusterConnection cluster) throws IOException {
+        save(cluster.withLearnedAddresses().renamed(new ConnectionNames(this).proposed(cluster)));
+    }
+
     /// Saves what an open connection has learned: the addresses of the present members, and the
     /// name for which an authority vouches. Leaves the pin and the marks as they are in the file,
     /// where they may have changed since. Does nothing if the name is gone or means another

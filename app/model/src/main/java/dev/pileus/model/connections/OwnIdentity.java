@@ -6,6 +6,10 @@ import dev.pileus.trust.IdentityFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// The console's own client certificate, created on first use and stored on disk. Thread-safe.
 public final class OwnIdentity {
@@ -39,5 +43,30 @@ public final class OwnIdentity {
             return made;
         }
         return files.load();
+    }
+
+    /// Returns `user@host` of this process, the usual name of the certificate.
+    public static String userAtHost() {
+        return System.getProperty("user.name") + "@" + hostName();
+    }
+
+    /// The name of this machine, without asking the network, which may take seconds.
+    private static String hostName() {
+        return Stream.of("COMPUTERNAME", "HOSTNAME")
+                .map(System.getenv()::get)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .or(OwnIdentity::hostNameInFile)
+                .map(String::strip)
+                .filter(Predicate.not(String::isEmpty))
+                .orElse("pileus");
+    }
+
+    private static Optional<String> hostNameInFile() {
+        try {
+            return Optional.of(Files.readString(Path.of("/etc/hostname")));
+        } catch (IOException absent) {
+            return Optional.empty();
+        }
     }
 }

@@ -5,6 +5,7 @@ import dev.pileus.desktop.connections.MarkTexts;
 import dev.pileus.desktop.shell.ClusterEntry;
 import dev.pileus.desktop.wizards.connect.StockRemotes.Offer;
 import dev.pileus.model.connections.ConnectionBook;
+import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;

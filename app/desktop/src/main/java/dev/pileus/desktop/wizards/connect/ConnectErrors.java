@@ -3,6 +3,7 @@ package dev.pileus.desktop.wizards.connect;
 import dev.pileus.desktop.wizards.WizardWorkflow.WizardError;
 import dev.pileus.desktop.wizards.WizardWorkflow.WizardError.Remedy;
 import dev.pileus.desktop.wizards.connect.ConnectInputs.Introduction;
+import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.connections.IdentityChoice;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.SavedConnection;

@@ -5,22 +5,19 @@ import dev.pileus.client.remotes.ClientEnvironment;
 import dev.pileus.client.remotes.FoundRemotes;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.ConnectionBook;
+import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.connections.Connector;
 import dev.pileus.model.connections.OwnIdentity;
 import dev.pileus.trust.ClientCertificates;
 import dev.pileus.trust.Fingerprint;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /// The dependencies needed to open and save connections.
 ///
@@ -43,7 +40,7 @@ public record ConnectServices(
     /// Creates the services for a configuration directory, with the given source of remotes.
     public static ConnectServices in(
             Path directory, InstantSource time, Supplier<FoundRemotes> remotes) throws IOException {
-        var self = System.getProperty("user.name") + "@" + hostName();
+        var self = OwnIdentity.userAtHost();
         var book = ConnectionBook.in(directory);
         var own =
                 new OwnIdentity(directory, new ClientCertificates(time, new SecureRandom()), self);
@@ -53,9 +50,7 @@ public record ConnectServices(
 
     /// Saves a connection with all member addresses, under a name that no other cluster uses.
     public void remember(ClusterConnection cluster) throws IOException {
-        book.save(
-                cluster.withLearnedAddresses()
-                        .renamed(new ConnectionNames(book).proposed(cluster)));
+        book.remember(cluster);
     }
 
     /// Saves the marks of an open connection, and nothing else if it is saved already: its pin may
@@ -84,26 +79,6 @@ public record ConnectServices(
             if (saved.pin().equals(Optional.of(before)) || (isOpen && !vouched)) {
                 book.save(saved.expecting(now));
             }
-        }
-    }
-
-    /// The name of this machine, without asking the network, which may take seconds.
-    private static String hostName() {
-        return Stream.of("COMPUTERNAME", "HOSTNAME")
-                .map(System.getenv()::get)
-                .filter(Objects::nonNull)
-                .findFirst()
-                .or(ConnectServices::hostNameInFile)
-                .map(String::strip)
-                .filter(Predicate.not(String::isEmpty))
-                .orElse("pileus");
-    }
-
-    private static Optional<String> hostNameInFile() {
-        try {
-            return Optional.of(Files.readString(Path.of("/etc/hostname")));
-        } catch (IOException absent) {
-            return Optional.empty();
         }
     }
 }

@@ -8,6 +8,7 @@ import dev.pileus.desktop.wizards.WizardWorkflow.WizardError;
 import dev.pileus.desktop.wizards.connect.ConnectInputs.Comparison;
 import dev.pileus.desktop.wizards.connect.ConnectInputs.Introduction;
 import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.connections.Connector;
 import dev.pileus.model.connections.IdentityChoice;
 import dev.pileus.model.connections.Opening;

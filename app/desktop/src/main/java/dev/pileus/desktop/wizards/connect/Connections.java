@@ -11,6 +11,7 @@ import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.wizards.WizardDialog;
 import dev.pileus.desktop.wizards.WizardWorkflow.WizardError;
 import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.connections.Resolution;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.connections.Target;

@@ -6,6 +6,7 @@ import dev.pileus.desktop.wizards.FactTable.Fact;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.Form.Note;
 import dev.pileus.desktop.wizards.connect.ConnectInputs.Comparison;
+import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;

@@ -4,6 +4,7 @@ import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.Tasks;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.connections.ConnectionBook;
+import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.text.Messages;
 import java.util.Optional;

@@ -6,6 +6,7 @@ import dev.pileus.client.remotes.Remote;
 import dev.pileus.client.remotes.StockClient;
 import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.Tasks;
+import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.connections.Connector;
 import dev.pileus.model.connections.OpeningTexts;
 import dev.pileus.model.connections.SavedConnection;

@@ -5,6 +5,7 @@ import dev.pileus.desktop.wizards.CopyBox;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.Form.Choice;
 import dev.pileus.desktop.wizards.connect.ConnectInputs.Introduction;
+import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.PemCertificates;

@@ -1,9 +1,6 @@
-package dev.pileus.desktop.wizards.connect;
+package dev.pileus.model.connections;
 
 import dev.pileus.client.Endpoint;
-import dev.pileus.model.connections.ClusterConnection;
-import dev.pileus.model.connections.ConnectionBook;
-import dev.pileus.model.connections.SavedConnection;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -11,18 +8,18 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Proposes unique names for connections, and formats their addresses for display.
-final class ConnectionNames {
+public final class ConnectionNames {
     private static final String NAMELESS = "local";
 
     private final ConnectionBook book;
 
-    ConnectionNames(ConnectionBook book) {
+    public ConnectionNames(ConnectionBook book) {
         this.book = book;
     }
 
     /// Returns the default name, with a numeric suffix if another cluster has it. A cluster that is
     /// already saved keeps its name.
-    String proposed(ClusterConnection cluster) {
+    public String proposed(ClusterConnection cluster) {
         var connection = cluster.connection();
         var obvious = obvious(cluster);
         return Stream.concat(
@@ -35,17 +32,17 @@ final class ConnectionNames {
     }
 
     /// Returns the saved connection with this name if it belongs to another cluster.
-    Optional<SavedConnection> takenBy(String name, SavedConnection connection) {
+    public Optional<SavedConnection> takenBy(String name, SavedConnection connection) {
         return book.named(name.strip())
                 .filter(other -> Collections.disjoint(other.endpoints(), connection.endpoints()));
     }
 
     /// Returns whether a connection's name is merely the path of its Unix socket.
-    static boolean isPath(String name) {
+    public static boolean isPath(String name) {
         return name.startsWith("unix:");
     }
 
-    static String obvious(ClusterConnection cluster) {
+    public static String obvious(ClusterConnection cluster) {
         if (!(cluster.connection().endpoints().getFirst() instanceof Endpoint.Unix)
                 || !isPath(cluster.connection().name())) {
             return cluster.connection().name();
@@ -55,7 +52,7 @@ final class ConnectionNames {
     }
 
     /// Formats an endpoint as `10.0.1.11:8443`, or as the path of its socket.
-    static String addressOf(Endpoint endpoint) {
+    public static String addressOf(Endpoint endpoint) {
         return switch (endpoint) {
             case Endpoint.Https https -> https.toString().substring("https://".length());
             case Endpoint.Unix(var socket) -> socket.toString();
@@ -63,11 +60,11 @@ final class ConnectionNames {
     }
 
     /// The first address.
-    static String addressOf(SavedConnection connection) {
+    public static String addressOf(SavedConnection connection) {
         return addressOf(connection.endpoints().getFirst());
     }
 
-    static String addressesOf(SavedConnection connection) {
+    public static String addressesOf(SavedConnection connection) {
         return connection.endpoints().stream()
                 .map(ConnectionNames::addressOf)
                 .collect(Collectors.joining(", "));

@@ -1,8 +1,7 @@
-package dev.pileus.desktop.settings;
+package dev.pileus.model.connections;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.desktop.settings.Settings.ConfigDirectory;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -1,0 +1,52 @@
+package dev.pileus.command;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.pileus.client.remotes.ClientEnvironment;
+import dev.pileus.client.remotes.FoundRemotes;
+import dev.pileus.model.connections.ConfigDirectory;
+import dev.pileus.model.text.Language;
+import java.io.BufferedReader;
+import java.io.Console;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.InputStreamReader;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.ZoneId;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// What a command takes from its process. Tests supply their own.
+///
+/// @param directory the console's configuration directory, shared with the window
+/// @param remotes reads the remotes of the stock clients
+/// @param language used without `--lang`
+/// @param keyboard the user's answers; empty unless both input and output are a terminal
+public record CommandEnvironment(
+        Path directory,
+        Supplier<FoundRemotes> remotes,
+        Clock clock,
+        Language language,
+        PrintWriter out,
+        PrintWriter err,
+        Optional<BufferedReader> keyboard) {
+
+    /// Writes UTF-8, unless a terminal has another encoding: cron and monitoring set no locale.
+    static CommandEnvironment ofThisProcess() {
+        var terminal = Optional.ofNullable(System.console()).filter(Console::isTerminal);
+        var charset =
+                terminal.map(Console::charset).filter(one -> !one.equals(US_ASCII)).orElse(UTF_8);
+        return new CommandEnvironment(
+                ConfigDirectory.ofThisUser(),
+                () -> FoundRemotes.in(ClientEnvironment.real()),
+                Clock.system(ZoneId.systemDefault()),
+                Language.closestTo(Locale.getDefault()),
+                new PrintWriter(new FileOutputStream(FileDescriptor.out), true, charset),
+                new PrintWriter(new FileOutputStream(FileDescriptor.err), true, charset),
+                terminal.map(_ -> new BufferedReader(new InputStreamReader(System.in, charset))));
+    }
+}

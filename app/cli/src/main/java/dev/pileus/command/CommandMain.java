@@ -1,0 +1,75 @@
+package dev.pileus.command;
+
+import dev.pileus.client.ThisProgram;
+import java.util.List;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+
+/// Entry point of `pileus check`, `plan`, `apply` and the other commands that need no window.
+public final class CommandMain {
+    private CommandMain() {}
+
+    public static void main(String[] arguments) {
+        if (System.getenv("PILEUS_LOG") == null) {
+            // commands report their failures themselves, and Logback takes 0.1 s to start
+            System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
+            System.setProperty("slf4j.internal.verbosity", "ERROR");
+        }
+        System.exit(run(CommandEnvironment.ofThisProcess(), arguments));
+    }
+
+    /// Runs a command and returns its exit status.
+    public static int run(CommandEnvironment environment, String... arguments) {
+        var first = arguments.length == 0 ? "" : arguments[0];
+        // picocli inspects every command that it is given, so it gets only the one that is meant
+        var line =
+                commandLine(
+                        Subcommands.names().contains(first) ? List.of(first) : Subcommands.names());
+        line.setOut(environment.out())
+                .setErr(environment.err())
+                .setParameterExceptionHandler((wrong, _) -> misused(wrong))
+                .setExecutionStrategy(parsed -> execute(parsed, environment));
+        int status = line.execute(arguments);
+        environment.out().flush();
+        environment.err().flush();
+        return status;
+    }
+
+    /// Returns the description of all commands, for man pages and completion.
+    public static CommandSpec specification() {
+        return commandLine(Subcommands.names()).getCommandSpec();
+    }
+
+    private static CommandLine commandLine(List<String> names) {
+        var root = CommandSpec.create().name("pileus").mixinStandardHelpOptions(true);
+        root.version("Pileus " + ThisProgram.VERSION);
+        root.usageMessage().description("Checks and changes LXD and Incus clusters.");
+        var line = new CommandLine(root);
+        names.forEach(name -> line.addSubcommand(name, Subcommands.create(name)));
+        // @NAME is a cluster group, not a file of arguments
+        return line.setExpandAtFiles(false).setCaseInsensitiveEnumValuesAllowed(true);
+    }
+
+    private static int execute(ParseResult parsed, CommandEnvironment environment) {
+        var help = CommandLine.executeHelpRequest(parsed);
+        if (help != null) {
+            return help;
+        }
+        var last = parsed.asCommandLineList().getLast();
+        if (last.getCommandSpec().userObject() instanceof ConsoleCommand command) {
+            return command.execute(environment);
+        }
+        throw new ParameterException(
+                last,
+                "Give one of the commands " + String.join(", ", last.getSubcommands().keySet()));
+    }
+
+    private static int misused(ParameterException wrong) {
+        var line = wrong.getCommandLine();
+        line.getErr().println("pileus: " + Printable.lines(String.valueOf(wrong.getMessage())));
+        line.getErr().println("See " + line.getCommandSpec().qualifiedName() + " --help");
+        return line.getCommandSpec().exitCodeOnInvalidInput();
+    }
+}

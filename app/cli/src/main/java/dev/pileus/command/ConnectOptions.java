@@ -1,0 +1,155 @@
+package dev.pileus.command;
+
+import dev.pileus.model.connections.ClusterMarks;
+import dev.pileus.model.connections.CommandLineLogin;
+import dev.pileus.model.connections.ConnectionBook;
+import dev.pileus.model.connections.Connector;
+import dev.pileus.model.connections.Opening;
+import dev.pileus.model.connections.OpeningTexts;
+import dev.pileus.model.connections.OwnIdentity;
+import dev.pileus.model.connections.Resolution;
+import dev.pileus.model.connections.SavedConnection;
+import dev.pileus.model.connections.SavedConnection.ConnectionMark;
+import dev.pileus.model.connections.Target;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.trust.ClientCertificates;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+
+/// The options that name a cluster, as a picocli mixin. Its methods block, and throw
+/// [CommandFailure] if the cluster cannot be found or opened.
+public final class ConnectOptions {
+    @Option(
+            names = "--connect",
+            paramLabel = "TARGET",
+            converter = TargetText.class,
+            order = -3,
+            description =
+                    "a saved connection, a remote of the incus or lxc client, https://HOST:PORT or unix:PATH")
+    private @Nullable Target target;
+
+    @Option(
+            names = "--token",
+            paramLabel = "TOKEN",
+            order = 800,
+            description = "become trusted with this token first, and save the connection")
+    private @Nullable String token;
+
+    @Option(
+            names = "--passphrase-file",
+            paramLabel = "FILE",
+            order = 801,
+            description = "read the passphrase of the client key from this file")
+    private @Nullable Path passphraseFile;
+
+    /// Returns what `--connect` names; empty if it is not given.
+    public Optional<Target> target() {
+        return Optional.ofNullable(target);
+    }
+
+    /// Returns the settings of the cluster without contacting it.
+    public SavedConnection resolve(Invocation invocation) {
+        return found(invocation, connector(invocation, book(invocation)), required()).connection();
+    }
+
+    /// Opens the cluster for a command that may change it. The connection has the production and
+    /// read-only marks of all saved connections to that cluster. The caller closes it.
+    public ConnectedCluster open(Invocation invocation) {
+        return open(invocation, required());
+    }
+
+    /// Like [#open(Invocation)], with a target for when `--connect` is not given.
+    public ConnectedCluster open(Invocation invocation, Target otherwise) {
+        var cluster = connect(invocation, target().orElse(otherwise));
+        var connection = cluster.connection();
+        connection.mark(new ClusterMarks(cluster.book(), cluster.connector()).of(connection));
+        return cluster;
+    }
+
+    /// Opens the cluster read-only, which spares the search for its marks. The caller closes it.
+    public ConnectedCluster openToRead(Invocation invocation) {
+        var cluster = connect(invocation, required());
+        var connection = cluster.connection();
+        connection.mark(new ConnectionMark(connection.mark().purpose(), true));
+        return cluster;
+    }
+
+    private Target required() {
+        return target().orElseThrow(() ->
+                new CommandFailure(Phrase.of("command.noTarget"), CommandFailure.USAGE));
+    }
+
+    private ConnectedCluster connect(Invocation invocation, Target wanted) {
+        var book = book(invocation);
+        var connector = connector(invocation, book);
+        var found = found(invocation, connector, wanted);
+        Opening opening;
+        try {
+            opening =
+                    new CommandLineLogin(connector, book)
+                            .open(
+                                    found.connection(),
+                                    Optional.ofNullable(token),
+                                    Optional.ofNullable(passphraseFile));
+        } catch (CommandLineLogin.LoginException failed) {
+            throw new CommandFailure(failed.words());
+        }
+        if (!(opening instanceof Opening.Opened(var connection))) {
+            throw new CommandFailure(
+                    Phrase.verbatim(new OpeningTexts(invocation.messages()).of(opening)));
+        }
+        var remote =
+                found.origin() == Resolution.Origin.STOCK_REMOTE ? found.connection().name() : "";
+        return new ConnectedCluster(connection, remote, connector, book);
+    }
+
+    private static Resolution.Found found(
+            Invocation invocation, Connector connector, Target wanted) {
+        var resolution = connector.resolve(wanted);
+        if (resolution instanceof Resolution.Found found) {
+            return found;
+        }
+        throw new CommandFailure(
+                Phrase.verbatim(new OpeningTexts(invocation.messages()).of(resolution)));
+    }
+
+    private static ConnectionBook book(Invocation invocation) {
+        try {
+            var book = ConnectionBook.in(invocation.directory());
+            book.notices().forEach(invocation::warn);
+            return book;
+        } catch (IOException unreadable) {
+            throw new CommandFailure(
+                    Phrase.of(
+                            "command.noConnections",
+                            invocation.directory().toString(),
+                            unreadable.toString()));
+        }
+    }
+
+    private static Connector connector(Invocation invocation, ConnectionBook book) {
+        var own =
+                new OwnIdentity(
+                        invocation.directory(),
+                        new ClientCertificates(invocation.clock(), new SecureRandom()),
+                        OwnIdentity.userAtHost());
+        return new Connector(book, invocation.environment().remotes(), own, invocation.clock());
+    }
+
+    static final class TargetText implements ITypeConverter<Target> {
+        @Override
+        public Target convert(String text) {
+            try {
+                return Target.parse(text);
+            } catch (IllegalArgumentException wrong) {
+                throw new TypeConversionException(wrong.getMessage());
+            }
+        }
+    }
+}

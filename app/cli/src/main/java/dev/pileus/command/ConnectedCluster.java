@@ -1,0 +1,25 @@
+package dev.pileus.command;
+
+import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.connections.ConnectionBook;
+import dev.pileus.model.connections.ConnectionNames;
+import dev.pileus.model.connections.Connector;
+
+/// The cluster that a command has opened.
+///
+/// @param remote the cluster's name in the stock client; may be empty
+/// @param connector opens other clusters
+public record ConnectedCluster(
+        ClusterConnection connection, String remote, Connector connector, ConnectionBook book)
+        implements AutoCloseable {
+
+    /// Returns the name under which the window shows the cluster.
+    public String name() {
+        return ConnectionNames.obvious(connection);
+    }
+
+    @Override
+    public void close() {
+        connection.close();
+    }
+}

@@ -1,0 +1,66 @@
+package dev.pileus.command;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Prepares text from a server or a file for a terminal, which would obey its escape sequences.
+public final class Printable {
+    /// Matches control characters, line separators and the marks that reorder text.
+    private static final Pattern CONTROL =
+            Pattern.compile(
+                    "[\\p{Cc}\\p{Cs}\\u061c\\u200e\\u200f\\u2028-\\u202e\\u2066-\\u2069\\ufffe\\uffff]");
+
+    private Printable() {}
+
+    /// Returns the text on one line, with each control character as a visible Unicode escape.
+    public static String line(String text) {
+        return CONTROL.matcher(text)
+                .replaceAll(found ->
+                        Matcher.quoteReplacement(
+                                "\\u%04x".formatted((int) found.group().charAt(0))));
+    }
+
+    /// Like [#line], but keeps line breaks and indents what follows them, so that no text can pose
+    /// as a line of the command's own.
+    public static String lines(String text) {
+        return String.join(
+                System.lineSeparator() + "    ", text.lines().map(Printable::line).toList());
+    }
+
+    /// Aligns cells in columns, and returns one line per row.
+    ///
+    /// @param rows of equal length
+    public static List<String> table(List<List<String>> rows) {
+        var cells = rows.stream().map(row -> row.stream().map(Printable::line).toList()).toList();
+        var widths = new int[cells.isEmpty() ? 0 : cells.getFirst().size()];
+        for (var row : cells) {
+            for (int column = 0; column < widths.length; column++) {
+                widths[column] = Math.max(widths[column], width(row.get(column)));
+            }
+        }
+        var lines = new ArrayList<String>();
+        for (var row : cells) {
+            var line = new StringBuilder();
+            for (int column = 0; column < widths.length; column++) {
+                line.append(row.get(column))
+                        .repeat(' ', widths[column] - width(row.get(column)) + 2);
+            }
+            lines.add(line.toString().stripTrailing());
+        }
+        return lines;
+    }
+
+    /// Returns the number of terminal cells; Japanese characters take two.
+    private static int width(String text) {
+        return text.codePoints().map(point -> isWide(point) ? 2 : 1).sum();
+    }
+
+    private static boolean isWide(int point) {
+        return (point >= 0x2e80 && point <= 0xd7a3)
+                || (point >= 0xf900 && point <= 0xfaff)
+                || (point >= 0xff01 && point <= 0xff60)
+                || point >= 0x1f300;
+    }
+}

@@ -1,0 +1,28 @@
+package dev.pileus.command;
+
+import java.util.List;
+import java.util.function.Supplier;
+
+/// The registry of the commands. The launchers list their names too.
+final class Subcommands {
+    /// @param factory creates a [ConsoleCommand], or a picocli command whose subcommands are such
+    private record Entry(String name, Supplier<Object> factory) {}
+
+    /// In the order of the help text.
+    private static final List<Entry> ALL = List.of(new Entry("completion", CompletionCommand::new));
+
+    private Subcommands() {}
+
+    static List<String> names() {
+        return ALL.stream().map(Entry::name).toList();
+    }
+
+    static Object create(String name) {
+        return ALL.stream()
+                .filter(one -> one.name().equals(name))
+                .findFirst()
+                .orElseThrow()
+                .factory()
+                .get();
+    }
+}

@@ -1,0 +1,14 @@
+<!-- Read only when PILEUS_LOG is set, e.g. to debug. -->
+<configuration>
+  <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
+  <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
+    <target>System.err</target>
+    <encoder>
+      <pattern>%d{HH:mm:ss} %-5level %logger{0}: %msg%n%ex{short}</pattern>
+    </encoder>
+  </appender>
+  <logger name="dev.pileus" level="${PILEUS_LOG:-error}"/>
+  <root level="error">
+    <appender-ref ref="stderr"/>
+  </root>
+</configuration>

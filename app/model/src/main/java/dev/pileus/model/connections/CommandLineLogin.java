@@ -1,0 +1,85 @@
+package dev.pileus.model.connections;
+
+import dev.pileus.model.text.Phrase;
+import dev.pileus.trust.IdentityException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+
+/// Opens a connection with the trust token and the passphrase file of a command line. Blocks.
+public final class CommandLineLogin {
+    private final Connector connector;
+    private final ConnectionBook book;
+
+    public CommandLineLogin(Connector connector, ConnectionBook book) {
+        this.connector = connector;
+        this.book = book;
+    }
+
+    /// Decrypts the key and becomes trusted, as far as asked, and opens the connection.
+    ///
+    /// @throws LoginException if the key cannot be decrypted, or the connection cannot be saved
+    public Opening open(
+            SavedConnection connection, Optional<String> token, Optional<Path> passphraseFile)
+            throws LoginException {
+        if (passphraseFile.isPresent()) {
+            unlock(connection, passphraseFile.get());
+        }
+        return token.isPresent()
+                ? openWithToken(connection, token.get())
+                : connector.open(connection);
+    }
+
+    /// Decrypts the connection's key with the first line of a file.
+    private void unlock(SavedConnection connection, Path file) throws LoginException {
+        try (var lines = Files.newBufferedReader(file)) {
+            var passphrase =
+                    Objects.requireNonNullElse(lines.readLine(), "").replaceFirst("^\ufeff", "");
+            connector.unlock(connection, passphrase.toCharArray());
+        } catch (IdentityException unusable) {
+            throw new LoginException(
+                    Phrase.of("opening.identity", String.valueOf(unusable.getMessage())));
+        } catch (IOException unreadable) {
+            throw new LoginException(Phrase.of("opening.passphraseFile", file.toString()));
+        }
+    }
+
+    /// Connects with a trust token, whose certificate fingerprint replaces any pinned one. Saves
+    /// the connection, since a token works only once.
+    private Opening openWithToken(SavedConnection connection, String token) throws LoginException {
+        var vouched =
+                Connector.connection(token)
+                        .flatMap(SavedConnection::pin)
+                        .map(connection::pinned)
+                        .orElse(connection);
+        var opening = connector.openWithToken(vouched, token);
+        if (opening instanceof Opening.Opened(var cluster)) {
+            try {
+                book.remember(cluster);
+            } catch (IOException unwritable) {
+                cluster.close();
+                throw new LoginException(Phrase.of("opening.notSaved", unwritable.toString()));
+            }
+        }
+        return opening;
+    }
+
+    /// Thrown when a file on this computer prevents the login.
+    public static final class LoginException extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        private final transient Phrase words;
+
+        LoginException(Phrase words) {
+            super(words.toString());
+            this.words = words;
+        }
+
+        /// Returns the reason for the user.
+        public Phrase words() {
+            return words;
+        }
+    }
+}
