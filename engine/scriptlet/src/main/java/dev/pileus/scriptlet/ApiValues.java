@@ -1,5 +1,6 @@
 package dev.pileus.scriptlet;
 
+import dev.pileus.api.Instance;
 import dev.pileus.api.Json;
 import dev.pileus.starlark.value.BoolValue;
 import dev.pileus.starlark.value.DictValue;
@@ -7,6 +8,7 @@ import dev.pileus.starlark.value.FloatValue;
 import dev.pileus.starlark.value.IntValue;
 import dev.pileus.starlark.value.ListValue;
 import dev.pileus.starlark.value.NoneValue;
+import dev.pileus.starlark.value.RunBudget;
 import dev.pileus.starlark.value.StringValue;
 import dev.pileus.starlark.value.Value;
 import java.io.IOException;
@@ -17,39 +19,71 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Converts records of the API to Starlark values by the types in `api-types.txt`.
 ///
 /// A scriptlet sees exactly the fields that Incus has. One that our records lack has its zero
 /// value, and one that only they have is hidden.
-final class ApiValues {
+final class ApiValues implements ValueSource {
+    /// A question to the cluster may be a query or a network call.
+    private static final int STEPS_PER_QUESTION = 5_000;
+
     /// The type of each field, by the name of the record's type.
     private static final Map<String, Map<String, String>> TYPES = readTypes();
 
-    private ApiValues() {}
-
-    /// Converts a record, a list or a number, and charges it to the current run.
-    static Value of(String type, Object source) {
-        return convert(type, Json.mapper().valueToTree(source));
+    @Override
+    public int stepsPerQuestion() {
+        return STEPS_PER_QUESTION;
     }
 
-    private static Value convert(String type, JsonNode json) {
+    /// Converts all fields at once, and charges them to the current run.
+    @Override
+    public Value of(String type, Object source) {
+        return convert(type, tree(source), ApiValues::record);
+    }
+
+    /// Returns the JSON of a record or list. Incus shows instances as its database has them, which
+    /// is without a status.
+    static JsonNode tree(Object source) {
+        return switch (source) {
+            case JsonNode json -> json;
+            case List<?> list ->
+                    Json.mapper()
+                            .createArrayNode()
+                            .addAll(list.stream().map(ApiValues::tree).toList());
+            case Instance instance ->
+                    Json.mapper()
+                            .<ObjectNode>valueToTree(instance)
+                            .remove(List.of("status", "status_code", "state", "snapshots"));
+            default -> Json.mapper().valueToTree(source);
+        };
+    }
+
+    /// Returns the type of each field of a record, in the order of their declaration.
+    static Map<String, String> fieldsOf(String type) {
+        return Objects.requireNonNull(TYPES.get(type), type);
+    }
+
+    /// @param records converts a record, given its type
+    static Value convert(String type, JsonNode json, BiFunction<String, JsonNode, Value> records) {
         boolean absent = json.isMissingNode() || json.isNull();
         if (type.startsWith("?")) {
-            return absent ? NoneValue.NONE : convert(type.substring(1), json);
+            return absent ? NoneValue.NONE : convert(type.substring(1), json, records);
         }
         if (type.startsWith("[]")) {
             return new ListValue(
                     json.valueStream()
-                            .map(element -> convert(type.substring(2), element))
+                            .map(element -> convert(type.substring(2), element, records))
                             .toList());
         }
         if (type.startsWith("{}")) {
             var dict = new DictValue();
             for (var key : new TreeSet<>(json.propertyNames())) {
-                dict.put(StringValue.of(key), convert(type.substring(2), json.path(key)));
+                dict.put(StringValue.of(key), convert(type.substring(2), json.path(key), records));
             }
             return dict;
         }
@@ -58,16 +92,18 @@ final class ApiValues {
             case "int" -> IntValue.of(absent ? 0 : json.asLong());
             case "float" -> new FloatValue(absent ? 0 : json.asDouble());
             case "bool" -> BoolValue.of(!absent && json.asBoolean());
-            default -> record(type, json);
+            default -> records.apply(type, json);
         };
     }
 
     private static Value record(String type, JsonNode json) {
         var fields = new LinkedHashMap<String, Value>();
-        Objects.requireNonNull(TYPES.get(type), type)
-                .forEach(
-                        (name, fieldType) -> fields.put(name, convert(fieldType, json.path(name))));
-        return new RecordValue(type, fields);
+        fieldsOf(type)
+                .forEach((name, fieldType) ->
+                        fields.put(name, convert(fieldType, json.path(name), ApiValues::record)));
+        RunBudget.allocate((3L + 2L * fields.size()) * RunBudget.OBJECT);
+        return new RecordValue(
+                type, fields.keySet(), name -> Objects.requireNonNull(fields.get(name)));
     }
 
     private static Map<String, Map<String, String>> readTypes() {

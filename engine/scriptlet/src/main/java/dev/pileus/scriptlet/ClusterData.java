@@ -1,7 +1,6 @@
 package dev.pileus.scriptlet;
 
 import dev.pileus.api.ClusterMember;
-import dev.pileus.api.HostResources;
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberState;
 import dev.pileus.api.Project;
@@ -13,7 +12,8 @@ public interface ClusterData {
     /// Returns the member that runs the scriptlet, which it may inspect beside the candidates.
     String executingMember();
 
-    HostResources resources(String member);
+    /// Returns a record or a JSON tree in the form of `GET /1.0/resources`.
+    Object resources(String member);
 
     MemberState state(String member);
 

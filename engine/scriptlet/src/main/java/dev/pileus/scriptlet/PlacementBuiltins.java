@@ -2,8 +2,6 @@ package dev.pileus.scriptlet;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.ClusterMember;
-import dev.pileus.api.Instance;
-import dev.pileus.api.Json;
 import dev.pileus.api.Project;
 import dev.pileus.scriptlet.PlacementScriptlet.Choice;
 import dev.pileus.scriptlet.PlacementScriptlet.LogLine;
@@ -24,14 +22,10 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ObjectNode;
 
 /// The functions that a placement scriptlet can call, and the target that it has set, for one run.
 final class PlacementBuiltins {
     private static final int MOST_LOG_LINES = 1000;
-
-    /// The steps charged for a question to the cluster, which may be a query or a network call.
-    private static final int STEPS_PER_QUESTION = 5_000;
 
     private static final Map<String, BiFunction<PlacementBuiltins, BuiltinCall, Value>> FUNCTIONS =
             Map.ofEntries(
@@ -53,6 +47,7 @@ final class PlacementBuiltins {
     private final List<String> candidates;
     private final ClusterData cluster;
     private final Consumer<LogLine> log;
+    private final ValueSource source;
     private @Nullable Choice choice;
     private int logLines;
 
@@ -60,11 +55,13 @@ final class PlacementBuiltins {
             PlacementRequest request,
             List<ClusterMember> candidates,
             ClusterData cluster,
-            Consumer<LogLine> log) {
+            Consumer<LogLine> log,
+            ValueSource source) {
         this.request = request;
         this.candidates = candidates.stream().map(ClusterMember::serverName).toList();
         this.cluster = cluster;
         this.log = log;
+        this.source = source;
     }
 
     Map<String, Value> values() {
@@ -117,10 +114,7 @@ final class PlacementBuiltins {
         var arguments = call.bind(0, "project", "location");
         return ask(
                 "[]Instance",
-                () ->
-                        cluster.instances(optional(arguments, 0), optional(arguments, 1)).stream()
-                                .map(PlacementBuiltins::withoutStatus)
-                                .toList());
+                () -> cluster.instances(optional(arguments, 0), optional(arguments, 1)));
     }
 
     private Value instanceCount(BuiltinCall call) {
@@ -151,16 +145,10 @@ final class PlacementBuiltins {
                 });
     }
 
-    /// Incus shows its database's records, which have no status.
-    private static ObjectNode withoutStatus(Instance instance) {
-        ObjectNode json = Json.mapper().valueToTree(instance);
-        return json.remove(List.of("status", "status_code", "state", "snapshots"));
-    }
-
-    private static Value ask(String type, Supplier<Object> question) {
-        RunBudget.step(STEPS_PER_QUESTION);
+    private Value ask(String type, Supplier<Object> question) {
+        RunBudget.step(source.stepsPerQuestion());
         try {
-            return ApiValues.of(type, question.get());
+            return source.of(type, question.get());
         } catch (ApiException e) {
             throw StarlarkException.failure(e.text());
         }

@@ -9,9 +9,11 @@ import dev.pileus.starlark.value.CallArguments;
 import dev.pileus.starlark.value.RunBudget;
 import dev.pileus.starlark.value.RunLimits;
 import dev.pileus.starlark.value.ValuePrinter;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -50,8 +52,15 @@ public final class PlacementScriptlet {
     ///
     /// @throws ScriptletException for a syntax error or an undefined name
     public static PlacementScriptlet compile(String source) {
+        return compile(source, Set.of());
+    }
+
+    /// Compiles a scriptlet as a server does that lacks some of the functions.
+    public static PlacementScriptlet compile(String source, Set<String> missingFunctions) {
+        var names = new HashSet<>(PlacementBuiltins.NAMES);
+        names.removeAll(missingFunctions);
         try {
-            return new PlacementScriptlet(Program.compile(source, PlacementBuiltins.NAMES));
+            return new PlacementScriptlet(Program.compile(source, names));
         } catch (StarlarkException e) {
             throw ScriptletException.of(FUNCTION + ":" + e.position().orElseThrow() + ": ", e);
         }
@@ -62,9 +71,13 @@ public final class PlacementScriptlet {
     ///
     /// @throws ScriptletException if Incus would refuse the value
     public void validate() {
-        var global =
-                phase("", () -> program.run(Map.of(), new RunBudget(RunLimits.DEFAULT)))
-                        .get(FUNCTION);
+        validate(RunLimits.DEFAULT.steps());
+    }
+
+    /// Checks the scriptlet like [#validate()], and stops its top level after that many steps.
+    public void validate(long steps) {
+        var limits = new RunLimits(steps, RunLimits.DEFAULT.bytes(), RunLimits.DEFAULT.depth());
+        var global = phase("", () -> program.run(Map.of(), new RunBudget(limits))).get(FUNCTION);
         if (global == null) {
             throw invalid(
                     "the function \""
@@ -106,8 +119,23 @@ public final class PlacementScriptlet {
             List<ClusterMember> candidates,
             ClusterData cluster,
             Consumer<LogLine> log) {
-        var builtins = new PlacementBuiltins(request, candidates, cluster, log);
-        var budget = new RunBudget(RunLimits.DEFAULT);
+        return run(
+                request,
+                candidates,
+                cluster,
+                log,
+                new ApiValues(),
+                new RunBudget(RunLimits.DEFAULT));
+    }
+
+    Optional<Choice> run(
+            PlacementRequest request,
+            List<ClusterMember> candidates,
+            ClusterData cluster,
+            Consumer<LogLine> log,
+            ValueSource values,
+            RunBudget budget) {
+        var builtins = new PlacementBuiltins(request, candidates, cluster, log, values);
         var global =
                 phase("Failed initializing: ", () -> program.run(builtins.values(), budget))
                         .get(FUNCTION);
@@ -121,10 +149,10 @@ public final class PlacementScriptlet {
                         List.of(
                                 new CallArguments.Keyword(
                                         "request",
-                                        ApiValues.of("InstancePlacement", request.toJson())),
+                                        values.of("InstancePlacement", request.toJson())),
                                 new CallArguments.Keyword(
                                         "candidate_members",
-                                        ApiValues.of("[]ClusterMember", candidates))));
+                                        values.of("[]ClusterMember", candidates))));
         var result =
                 phase(
                         "Failed to run: ",

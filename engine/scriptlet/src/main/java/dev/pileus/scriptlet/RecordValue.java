@@ -1,38 +1,40 @@
 package dev.pileus.scriptlet;
 
 import dev.pileus.starlark.source.StarlarkException;
-import dev.pileus.starlark.value.RunBudget;
 import dev.pileus.starlark.value.StructuredValue;
 import dev.pileus.starlark.value.Value;
 import dev.pileus.starlark.value.ValuePrinter;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 
 /// A record of the API inside a scriptlet. As in Incus, it prints like a dictionary, equals only
 /// itself, and is not frozen with the globals.
 final class RecordValue implements StructuredValue {
     private final String type;
-    private final Map<String, Value> fields;
+    private final Set<String> names;
+    private final Function<String, Value> fields;
 
-    RecordValue(String type, Map<String, Value> fields) {
-        RunBudget.allocate((3L + 2L * fields.size()) * RunBudget.OBJECT);
+    /// @param fields returns the same value whenever it is given the same one of the names
+    RecordValue(String type, Set<String> names, Function<String, Value> fields) {
         this.type = type;
+        this.names = names;
         this.fields = fields;
     }
 
     @Override
     public Optional<Value> field(String name) {
-        if (!fields.containsKey(name)) {
+        if (!names.contains(name)) {
             throw StarlarkException.failure("Invalid field \"" + name + "\"");
         }
-        return Optional.of(fields.get(name));
+        return Optional.of(fields.apply(name));
     }
 
     /// Returns the names in quotes, which is how `dir` lists them in Incus.
     @Override
     public List<String> fieldNames() {
-        return fields.keySet().stream().map(name -> '"' + name + '"').toList();
+        return names.stream().map(name -> '"' + name + '"').toList();
     }
 
     @Override
@@ -49,8 +51,8 @@ final class RecordValue implements StructuredValue {
     public void print(ValuePrinter out) {
         out.append("{");
         var separator = "";
-        for (var field : fields.entrySet()) {
-            out.append(separator + '"' + field.getKey() + "\": ").repr(field.getValue());
+        for (var name : names) {
+            out.append(separator + '"' + name + "\": ").repr(fields.apply(name));
             separator = ", ";
         }
         out.append("}");

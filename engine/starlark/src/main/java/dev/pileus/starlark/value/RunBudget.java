@@ -29,6 +29,11 @@ public final class RunBudget {
         return ScopedValue.where(CURRENT, this).call(action::get);
     }
 
+    /// Returns the steps charged so far.
+    public long steps() {
+        return steps;
+    }
+
     /// Charges steps.
     ///
     /// @throws StarlarkException if they are used up, or if the thread is interrupted
