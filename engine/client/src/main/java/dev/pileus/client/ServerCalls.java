@@ -8,6 +8,7 @@ import dev.pileus.api.Server;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /// `/1.0`: server information and configuration.
 public final class ServerCalls {
@@ -100,6 +101,12 @@ public final class ServerCalls {
         if (!changes.isEmpty()) {
             calls.change(ApiRequest.root("PATCH").body(Map.of("config", changes)));
         }
+    }
+
+    /// Returns the resources of a member with every field that the server sends.
+    public JsonNode resourcesAsJson(String member) {
+        return calls.send(ApiRequest.of("GET", "resources").query("target", member))
+                .as(JsonNode.class);
     }
 
     /// Returns the CPU, memory and load of a member.

@@ -127,6 +127,32 @@ public final class Capabilities {
         return server.has("clustering_groups");
     }
 
+    /// Returns whether the server has `instances.placement.scriptlet`: Incus, and LXD from 5.11 to
+    /// 6.5.
+    public boolean runsScriptlets() {
+        return server.has("instances_placement_scriptlet") && !hasPlacementGroups();
+    }
+
+    /// Returns the functions of Incus 7.0 that a placement scriptlet cannot call on this server.
+    public List<String> missingScriptletFunctions() {
+        return List.of("get_instances", "get_instances_count", "get_cluster_members", "get_project")
+                .stream()
+                .filter(function -> !server.has("instances_scriptlet_" + function))
+                .toList();
+    }
+
+    /// Returns whether the server stops a scriptlet after a number of steps. Others limit only its
+    /// time, and not for every request.
+    public boolean limitsScriptletSteps() {
+        return isOurEngine();
+    }
+
+    /// Returns whether a scriptlet fails when it counts the instances of an unknown project or
+    /// member, instead of getting 0.
+    public boolean checksScriptletFilters() {
+        return !isOurEngine();
+    }
+
     public boolean hasPlacementGroups() {
         return server.has("instance_placement_groups");
     }

@@ -41,6 +41,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /// Reads a server or cluster through the REST client. The client fails over to other members, whose
 /// addresses it learns from each member list.
@@ -207,6 +208,11 @@ public final class ClientSource implements ClusterSource {
     @Override
     public Resources resources(String member, Duration timeout) {
         return explained(() -> withoutFailover(timeout).server().resources(member));
+    }
+
+    @Override
+    public JsonNode resourcesAsJson(String member, Duration timeout) {
+        return explained(() -> withoutFailover(timeout).server().resourcesAsJson(member));
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.pileus.api.Event;
 import dev.pileus.api.Image;
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceState;
+import dev.pileus.api.Json;
 import dev.pileus.api.MemberState;
 import dev.pileus.api.MemberState.Usage;
 import dev.pileus.api.Network;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import tools.jackson.databind.JsonNode;
 
 /// The data source of a live cluster image. Every method blocks, may be called from several threads
 /// at once, and throws [TroubleException] when it cannot read.
@@ -74,6 +76,11 @@ public interface ClusterSource {
     MemberState state(String member, Duration timeout);
 
     Resources resources(String member, Duration timeout);
+
+    /// Returns the resources with every field that the server sends.
+    default JsonNode resourcesAsJson(String member, Duration timeout) {
+        return Json.mapper().valueToTree(resources(member, timeout));
+    }
 
     /// Returns the space usage of a pool on a member, in bytes; empty if it cannot be read.
     Optional<Usage> poolUsage(String member, String pool, Duration timeout);

@@ -1,12 +1,14 @@
 package dev.pileus.model.store;
 
 import dev.pileus.api.ClusterMember;
+import dev.pileus.api.Json;
 import dev.pileus.api.MemberState;
 import dev.pileus.api.MemberState.Usage;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Resources;
 import dev.pileus.api.UpgradeWait;
 import dev.pileus.model.store.MemberImage.MemberLoad;
+import dev.pileus.model.store.MemberReport.PackedJson;
 import dev.pileus.model.store.Trouble.TroubleException;
 import java.net.HttpURLConnection;
 import java.time.Duration;
@@ -20,6 +22,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /// Polls the load of every member, which also shows whether it answers. Each is read on its own
 /// virtual thread, so that an unresponsive member does not delay the others. Skips members whose
@@ -181,10 +185,12 @@ final class LoadWatch {
 
     private MemberLoad load(String name) {
         var state = state(name);
-        if (state.isEmpty()) {
-            return ofHardware(resources(name, true), pools(name));
-        }
-        return combine(state.get(), resourcesIfAllowed(name));
+        var load =
+                state.isEmpty()
+                        ? ofHardware(resources(name, true), pools(name))
+                        : combine(state.get(), resourcesIfAllowed(name));
+        var document = Optional.ofNullable(hardware.get(name)).map(Hardware::document);
+        return load.with(new MemberReport(state, document));
     }
 
     /// Reads the usage of each pool, for servers that do not report the member state, such as LXD
@@ -230,9 +236,18 @@ final class LoadWatch {
         if (!anew && known != null && now.isBefore(known.readAt.plus(HARDWARE_AGE))) {
             return known.resources;
         }
-        var resources = source.resources(name, timeout);
-        hardware.put(name, new Hardware(resources, now));
+        var document = source.resourcesAsJson(name, timeout);
+        var resources = resourcesIn(document);
+        hardware.put(name, new Hardware(resources, PackedJson.of(document), now));
         return resources;
+    }
+
+    private static Resources resourcesIn(JsonNode document) {
+        try {
+            return Json.mapper().treeToValue(document, Resources.class);
+        } catch (JacksonException unreadable) {
+            return UNKNOWN_HARDWARE;
+        }
     }
 
     /// Prefers the memory figures of the resources: the member state counts the page cache as used.
@@ -270,5 +285,5 @@ final class LoadWatch {
                 pools);
     }
 
-    private record Hardware(Resources resources, Instant readAt) {}
+    private record Hardware(Resources resources, PackedJson document, Instant readAt) {}
 }

@@ -127,15 +127,33 @@ public record MemberImage(
     /// @param memoryTotal bytes
     /// @param uptime of the host, if the server reports it
     /// @param pools the usage of each storage pool in bytes, if the server reports it
+    /// @param report the documents from which these figures come
     public record MemberLoad(
             OptionalDouble load,
             int processors,
             long memoryUsed,
             long memoryTotal,
             Optional<Duration> uptime,
-            Map<String, MemberState.Usage> pools) {
+            Map<String, MemberState.Usage> pools,
+            MemberReport report) {
         public MemberLoad {
             pools = Map.copyOf(pools);
+        }
+
+        /// Creates figures without their documents.
+        public MemberLoad(
+                OptionalDouble load,
+                int processors,
+                long memoryUsed,
+                long memoryTotal,
+                Optional<Duration> uptime,
+                Map<String, MemberState.Usage> pools) {
+            this(load, processors, memoryUsed, memoryTotal, uptime, pools, MemberReport.NONE);
+        }
+
+        /// Returns these figures with their documents.
+        public MemberLoad with(MemberReport other) {
+            return new MemberLoad(load, processors, memoryUsed, memoryTotal, uptime, pools, other);
         }
 
         /// Share of the processors in use, 0 to 1; empty while unknown.
