@@ -49,6 +49,12 @@ public final class InstanceCalls {
         return list("2", ListReader.of(Instance.class));
     }
 
+    /// Lists the URLs of the backups that the server stores of an instance.
+    public List<String> listBackups(String project, String name) {
+        var request = ApiRequest.of("GET", "instances", name, "backups").query("project", project);
+        return calls.send(request).listOf(String.class);
+    }
+
     public Versioned<Instance> get(String project, String name) {
         return calls.send(instance("GET", project, name)).versioned(Instance.class);
     }

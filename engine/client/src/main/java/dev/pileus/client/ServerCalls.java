@@ -5,9 +5,11 @@ import dev.pileus.api.ConfigKeys;
 import dev.pileus.api.HostDevices;
 import dev.pileus.api.Resources;
 import dev.pileus.api.Server;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /// `/1.0`: server information and configuration.
@@ -55,6 +57,26 @@ public final class ServerCalls {
     /// @param member must be online; empty for the member that handles the request
     public Versioned<Server> get(String member) {
         return calls.send(ApiRequest.root("GET").query("target", member)).versioned(Server.class);
+    }
+
+    /// Server information with the time of the response.
+    ///
+    /// @param date the `Date` header, in whole seconds; empty if there is none
+    public record Dated(Server server, Optional<Instant> date) {}
+
+    /// Returns the server information of one member, and when it was sent.
+    ///
+    /// @param member must be online; empty for the member that handles the request
+    public Dated getDated(String member) {
+        return calls.transport()
+                .send(
+                        ApiRequest.root("GET").query("target", member),
+                        calls.timeouts(),
+                        (reader, response) ->
+                                new Dated(
+                                        reader.read(response).as(Server.class),
+                                        Optional.ofNullable(
+                                                response.headers().getInstant("Date"))));
     }
 
     /// Changes some settings, and leaves the others; an empty value unsets.

@@ -49,6 +49,21 @@ public final class Capabilities {
         return !isOurEngine();
     }
 
+    /// Returns whether the server can store backups of instances.
+    public boolean storesBackups() {
+        return server.has("container_backup");
+    }
+
+    /// Returns whether the server can move instances off a member that stays offline.
+    public boolean healsMembers() {
+        return server.has("cluster_healing");
+    }
+
+    /// Returns whether the server records warnings about clock skew and failed automatic starts.
+    public boolean warnsOfSkewAndAutostart() {
+        return !isOurEngine();
+    }
+
     public boolean hasBuckets() {
         return server.has("storage_buckets");
     }

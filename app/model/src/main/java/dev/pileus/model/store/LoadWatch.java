@@ -134,7 +134,7 @@ final class LoadWatch {
 
     /// @param critical whether to ping first, so that a silent member costs one timeout instead of
     ///   several
-    private void read(String name, boolean critical) {
+    void read(String name, boolean critical) {
         if ((critical || book.isFailing(name)) && !ping(name)) {
             return;
         }

@@ -78,12 +78,13 @@ final class Readers implements AutoCloseable {
     }
 
     private void publishMembers(ClusterImageDraft draft) {
-        draft.members(members.images(board.time().instant(), offlineThreshold()));
+        var threshold = offlineThreshold(board.image().server());
+        draft.members(members.images(board.time().instant(), threshold));
     }
 
     /// Returns `cluster.offline_threshold`, or its default if it is unset or hidden.
-    private Duration offlineThreshold() {
-        var value = board.image().server().config().getOrDefault("cluster.offline_threshold", "");
+    static Duration offlineThreshold(Server server) {
+        var value = server.config().getOrDefault("cluster.offline_threshold", "");
         return Duration.ofSeconds(value.matches("\\d{1,9}") ? Integer.parseInt(value) : 20);
     }
 
@@ -160,7 +161,7 @@ final class Readers implements AutoCloseable {
 
     private Consumer<ClusterImageDraft> readServer() {
         var server = source.server();
-        var cluster = clusterOf(server);
+        var cluster = clusterOf(source, server);
         return draft -> {
             draft.server(server);
             draft.cluster(cluster);
@@ -169,7 +170,7 @@ final class Readers implements AutoCloseable {
 
     /// Falls back to what the server says about itself, since not every server shows `/1.0/cluster`
     /// to a restricted client.
-    private Cluster clusterOf(Server server) {
+    static Cluster clusterOf(ClusterSource source, Server server) {
         try {
             return source.cluster();
         } catch (TroubleException failure) {

@@ -1,0 +1,44 @@
+package dev.pileus.model.health;
+
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.text.Phrase;
+import java.util.ArrayList;
+
+/// Finds instances with backups on the server, which refuses to move those.
+final class BackupPinsCheck implements HealthCheck {
+    @Override
+    public void run(CheckRun run) {
+        if (!run.hasSeveralMembers()) {
+            return;
+        }
+        if (!run.image().capabilities().storesBackups()) {
+            run.doesNotApply(Phrase.of("health.exempt.noBackups"));
+            return;
+        }
+        if (!run.has(Part.INSTANCES)) {
+            return;
+        }
+        var unknown = new ArrayList<String>();
+        for (var instance : run.instances()) {
+            var key = InstanceKey.of(instance);
+            var count = run.survey().backups().get(key);
+            if (count == null) {
+                unknown.add(key.title());
+            } else if (count > 0) {
+                run.found(
+                        Severity.NOTE,
+                        instance,
+                        "health.backups",
+                        Phrase.of("health.backups.evidence", count),
+                        Phrase.of("health.backups.advice"));
+            }
+        }
+        if (!unknown.isEmpty()) {
+            run.couldNotCheck(
+                    unknown.size() > Surveyor.MOST_INSTANCES
+                            ? Phrase.of("health.gap.manyBackups", Surveyor.MOST_INSTANCES)
+                            : Phrase.of("health.gap.backups", CheckRun.names(unknown)));
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package dev.pileus.model.health;
+
+import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.trust.PemCertificates;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Finds certificates near their end: the cluster's, the members' and the clients'. "Near" is
+/// relative to the lifetime, so that a short-lived certificate is no error until its renewal is
+/// overdue.
+final class CertExpiryCheck implements HealthCheck {
+    private static final Duration NOTICE = Duration.ofDays(30);
+    private static final int LAST_PART = 10;
+
+    @Override
+    public void run(CheckRun run) {
+        if (!run.has()) {
+            return;
+        }
+        var replace = Remedy.open(Phrase.of("health.expiry.replace"), Remedy.Page.CERTIFICATES);
+        parse(run.image().server().environment().certificate())
+                .ifPresentOrElse(
+                        own ->
+                                judge(
+                                        run,
+                                        own,
+                                        Finding.CLUSTER,
+                                        Phrase.of("health.expiry.own"),
+                                        Severity.ERROR,
+                                        replace),
+                        () -> run.couldNotCheck(Phrase.of("health.gap.certificate")));
+        if (!run.hasAdministrator() || !run.has(Part.CERTIFICATES)) {
+            return;
+        }
+        for (var entry : run.image().certificates()) {
+            boolean ofMember = MemberCertificates.isOfServer(entry);
+            // an expired client is locked out already
+            parse(entry.certificate())
+                    .filter(one -> ofMember || one.getNotAfter().toInstant().isAfter(run.now()))
+                    .ifPresent(one ->
+                            judge(
+                                    run,
+                                    one,
+                                    MemberCertificates.subject(entry),
+                                    Phrase.of("health.expiry.of", entry.name()),
+                                    ofMember ? Severity.ERROR : Severity.WARNING,
+                                    Remedy.open(
+                                            Phrase.of("health.expiry.renew"),
+                                            Remedy.Page.CERTIFICATES)));
+        }
+    }
+
+    private static void judge(
+            CheckRun run,
+            X509Certificate certificate,
+            String subject,
+            Phrase name,
+            Severity near,
+            Remedy remedy) {
+        var end = certificate.getNotAfter().toInstant();
+        var lifetime = Duration.between(certificate.getNotBefore().toInstant(), end);
+        var left = Duration.between(run.now(), end);
+        if (left.compareTo(NOTICE) >= 0) {
+            return;
+        }
+        long passed =
+                Stream.of(7, 1, 0)
+                        .filter(days -> left.compareTo(Duration.ofDays(days)) < 0)
+                        .count();
+        run.found(
+                left.compareTo(lifetime.dividedBy(LAST_PART)) < 0 ? near : Severity.NOTE,
+                subject,
+                passed,
+                left.isNegative()
+                        ? Phrase.of("health.expiry.over", name)
+                        : Phrase.of("health.expiry", name, left),
+                Phrase.of("health.expiry.evidence", new Phrase.FullMoment(end)),
+                remedy);
+    }
+
+    private static Optional<X509Certificate> parse(String pem) {
+        try {
+            return pem.isBlank()
+                    ? Optional.empty()
+                    : PemCertificates.parse(pem).stream().findFirst();
+        } catch (CertificateException unreadable) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,237 @@
+package dev.pileus.model.health;
+
+import dev.pileus.api.Instance;
+import dev.pileus.api.Warning;
+import dev.pileus.model.plan.Doubt;
+import dev.pileus.model.status.DoubtTexts;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.Link;
+import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.text.Phrase;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// The evidence for one check, and what the check makes of it. The `has…` methods return whether
+/// the check can go on, and record the reason if it cannot.
+final class CheckRun {
+    private static final int NAMED = 3;
+
+    private final CheckCode code;
+    private final ClusterImage image;
+    private final HealthSurvey survey;
+    private final Instant now;
+    private final List<Finding> findings = new ArrayList<>();
+    private final Set<Phrase> gaps = new LinkedHashSet<>();
+
+    /// The members that could not be checked, by the key of the reason.
+    private final Map<String, Set<String>> missed = new LinkedHashMap<>();
+
+    private Optional<Phrase> exemption = Optional.empty();
+
+    CheckRun(CheckCode code, ClusterImage image, HealthSurvey survey, Instant now) {
+        this.code = code;
+        this.image = image;
+        this.survey = survey;
+        this.now = now;
+    }
+
+    ClusterImage image() {
+        return image;
+    }
+
+    HealthSurvey survey() {
+        return survey;
+    }
+
+    Instant now() {
+        return now;
+    }
+
+    /// Requires that the cluster can be read, and that the server information and these parts are
+    /// current.
+    boolean has(Part... parts) {
+        if (image.link() instanceof Link.Interrupted(var trouble, var since)) {
+            return couldNotCheck(Phrase.of("health.gap.link", since, trouble.words()));
+        }
+        var doubts =
+                Stream.concat(Stream.of(Part.SERVER, Part.MEMBERS), Stream.of(parts))
+                        .flatMap(part -> Doubt.about(image, part).stream())
+                        .toList();
+        if (!doubts.isEmpty()) {
+            return couldNotCheck(DoubtTexts.of(doubts));
+        }
+        return !Doubt.aboutMemberList(image).contains(new Doubt.Outdated())
+                || couldNotCheck(DoubtTexts.of(new Doubt.Outdated()));
+    }
+
+    /// Like [#has], for a check that does not apply to a standalone server.
+    boolean hasCluster(Part... parts) {
+        return has()
+                && (!image.members().isEmpty()
+                        || doesNotApply(Phrase.of("health.exempt.standalone")))
+                && has(parts);
+    }
+
+    /// Like [#has], for a check that needs at least two members.
+    boolean hasSeveralMembers(Part... parts) {
+        return hasCluster()
+                && (image.members().size() > 1
+                        || doesNotApply(Phrase.of("health.exempt.oneMember")))
+                && has(parts);
+    }
+
+    /// Requires an administrator's view: servers hide settings, certificates, tokens and warnings
+    /// from other clients.
+    boolean hasAdministrator() {
+        return !isRestricted() || couldNotCheck(Phrase.of("health.gap.restricted"));
+    }
+
+    /// Returns the visible instances, and records a gap if there may be others.
+    List<Instance> instances() {
+        if (isRestricted()) {
+            couldNotCheck(DoubtTexts.of(new Doubt.Restricted()));
+        }
+        return image.instances();
+    }
+
+    /// A server that is reached over the network has an address, which only administrators see.
+    private boolean isRestricted() {
+        return image.isRestricted()
+                || (image.members().isEmpty()
+                        && image.link() instanceof Link.Connected(var endpoint, _)
+                        && endpoint.startsWith("https:")
+                        && !image.server().config().containsKey("core.https_address"));
+    }
+
+    /// Returns a server setting; empty if it is not set.
+    String setting(String key) {
+        return image.server().config().getOrDefault(key, "");
+    }
+
+    /// Returns the server's warnings of a type that are not resolved. Acknowledging one does not
+    /// end its cause.
+    List<Warning> warnings(String type) {
+        return image.warnings().stream()
+                .filter(one -> one.type().equals(type) && !one.status().equals("resolved"))
+                .toList();
+    }
+
+    /// Returns one fact of each member, by name in the server's order, and records a gap for the
+    /// members that have not told it.
+    <T> Map<String, T> ofMembers(Function<MemberFacts, Optional<T>> fact) {
+        var values = new LinkedHashMap<String, T>();
+        for (var name : HealthSurvey.subjects(image)) {
+            survey.member(name)
+                    .filter(_ -> !hasFailed(name))
+                    .flatMap(fact)
+                    .ifPresentOrElse(value -> values.put(name, value), () -> couldNotAsk(name));
+        }
+        return values;
+    }
+
+    private boolean hasFailed(String member) {
+        return image.member(member).filter(one -> one.reachability().hasFailed()).isPresent();
+    }
+
+    /// Records a gap for one member.
+    void couldNotAsk(String member) {
+        var reason =
+                hasFailed(member)
+                        ? "health.gap.silent"
+                        : survey.member(member).isPresent()
+                                ? "health.gap.untold"
+                                : "health.gap.unasked";
+        missed.computeIfAbsent(reason, _ -> new LinkedHashSet<>())
+                .add(member.isEmpty() ? image.server().environment().serverName() : member);
+    }
+
+    /// Records a gap, and returns false.
+    boolean couldNotCheck(Phrase reason) {
+        gaps.add(reason);
+        return false;
+    }
+
+    /// Records that there is nothing to check, and returns false.
+    boolean doesNotApply(Phrase reason) {
+        exemption = Optional.of(reason);
+        return false;
+    }
+
+    void found(Severity severity, String subject, Phrase headline, Phrase evidence, Remedy remedy) {
+        found(severity, subject, 0, headline, evidence, remedy);
+    }
+
+    void found(
+            Severity severity,
+            String subject,
+            long magnitude,
+            Phrase headline,
+            Phrase evidence,
+            Remedy remedy) {
+        findings.add(new Finding(code, severity, subject, magnitude, headline, evidence, remedy));
+    }
+
+    /// Records a finding whose link selects the instance.
+    ///
+    /// @param headline the key of a text whose argument is the instance's name
+    void found(
+            Severity severity, Instance instance, String headline, Phrase evidence, Phrase advice) {
+        found(
+                severity,
+                Finding.subject(instance.project(), instance.name()),
+                Phrase.of(headline, InstanceKey.of(instance).title()),
+                evidence,
+                Remedy.show(advice, instance));
+    }
+
+    List<Finding> findings() {
+        return findings;
+    }
+
+    Optional<Phrase> gap() {
+        var reasons = new ArrayList<>(gaps);
+        missed.forEach(
+                (key, members) -> reasons.add(Phrase.of(key, names(members), members.size())));
+        return reasons.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Phrase.Joined(" ", reasons.stream().limit(NAMED).toList()));
+    }
+
+    Optional<Phrase> exemption() {
+        return exemption;
+    }
+
+    /// Lists the first few names, and counts the rest.
+    static Phrase names(Collection<String> names) {
+        return Phrase.firstOf(List.copyOf(names), NAMED, ", ");
+    }
+
+    /// Groups members by a value that should be the same for all.
+    static Map<String, List<String>> byValue(Map<String, String> values) {
+        var members = new TreeMap<String, List<String>>();
+        values.forEach((member, value) ->
+                members.computeIfAbsent(value, _ -> new ArrayList<>()).add(member));
+        return members;
+    }
+
+    /// Returns a sentence that names the members of each value.
+    static Phrase spread(Map<String, List<String>> byValue) {
+        return new Phrase.Joined(
+                " ",
+                byValue.entrySet().stream()
+                        .map(one ->
+                                Phrase.of("health.valueOn", one.getKey(), names(one.getValue())))
+                        .toList());
+    }
+}

@@ -1,0 +1,55 @@
+package dev.pileus.model.health;
+
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.text.Phrase;
+import java.time.Duration;
+
+/// Finds members whose clock is more than five seconds from the leader's: by the server's warning
+/// or, where it records none, by the dates of the members' responses.
+final class ClockSkewCheck implements HealthCheck {
+    private static final Duration TOLERANCE = Duration.ofSeconds(5);
+
+    @Override
+    public void run(CheckRun run) {
+        if (!run.hasSeveralMembers()) {
+            return;
+        }
+        if (!run.image().capabilities().warnsOfSkewAndAutostart()) {
+            measure(run);
+        } else if (run.hasAdministrator() && run.has(Part.WARNINGS)) {
+            run.warnings("Time skew detected between leader and local")
+                    .forEach(one ->
+                            report(
+                                    run,
+                                    one.location(),
+                                    Phrase.of("health.serverSays", one.lastMessage())));
+        }
+    }
+
+    private static void measure(CheckRun run) {
+        if (!FewVotersCheck.knowsRoles(run)) {
+            return;
+        }
+        var clocks = run.ofMembers(MemberFacts::clock);
+        run.image()
+                .leader()
+                .map(leader -> clocks.get(leader.name()))
+                .ifPresent(reference ->
+                        clocks.forEach((member, clock) -> {
+                            var distance = clock.distanceTo(reference);
+                            if (distance.compareTo(TOLERANCE) > 0) {
+                                report(run, member, Phrase.of("health.clock.evidence", distance));
+                            }
+                        }));
+    }
+
+    private static void report(CheckRun run, String member, Phrase evidence) {
+        run.found(
+                Severity.WARNING,
+                member,
+                Phrase.of("health.clock", member),
+                evidence,
+                Remedy.show(Phrase.of("health.clock.advice"), new Entity.Member(member)));
+    }
+}

@@ -1,0 +1,103 @@
+package dev.pileus.model.health;
+
+import dev.pileus.model.plan.Doubt;
+import dev.pileus.model.plan.FailureImpact;
+import dev.pileus.model.plan.Quorum;
+import dev.pileus.model.status.DoubtTexts;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.store.MemberImage.MemberLoad;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.TreeMap;
+
+/// How full a failure domain is, and what its loss would mean.
+///
+/// @param memoryUsed bytes, of the members that report it
+/// @param memoryTotal bytes, of the members that report it; 0 if none does
+/// @param processorShare the load per processor, 0 to 1; empty if no member reports it
+/// @param quorum the state of the database right after the loss
+public record DomainCapacity(
+        String domain,
+        List<String> members,
+        long memoryUsed,
+        long memoryTotal,
+        OptionalDouble processorShare,
+        Quorum.State quorum,
+        Headroom headroom) {
+    public DomainCapacity {
+        members = List.copyOf(members);
+    }
+
+    /// Returns the capacity of each failure domain, by name.
+    public static List<DomainCapacity> of(ClusterImage image) {
+        var domains = new TreeMap<String, List<MemberImage>>();
+        image.members()
+                .forEach(one ->
+                        domains.computeIfAbsent(
+                                        one.member().failureDomain(), _ -> new ArrayList<>())
+                                .add(one));
+        var estimate = new HeadroomEstimate(image);
+        var now = Quorum.of(image);
+        return domains.entrySet().stream()
+                .map(entry -> of(image, entry.getKey(), entry.getValue(), estimate, now))
+                .toList();
+    }
+
+    private static DomainCapacity of(
+            ClusterImage image,
+            String domain,
+            List<MemberImage> members,
+            HeadroomEstimate estimate,
+            Quorum now) {
+        var names = members.stream().map(MemberImage::name).toList();
+        var loads = members.stream().flatMap(one -> one.load().stream()).toList();
+        var busy = loads.stream().filter(one -> one.processorShare().isPresent()).toList();
+        double load = busy.stream().mapToDouble(one -> one.load().orElse(0)).sum();
+        int processors = busy.stream().mapToInt(MemberLoad::processors).sum();
+        boolean votes = members.stream().anyMatch(one -> one.member().isVoter());
+        var quorum = (votes ? FailureImpact.of(image, names).after() : now).state();
+        return new DomainCapacity(
+                domain,
+                names,
+                loads.stream().mapToLong(MemberLoad::memoryUsed).sum(),
+                loads.stream().mapToLong(MemberLoad::memoryTotal).sum(),
+                busy.isEmpty()
+                        ? OptionalDouble.empty()
+                        : OptionalDouble.of(Math.min(1, load / processors)),
+                quorum,
+                quorum == Quorum.State.UNKNOWN
+                        ? new Headroom.Unknown(
+                                Phrase.of(
+                                        "health.room.quorumUnknown",
+                                        DoubtTexts.of(Doubt.aboutQuorum(image))))
+                        : estimate.without(Set.copyOf(names)));
+    }
+
+    /// Returns the share of the memory in use, 0 to 1; empty while unknown.
+    public OptionalDouble memoryShare() {
+        return memoryTotal == 0
+                ? OptionalDouble.empty()
+                : OptionalDouble.of(Math.min(1, (double) memoryUsed / memoryTotal));
+    }
+
+    /// Returns the outcome of the domain's loss: a few words as the headline, and an explanation.
+    public Remark ifItFails() {
+        if (quorum == Quorum.State.LOST) {
+            return new Remark(
+                    Tone.DANGER, Phrase.of("health.room.quorum"), Phrase.of("status.fails.stops"));
+        }
+        var tone =
+                switch (headroom) {
+                    case Headroom.Fits(_, var staying) -> staying == 0 ? Tone.OK : Tone.CAUTION;
+                    case Headroom.Lacks _, Headroom.NoTarget _ -> Tone.CAUTION;
+                    case Headroom.Unknown _ -> Tone.NEUTRAL;
+                };
+        return new Remark(tone, headroom.brief(), headroom.detail());
+    }
+}

@@ -1,0 +1,47 @@
+package dev.pileus.model.health;
+
+import dev.pileus.model.plan.Doubt;
+import dev.pileus.model.status.DoubtTexts;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.text.Phrase;
+import java.util.List;
+
+/// Finds a database with fewer than three voters.
+final class FewVotersCheck implements HealthCheck {
+    /// The fewest voters that survive the loss of one.
+    static final int ENOUGH = 3;
+
+    @Override
+    public void run(CheckRun run) {
+        if (!run.hasCluster() || !knowsRoles(run)) {
+            return;
+        }
+        var voters = voters(run.image()).stream().map(MemberImage::name).toList();
+        if (voters.size() < ENOUGH) {
+            int members = run.image().members().size();
+            run.found(
+                    Severity.WARNING,
+                    Finding.CLUSTER,
+                    (long) ENOUGH - voters.size(),
+                    Phrase.of("health.fewVoters", voters.size()),
+                    Phrase.of("health.fewVoters.evidence", CheckRun.names(voters), voters.size()),
+                    members < ENOUGH
+                            ? Remedy.open(
+                                    Phrase.of("health.fewVoters.add", ENOUGH - members),
+                                    Remedy.Page.MAP)
+                            : Remedy.open(
+                                    Phrase.of("health.fewVoters.promote"), Remedy.Page.MEMBERS));
+        }
+    }
+
+    static List<MemberImage> voters(ClusterImage image) {
+        return image.members().stream().filter(one -> one.member().isVoter()).toList();
+    }
+
+    /// Requires one leader that all members agree on, without which the roles prove nothing.
+    static boolean knowsRoles(CheckRun run) {
+        var doubts = Doubt.aboutMemberList(run.image());
+        return doubts.isEmpty() || run.couldNotCheck(DoubtTexts.of(doubts));
+    }
+}

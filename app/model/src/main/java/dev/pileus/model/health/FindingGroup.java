@@ -1,0 +1,56 @@
+package dev.pileus.model.health;
+
+import dev.pileus.model.text.Phrase;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Findings that are listed as one entry: a single one, or many of the same code and severity.
+public record FindingGroup(List<Finding> findings) {
+    /// Up to this many findings of a kind are listed one by one.
+    private static final int SINGLY = 3;
+
+    private static final int NAMED = 5;
+
+    public FindingGroup {
+        findings = List.copyOf(findings);
+    }
+
+    /// Groups findings, and keeps their order.
+    public static List<FindingGroup> of(List<Finding> findings) {
+        record Kind(CheckCode code, Severity severity) {}
+        var kinds = new LinkedHashMap<Kind, List<Finding>>();
+        findings.forEach(one ->
+                kinds.computeIfAbsent(new Kind(one.code(), one.severity()), _ -> new ArrayList<>())
+                        .add(one));
+        return kinds.values().stream()
+                .flatMap(alike ->
+                        alike.size() > SINGLY
+                                ? Stream.of(new FindingGroup(alike))
+                                : alike.stream().map(one -> new FindingGroup(List.of(one))))
+                .toList();
+    }
+
+    /// Returns the finding whose code, severity and advice stand for the group.
+    public Finding first() {
+        return findings.getFirst();
+    }
+
+    public boolean isSingle() {
+        return findings.size() == 1;
+    }
+
+    public Phrase headline() {
+        return isSingle()
+                ? first().headline()
+                : Phrase.of("health.group", first().code().title(), findings.size());
+    }
+
+    /// Returns the evidence of a single finding, otherwise the first few subjects.
+    public Phrase evidence() {
+        return isSingle()
+                ? first().evidence()
+                : Phrase.firstOf(findings.stream().map(Finding::subject).toList(), NAMED, ", ");
+    }
+}

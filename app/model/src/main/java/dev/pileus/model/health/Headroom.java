@@ -1,0 +1,64 @@
+package dev.pileus.model.health;
+
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Phrase;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+
+/// Whether the running instances of some members would fit into the free memory of the others.
+public sealed interface Headroom {
+    /// The instances that can move have room.
+    ///
+    /// @param spare bytes that stay free on the eligible members
+    /// @param staying the number of running instances that cannot leave their member, and stop
+    record Fits(long spare, int staying) implements Headroom {}
+
+    /// The other members lack this many bytes of free memory.
+    record Lacks(long bytes) implements Headroom {}
+
+    /// No other member that is online accepts these instances.
+    record NoTarget(List<InstanceKey> instances) implements Headroom {
+        public NoTarget {
+            instances = List.copyOf(instances);
+        }
+    }
+
+    /// The evidence does not tell, for a reason in whole sentences.
+    record Unknown(Phrase reason) implements Headroom {}
+
+    /// Estimates it for members that leave at the same time. Says nothing about the quorum; see
+    /// `FailureImpact`.
+    static Headroom of(ClusterImage image, Collection<String> leaving) {
+        return new HeadroomEstimate(image).without(Set.copyOf(leaving));
+    }
+
+    default boolean fits() {
+        return this instanceof Fits;
+    }
+
+    /// Returns a few words for a table cell.
+    default Phrase brief() {
+        return switch (this) {
+            case Fits(_, var staying) ->
+                    Phrase.of(staying == 0 ? "health.room.fits" : "health.room.staying", staying);
+            case Lacks(var bytes) -> Phrase.of("health.room.short", new Phrase.Bytes(bytes));
+            case NoTarget(var instances) -> Phrase.of("health.room.noTarget", instances.size());
+            case Unknown _ -> Phrase.of("health.room.unknown");
+        };
+    }
+
+    /// Returns the explanation in whole sentences.
+    default Phrase detail() {
+        return switch (this) {
+            case Fits(_, var staying) -> Phrase.of("health.room.fits.detail", staying);
+            case Lacks(var bytes) -> Phrase.of("health.room.short.detail", new Phrase.Bytes(bytes));
+            case NoTarget(var instances) ->
+                    Phrase.of(
+                            "health.room.noTarget.detail",
+                            CheckRun.names(instances.stream().map(InstanceKey::title).toList()));
+            case Unknown(var reason) -> reason;
+        };
+    }
+}

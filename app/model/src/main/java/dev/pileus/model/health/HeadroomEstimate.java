@@ -1,0 +1,224 @@
+package dev.pileus.model.health;
+
+import dev.pileus.api.Instance;
+import dev.pileus.api.StatusCode;
+import dev.pileus.api.UpgradeWait;
+import dev.pileus.model.plan.Doubt;
+import dev.pileus.model.plan.EligibleMembers;
+import dev.pileus.model.plan.InstancePrediction;
+import dev.pileus.model.status.DoubtTexts;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.store.MemberImage.MemberLoad;
+import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.text.Phrase;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Computes [Headroom]. The image has no memory figures of instances, so a member's running
+/// instances are taken to need all the memory that is in use there, in proportion to their number,
+/// but none more than its `limits.memory`; a virtual machine needs its limit. Not thread-safe.
+final class HeadroomEstimate {
+    private static final long MACHINE_DEFAULT = 1L << 30;
+    private static final Pattern SIZE = Pattern.compile("(\\d{1,15})(?:([kKMGTP])(i?))?B?");
+
+    private final ClusterImage image;
+    private final Map<String, List<Instance>> instances;
+    private final EligibleMembers eligible;
+    private final InstancePrediction prediction;
+    private final List<Doubt> doubts = new ArrayList<>();
+
+    /// The free bytes of each member that takes instances; empty if it does not report them.
+    private final Map<String, OptionalLong> free = new HashMap<>();
+
+    private final Map<Set<EligibleMembers.Needs>, Targets> targets = new HashMap<>();
+
+    HeadroomEstimate(ClusterImage image) {
+        this.image = image;
+        instances = image.instancesByMember();
+        eligible = new EligibleMembers(image);
+        prediction = new InstancePrediction(image);
+        doubts.addAll(Doubt.aboutMemberList(image));
+        doubts.addAll(Doubt.aboutInstances(image, List.of()));
+        Stream.of(Part.POOLS, Part.NETWORKS, Part.PROJECTS)
+                .forEach(part -> Doubt.about(image, part).ifPresent(doubts::add));
+        for (var member : image.members()) {
+            if (member.answers()
+                    && !member.condition().inMaintenance()
+                    && !UpgradeWait.isWaiting(member.member())) {
+                free.put(
+                        member.name(),
+                        memory(member.name())
+                                .map(load ->
+                                        OptionalLong.of(
+                                                Math.max(
+                                                        0, load.memoryTotal() - load.memoryUsed())))
+                                .orElse(OptionalLong.empty()));
+            }
+        }
+    }
+
+    /// The members that take some instances, the roomiest first, and their free bytes in all.
+    private record Targets(Set<String> members, long free, List<String> untold) {}
+
+    /// Instances with the same needs.
+    private static final class Demand {
+        private final List<Instance> instances = new ArrayList<>();
+        private long bytes;
+        private long largestMachine;
+    }
+
+    Headroom without(Set<String> leaving) {
+        if (!doubts.isEmpty()) {
+            return new Headroom.Unknown(DoubtTexts.of(doubts));
+        }
+        var demands = new LinkedHashMap<EligibleMembers.Needs, Demand>();
+        int staying = 0;
+        for (var member : new TreeSet<>(leaving)) {
+            var there = instances.getOrDefault(member, List.of());
+            var unclear =
+                    there.stream()
+                            .filter(one -> !one.isUp() && one.statusCode() != StatusCode.STOPPED)
+                            .map(InstanceKey::of)
+                            .toList();
+            if (!unclear.isEmpty()) {
+                return new Headroom.Unknown(DoubtTexts.of(new Doubt.InstanceStates(unclear)));
+            }
+            var running = there.stream().filter(Instance::isUp).toList();
+            var moving =
+                    running.stream().filter(one -> prediction.hindrance(one).isEmpty()).toList();
+            staying += running.size() - moving.size();
+            var load = memory(member);
+            if (!moving.isEmpty() && load.isEmpty()) {
+                return untold(List.of(member));
+            }
+            load.ifPresent(known -> add(demands, moving, known.memoryUsed()));
+        }
+        return place(demands, leaving, staying);
+    }
+
+    /// Containers without a limit share what is in use and not accounted for by limits, but at
+    /// least their part of it, since a limit may be far from reached.
+    private void add(Map<EligibleMembers.Needs, Demand> demands, List<Instance> moving, long used) {
+        long unlimited = moving.stream().filter(one -> limit(one).isEmpty()).count();
+        long limits = moving.stream().mapToLong(one -> limit(one).orElse(0)).sum();
+        double scale = limits > used ? (double) used / limits : 1;
+        long rest =
+                unlimited == 0 ? 0 : Math.max((used - limits) / unlimited, used / moving.size());
+        for (var instance : moving) {
+            var demand = demands.computeIfAbsent(eligible.needs(instance), _ -> new Demand());
+            var limit = limit(instance);
+            demand.instances.add(instance);
+            if (instance.isVirtualMachine() && limit.isPresent()) {
+                demand.bytes += limit.getAsLong();
+                demand.largestMachine = Math.max(demand.largestMachine, limit.getAsLong());
+            } else {
+                demand.bytes += limit.isPresent() ? (long) (limit.getAsLong() * scale) : rest;
+            }
+        }
+    }
+
+    /// Each demand must fit on its own members, and all demands together on all of those.
+    private Headroom place(
+            Map<EligibleMembers.Needs, Demand> demands, Set<String> leaving, int staying) {
+        var all = targets(demands);
+        long spare =
+                room(all, leaving) - demands.values().stream().mapToLong(one -> one.bytes).sum();
+        long missing = -spare;
+        var homeless = new ArrayList<InstanceKey>();
+        for (var entry : demands.entrySet()) {
+            var demand = entry.getValue();
+            var own = targets(Map.of(entry.getKey(), demand));
+            var roomiest =
+                    own.members().stream().filter(name -> !leaving.contains(name)).findFirst();
+            if (roomiest.isEmpty()) {
+                demand.instances.forEach(one -> homeless.add(InstanceKey.of(one)));
+            } else {
+                missing = Math.max(missing, demand.bytes - room(own, leaving));
+                missing = Math.max(missing, demand.largestMachine - free(roomiest.get()));
+            }
+        }
+        if (!homeless.isEmpty()) {
+            return new Headroom.NoTarget(homeless);
+        }
+        if (missing <= 0) {
+            return new Headroom.Fits(spare, staying);
+        }
+        var untold = all.untold().stream().filter(name -> !leaving.contains(name)).toList();
+        return untold.isEmpty() ? new Headroom.Lacks(missing) : untold(untold);
+    }
+
+    private Targets targets(Map<EligibleMembers.Needs, Demand> demands) {
+        return targets.computeIfAbsent(
+                Set.copyOf(demands.keySet()),
+                _ -> {
+                    var members =
+                            demands.values().stream()
+                                    .flatMap(demand ->
+                                            eligible.of(demand.instances.getFirst()).stream())
+                                    .filter(free::containsKey)
+                                    .sorted(
+                                            Comparator.<String>comparingLong(this::free)
+                                                    .reversed()
+                                                    .thenComparing(Comparator.naturalOrder()))
+                                    .collect(Collectors.toCollection(LinkedHashSet::new));
+                    return new Targets(
+                            members,
+                            members.stream().mapToLong(this::free).sum(),
+                            members.stream().filter(name -> memory(name).isEmpty()).toList());
+                });
+    }
+
+    private long room(Targets among, Set<String> leaving) {
+        return among.free()
+                - leaving.stream().filter(among.members()::contains).mapToLong(this::free).sum();
+    }
+
+    private long free(String member) {
+        return free.getOrDefault(member, OptionalLong.empty()).orElse(0);
+    }
+
+    private Optional<MemberLoad> memory(String member) {
+        return image.member(member)
+                .flatMap(MemberImage::load)
+                .filter(load -> load.memoryTotal() > 0);
+    }
+
+    private static Headroom untold(List<String> members) {
+        return new Headroom.Unknown(Phrase.of("health.room.untold", CheckRun.names(members)));
+    }
+
+    /// Returns `limits.memory` in bytes; empty if there is none, or if it is a percentage.
+    private static OptionalLong limit(Instance instance) {
+        var text = instance.setting("limits.memory");
+        if (text.isEmpty()) {
+            return instance.isVirtualMachine()
+                    ? OptionalLong.of(MACHINE_DEFAULT)
+                    : OptionalLong.empty();
+        }
+        var size = SIZE.matcher(text);
+        if (!size.matches()) {
+            return OptionalLong.empty();
+        }
+        int power =
+                size.group(2) == null
+                        ? 0
+                        : "KMGTP".indexOf(size.group(2).toUpperCase(Locale.ROOT)) + 1;
+        double unit = Math.pow("i".equals(size.group(3)) ? 1024 : 1000, power);
+        return OptionalLong.of((long) Math.min(Long.parseLong(size.group(1)) * unit, 0x1p48));
+    }
+}

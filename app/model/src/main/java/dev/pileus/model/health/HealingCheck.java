@@ -1,0 +1,36 @@
+package dev.pileus.model.health;
+
+import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.text.Phrase;
+
+/// Finds cluster healing that has nothing to move, and notes that healing fences no member.
+final class HealingCheck implements HealthCheck {
+    @Override
+    public void run(CheckRun run) {
+        if (!run.hasCluster()) {
+            return;
+        }
+        var capabilities = run.image().capabilities();
+        if (!capabilities.healsMembers()) {
+            run.doesNotApply(Phrase.of("health.exempt.noHealing"));
+            return;
+        }
+        var threshold = run.setting("cluster.healing_threshold");
+        if (!run.hasAdministrator() || threshold.matches("0*") || !run.has(Part.POOLS)) {
+            return;
+        }
+        boolean shared =
+                run.image().definitions().pools().stream().anyMatch(capabilities::isShared);
+        run.found(
+                shared ? Severity.NOTE : Severity.WARNING,
+                Finding.CLUSTER,
+                Phrase.of(shared ? "health.healing.fencing" : "health.healing"),
+                Phrase.of(
+                        shared ? "health.healing.fencing.evidence" : "health.healing.evidence",
+                        threshold),
+                Remedy.open(
+                        Phrase.of(
+                                shared ? "health.healing.fencing.advice" : "health.healing.advice"),
+                        Remedy.Page.SETTINGS));
+    }
+}

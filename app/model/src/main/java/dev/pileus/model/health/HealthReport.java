@@ -1,0 +1,116 @@
+package dev.pileus.model.health;
+
+import dev.pileus.model.text.Phrase;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/// The result of all health checks. A check with findings may also be listed as unchecked, for the
+/// part that it could not see; one that passed or does not apply is listed nowhere else.
+///
+/// @param findings those that are not muted, the most serious first; list them by [#groups]
+/// @param capacity one entry per failure domain, by name; empty for a standalone server
+public record HealthReport(
+        Instant checkedAt,
+        List<Finding> findings,
+        List<Skipped> unchecked,
+        List<CheckCode> passed,
+        List<Skipped> notApplicable,
+        List<Muted> muted,
+        List<DomainCapacity> capacity) {
+    public HealthReport {
+        findings = List.copyOf(findings);
+        unchecked = List.copyOf(unchecked);
+        passed = List.copyOf(passed);
+        notApplicable = List.copyOf(notApplicable);
+        muted = List.copyOf(muted);
+        capacity = List.copyOf(capacity);
+    }
+
+    /// A check that did not run, or not for everything.
+    ///
+    /// @param reason whole sentences
+    public record Skipped(CheckCode code, Phrase reason) {}
+
+    /// A finding that does not count until a moment, or until it gets worse.
+    public record Muted(Finding finding, Instant until) {}
+
+    /// The overall state. Notes and muted findings do not count.
+    public enum Verdict {
+        FINE,
+        /// No error and no warning, but some checks could not run.
+        UNCHECKED,
+        WARNINGS,
+        ERRORS
+    }
+
+    public Verdict verdict() {
+        if (count(Severity.ERROR) > 0) {
+            return Verdict.ERRORS;
+        }
+        if (count(Severity.WARNING) > 0) {
+            return Verdict.WARNINGS;
+        }
+        return unchecked.isEmpty() ? Verdict.FINE : Verdict.UNCHECKED;
+    }
+
+    /// Returns the findings of one severity that are not muted.
+    public List<Finding> findings(Severity severity) {
+        return findings.stream().filter(one -> one.severity() == severity).toList();
+    }
+
+    public int count(Severity severity) {
+        return findings(severity).size();
+    }
+
+    /// Returns the findings for display, with many of a kind folded into one entry.
+    public List<FindingGroup> groups() {
+        return FindingGroup.of(findings);
+    }
+
+    /// Returns whether a check has seen everything that it needs.
+    public boolean isComplete(CheckCode code) {
+        return unchecked.stream().noneMatch(one -> one.code() == code);
+    }
+
+    /// Returns the counts of errors, warnings and notes as a sentence.
+    public Phrase headline() {
+        var counts = new ArrayList<Phrase>();
+        for (var severity : List.of(Severity.ERROR, Severity.WARNING, Severity.NOTE)) {
+            int count = count(severity);
+            if (count > 0) {
+                counts.add(Phrase.of("health.count." + severity.word(), count));
+            }
+        }
+        return switch (verdict()) {
+            case UNCHECKED -> Phrase.of("health.summary.unchecked", unchecked.size());
+            case FINE ->
+                    Phrase.of(muted.isEmpty() ? "health.summary.fine" : "health.summary.quiet");
+            case WARNINGS, ERRORS ->
+                    Phrase.of(
+                            "health.summary.counts",
+                            counts.stream()
+                                    .reduce((one, next) -> Phrase.of("health.and", one, next))
+                                    .orElseThrow());
+        };
+    }
+
+    /// Returns how many checks passed, could not run and do not apply, and how many findings are
+    /// muted.
+    public Phrase tally() {
+        var parts = new ArrayList<Phrase>(List.of(Phrase.of("health.tally.passed", passed.size())));
+        if (!unchecked.isEmpty()) {
+            parts.add(Phrase.of("health.tally.unchecked", unchecked.size()));
+        }
+        if (!notApplicable.isEmpty()) {
+            parts.add(Phrase.of("health.tally.notApplicable", notApplicable.size()));
+        }
+        muted.stream()
+                .map(Muted::until)
+                .min(Comparator.naturalOrder())
+                .ifPresent(
+                        first -> parts.add(Phrase.of("health.tally.muted", muted.size(), first)));
+        return new Phrase.Joined(" · ", parts);
+    }
+}

@@ -1,0 +1,53 @@
+package dev.pileus.model.health;
+
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.Link;
+import dev.pileus.model.store.MemberImage;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// What the health checks need and the cluster image lacks.
+///
+/// @param members by name, for those that were asked; a standalone server has the empty name
+/// @param backups the number of stored backups of each instance that could be asked
+public record HealthSurvey(Map<String, MemberFacts> members, Map<InstanceKey, Integer> backups) {
+    /// The survey before anything was asked.
+    public static final HealthSurvey NONE = new HealthSurvey(Map.of(), Map.of());
+
+    public HealthSurvey {
+        members = Map.copyOf(members);
+        backups = Collections.unmodifiableMap(new HashMap<>(backups));
+    }
+
+    /// Asks every member that is not known to be silent, a few at a time. Blocks.
+    ///
+    /// @param timeout for each request
+    public static HealthSurvey take(
+            ServerApi api, ClusterImage image, Duration timeout, InstantSource time)
+            throws InterruptedException {
+        if (!(image.link() instanceof Link.Connected) || !image.isRead()) {
+            return NONE;
+        }
+        var surveyor = new Surveyor(api, image, timeout, time);
+        var members = surveyor.members(subjects(image));
+        return new HealthSurvey(members, surveyor.backups(image.instances(), members));
+    }
+
+    Optional<MemberFacts> member(String name) {
+        return Optional.ofNullable(members.get(name));
+    }
+
+    /// Returns the keys that a complete survey has in [#members].
+    static List<String> subjects(ClusterImage image) {
+        return image.members().isEmpty()
+                ? List.of("")
+                : image.members().stream().map(MemberImage::name).toList();
+    }
+}

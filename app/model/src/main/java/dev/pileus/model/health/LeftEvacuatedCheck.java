@@ -1,0 +1,60 @@
+package dev.pileus.model.health;
+
+import dev.pileus.api.MemberStatus;
+import dev.pileus.api.Operation;
+import dev.pileus.model.plan.Doubt;
+import dev.pileus.model.plan.RestoreMode;
+import dev.pileus.model.request.MemberRequest;
+import dev.pileus.model.status.DoubtTexts;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.text.Phrase;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// Finds members in maintenance that answer, and on which no evacuation or restore runs.
+final class LeftEvacuatedCheck implements HealthCheck {
+    @Override
+    public void run(CheckRun run) {
+        if (!run.hasCluster()) {
+            return;
+        }
+        var members =
+                run.image().members().stream()
+                        .filter(one -> one.condition().inMaintenance())
+                        .toList();
+        if (members.isEmpty() || !run.hasAdministrator() || !run.has(Part.OPERATIONS)) {
+            return;
+        }
+        var operations =
+                run.image().operations().stream()
+                        .filter(one -> one.description().endsWith(" cluster member"))
+                        .collect(Collectors.groupingBy(Operation::location));
+        for (var member : members) {
+            Doubt.about(member).map(DoubtTexts::of).ifPresent(run::couldNotCheck);
+            var own = operations.getOrDefault(member.name(), List.of());
+            boolean evacuated = member.condition() == MemberStatus.EVACUATED;
+            // a status in transition may be older than the end of its operation
+            if (member.answers()
+                    && (evacuated ? own.stream().allMatch(Operation::isFinished) : own.isEmpty())) {
+                report(run, member, evacuated);
+            }
+        }
+    }
+
+    private static void report(CheckRun run, MemberImage member, boolean evacuated) {
+        var name = member.name();
+        run.found(
+                Severity.WARNING,
+                name,
+                Phrase.of("health.evacuated", name),
+                Phrase.of(evacuated ? "health.evacuated.evidence" : "health.evacuated.interrupted"),
+                member.condition() == MemberStatus.RESTORING
+                        ? Remedy.show(Phrase.of("health.evacuated.again"), new Entity.Member(name))
+                        : Remedy.propose(
+                                Phrase.of("health.evacuated.advice"),
+                                Phrase.of("health.evacuated.restore", name),
+                                new MemberRequest.Restore(name, RestoreMode.EVERYTHING, "")));
+    }
+}

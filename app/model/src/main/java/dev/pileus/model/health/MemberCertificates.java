@@ -1,0 +1,42 @@
+package dev.pileus.model.health;
+
+import dev.pileus.api.Certificate;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.MemberImage;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// Matches members and trusted `server` certificates by name, the only link that the API shows.
+///
+/// @param leftover certificates that are named after no member
+/// @param without the members after which no certificate is named
+record MemberCertificates(List<Certificate> leftover, List<MemberImage> without) {
+    private static final int SHORT_FINGERPRINT = 12;
+
+    static MemberCertificates of(ClusterImage image) {
+        var ofServers =
+                image.certificates().stream().filter(MemberCertificates::isOfServer).toList();
+        var names = ofServers.stream().map(Certificate::name).collect(Collectors.toSet());
+        return new MemberCertificates(
+                ofServers.stream().filter(one -> image.member(one.name()).isEmpty()).toList(),
+                image.members().stream().filter(one -> !names.contains(one.name())).toList());
+    }
+
+    static boolean isOfServer(Certificate entry) {
+        return entry.type().equals("server");
+    }
+
+    /// Names are not unique in the trust store.
+    static String subject(Certificate entry) {
+        var fingerprint = entry.fingerprint();
+        return entry.name()
+                + "@"
+                + fingerprint.substring(0, Math.min(SHORT_FINGERPRINT, fingerprint.length()));
+    }
+
+    /// Returns whether renamed members explain the mismatch: servers leave the certificate under
+    /// the former name.
+    boolean mayBeRenamed() {
+        return !without.isEmpty() && leftover.size() >= without.size();
+    }
+}

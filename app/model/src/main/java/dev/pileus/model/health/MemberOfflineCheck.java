@@ -1,0 +1,29 @@
+package dev.pileus.model.health;
+
+import dev.pileus.api.MemberStatus;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.text.Phrase;
+
+/// Finds members that the cluster lists as Offline.
+final class MemberOfflineCheck implements HealthCheck {
+    @Override
+    public void run(CheckRun run) {
+        if (!run.hasCluster()) {
+            return;
+        }
+        for (var member : run.image().members()) {
+            if (member.condition() == MemberStatus.OFFLINE) {
+                run.found(
+                        Severity.ERROR,
+                        member.name(),
+                        Phrase.of("health.offline", member.name()),
+                        member.silentSince()
+                                .map(since -> Phrase.of("health.offline.since", since))
+                                .orElse(Phrase.of("health.offline.never")),
+                        Remedy.show(
+                                Phrase.of("health.offline.advice"),
+                                new Entity.Member(member.name())));
+            }
+        }
+    }
+}

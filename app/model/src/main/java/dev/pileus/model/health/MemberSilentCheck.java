@@ -1,0 +1,55 @@
+package dev.pileus.model.health;
+
+import dev.pileus.api.MemberStatus;
+import dev.pileus.model.plan.Doubt;
+import dev.pileus.model.status.DoubtTexts;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.store.Reachability;
+import dev.pileus.model.text.Phrase;
+import java.util.Locale;
+
+/// Finds members that do not answer although their status is not Offline, which servers report for
+/// no member in maintenance.
+final class MemberSilentCheck implements HealthCheck {
+    @Override
+    public void run(CheckRun run) {
+        boolean current = run.hasCluster();
+        for (var member : run.image().members()) {
+            var reachability = member.reachability();
+            if (member.condition() == MemberStatus.OFFLINE) {
+                continue;
+            }
+            if (reachability.hasFailed()
+                    && (current || reachability.probe() == Reachability.Probe.DIRECT)) {
+                report(run, member);
+            } else if (current && !member.answers()) {
+                Doubt.about(member).map(DoubtTexts::of).ifPresent(run::couldNotCheck);
+            } else if (current && !hasAnswered(run, member)) {
+                run.couldNotAsk(member.name());
+            }
+        }
+    }
+
+    /// Heartbeats prove nothing here: a member that waits for an upgrade takes them too.
+    private static boolean hasAnswered(CheckRun run, MemberImage member) {
+        return member.reachability().probe() == Reachability.Probe.REQUEST
+                || member.load().isPresent()
+                || run.survey().member(member.name()).flatMap(MemberFacts::version).isPresent();
+    }
+
+    private static void report(CheckRun run, MemberImage member) {
+        var status =
+                Phrase.of("status.member." + member.condition().name().toLowerCase(Locale.ROOT));
+        run.found(
+                Severity.ERROR,
+                member.name(),
+                Phrase.of(
+                        member.condition().inMaintenance()
+                                ? "health.silent.maintenance"
+                                : "health.silent",
+                        member.name()),
+                Phrase.of("health.silent.evidence", status),
+                Remedy.show(Phrase.of("health.silent.advice"), new Entity.Member(member.name())));
+    }
+}

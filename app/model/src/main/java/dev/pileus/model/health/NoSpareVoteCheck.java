@@ -1,0 +1,80 @@
+package dev.pileus.model.health;
+
+import dev.pileus.model.plan.Doubt;
+import dev.pileus.model.plan.Quorum;
+import dev.pileus.model.status.DoubtTexts;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.text.Phrase;
+import java.util.List;
+
+/// Finds a database that has lost its quorum, or whose answering voters are a bare majority. With
+/// fewer than three voters they always are, which [FewVotersCheck] reports.
+final class NoSpareVoteCheck implements HealthCheck {
+    private static final long LOST = 1;
+
+    @Override
+    public void run(CheckRun run) {
+        var image = run.image();
+        var quorum = Quorum.of(image);
+        if (quorum.state() == Quorum.State.LOST) {
+            report(
+                    run,
+                    quorum,
+                    LOST,
+                    Phrase.of("health.vote.lost"),
+                    Phrase.of("health.vote.lost.advice"));
+        } else if (run.hasCluster()) {
+            var doubts = Doubt.aboutQuorum(image);
+            if (quorum.state() == Quorum.State.UNKNOWN) {
+                run.couldNotCheck(
+                        doubts.isEmpty()
+                                ? Phrase.of("status.quorum.unknown.hint")
+                                : DoubtTexts.of(doubts));
+            } else if (quorum.voters() < FewVotersCheck.ENOUGH) {
+                run.doesNotApply(Phrase.of("health.exempt.fewVoters"));
+            } else if (quorum.state() == Quorum.State.NONE_TO_SPARE) {
+                if (Quorum.counted(quorum.voters() - failing(image).size(), quorum.voters())
+                                .survives()
+                        > 0) {
+                    run.couldNotCheck(DoubtTexts.of(doubts));
+                } else {
+                    report(
+                            run,
+                            quorum,
+                            0,
+                            Phrase.of("health.vote"),
+                            Phrase.of("health.vote.advice"));
+                }
+            }
+        }
+    }
+
+    private static List<String> failing(ClusterImage image) {
+        return FewVotersCheck.voters(image).stream()
+                .filter(one -> one.reachability().hasFailed())
+                .map(MemberImage::name)
+                .toList();
+    }
+
+    private static void report(
+            CheckRun run, Quorum quorum, long magnitude, Phrase headline, Phrase advice) {
+        var failing = failing(run.image());
+        run.found(
+                Severity.ERROR,
+                Finding.CLUSTER,
+                magnitude,
+                headline,
+                failing.isEmpty()
+                        ? Phrase.of("health.vote.leaderless")
+                        : Phrase.of(
+                                "health.vote.evidence",
+                                quorum.online(),
+                                quorum.voters(),
+                                CheckRun.names(failing)),
+                failing.isEmpty()
+                        ? Remedy.open(advice, Remedy.Page.MAP)
+                        : Remedy.show(advice, new Entity.Member(failing.getFirst())));
+    }
+}

@@ -1,0 +1,43 @@
+package dev.pileus.model.health;
+
+import dev.pileus.api.Instance;
+import dev.pileus.model.plan.EligibleMembers;
+import dev.pileus.model.plan.InstancePrediction;
+import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.text.Phrase;
+import java.util.List;
+
+/// Finds instances that an evacuation would migrate, but that no other member accepts even when all
+/// are online.
+final class NoTargetCheck implements HealthCheck {
+    @Override
+    public void run(CheckRun run) {
+        if (!run.hasSeveralMembers(Part.INSTANCES, Part.POOLS, Part.NETWORKS, Part.PROJECTS)) {
+            return;
+        }
+        var eligible = new EligibleMembers(run.image());
+        var prediction = new InstancePrediction(run.image());
+        for (var instance : run.instances()) {
+            if (eligible.of(instance).stream().allMatch(instance.location()::equals)
+                    && prediction.hindrance(instance).isEmpty()) {
+                run.found(
+                        Severity.ERROR,
+                        instance,
+                        "health.noTarget",
+                        evidence(instance, eligible.needs(instance)),
+                        Phrase.of("health.noTarget.advice"));
+            }
+        }
+    }
+
+    private static Phrase evidence(Instance instance, EligibleMembers.Needs needs) {
+        var groups = needs.group().isEmpty() ? needs.projectGroups() : List.of(needs.group());
+        return groups.isEmpty()
+                ? Phrase.of("health.noTarget.evidence", instance.location(), needs.architecture())
+                : Phrase.of(
+                        "health.noTarget.group",
+                        instance.location(),
+                        needs.architecture(),
+                        CheckRun.names(groups));
+    }
+}

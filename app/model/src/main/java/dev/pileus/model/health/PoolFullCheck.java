@@ -1,0 +1,95 @@
+package dev.pileus.model.health;
+
+import dev.pileus.api.MemberState.PoolUsage;
+import dev.pileus.api.MemberState.Usage;
+import dev.pileus.api.StoragePool;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.text.Phrase;
+import java.util.Optional;
+
+/// Finds storage pools whose space or inodes are more than 80 % used on a member.
+final class PoolFullCheck implements HealthCheck {
+    private static final double WARNING = 0.8;
+    private static final double ERROR = 0.9;
+
+    /// A finding counts as worse at every five percent, not with every file.
+    private static final int STEPS = 20;
+
+    @Override
+    public void run(CheckRun run) {
+        if (!run.has(Part.POOLS)) {
+            return;
+        }
+        var members = HealthSurvey.subjects(run.image());
+        for (var pool : run.image().definitions().pools()) {
+            if (!pool.status().equals(StoragePool.CREATED)) {
+                continue;
+            }
+            var shared =
+                    run.image().capabilities().isShared(pool)
+                            ? members.stream()
+                                    .flatMap(one -> usage(run, one, pool.name()).stream())
+                                    .findFirst()
+                            : Optional.<PoolUsage>empty();
+            if (shared.isPresent()) {
+                judge(run, pool.name(), "", shared.get());
+                continue;
+            }
+            for (var member : members) {
+                usage(run, member, pool.name())
+                        .ifPresentOrElse(
+                                usage -> judge(run, pool.name(), member, usage),
+                                () -> run.couldNotAsk(member));
+            }
+        }
+    }
+
+    /// Prefers the figures of the image, which are newer than the survey and are those on the map.
+    private static Optional<PoolUsage> usage(CheckRun run, String name, String pool) {
+        var member = run.image().member(name);
+        if (member.filter(one -> one.reachability().hasFailed()).isPresent()) {
+            return Optional.empty();
+        }
+        var load = member.flatMap(MemberImage::load);
+        var space = load.map(one -> one.pools().get(pool));
+        return load.flatMap(one -> one.report().state())
+                .map(state -> state.storagePools().get(pool))
+                .or(() ->
+                        run.survey()
+                                .member(name)
+                                .map(facts -> facts.pools().get(pool))
+                                .map(surveyed ->
+                                        new PoolUsage(
+                                                space.orElse(surveyed.space()), surveyed.inodes())))
+                .filter(usage -> usage.space().total() > 0);
+    }
+
+    /// @param member empty for a shared pool or a standalone server
+    private static void judge(CheckRun run, String pool, String member, PoolUsage usage) {
+        var space = usage.space();
+        var inodes = usage.inodes();
+        double share = Math.max(share(space), share(inodes));
+        if (share <= WARNING) {
+            return;
+        }
+        run.found(
+                share > ERROR ? Severity.ERROR : Severity.WARNING,
+                member.isEmpty() ? pool : pool + "@" + member,
+                (long) (share * STEPS),
+                Phrase.of(member.isEmpty() ? "health.pool" : "health.pool.on", pool, share, member),
+                share(space) >= share(inodes)
+                        ? Phrase.of(
+                                "health.pool.space",
+                                new Phrase.Bytes(space.used()),
+                                new Phrase.Bytes(space.total()))
+                        : Phrase.of("health.pool.inodes", inodes.used(), inodes.total()),
+                Remedy.show(Phrase.of("health.pool.advice"), new Entity.StoragePool(pool)));
+    }
+
+    /// File systems without a fixed number of inodes report a total of 0.
+    private static double share(Usage usage) {
+        return usage.total() > 0 ? (double) usage.used() / usage.total() : 0;
+    }
+}

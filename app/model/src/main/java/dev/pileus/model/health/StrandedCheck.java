@@ -1,0 +1,38 @@
+package dev.pileus.model.health;
+
+import dev.pileus.api.Instance;
+import dev.pileus.model.plan.LeftoverInstances;
+import dev.pileus.model.request.InstanceRequest;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.text.Phrase;
+
+/// Finds instances that are still where an evacuation moved them, although their member is online.
+final class StrandedCheck implements HealthCheck {
+    @Override
+    public void run(CheckRun run) {
+        if (!run.hasSeveralMembers(Part.INSTANCES, Part.OPERATIONS)
+                || run.instances().stream()
+                        .allMatch(one -> one.volatileKey(Instance.EVACUATE_ORIGIN).isEmpty())) {
+            return;
+        }
+        for (var leftovers : LeftoverInstances.of(run.image())) {
+            var away = leftovers.away();
+            var member = leftovers.member();
+            if (!away.isEmpty()) {
+                run.found(
+                        Severity.WARNING,
+                        member,
+                        away.size(),
+                        Phrase.of("health.stranded", member, away.size()),
+                        Phrase.of(
+                                "health.stranded.evidence",
+                                CheckRun.names(away.stream().map(InstanceKey::title).toList())),
+                        Remedy.propose(
+                                Phrase.of("health.stranded.advice"),
+                                Phrase.of("health.stranded.move"),
+                                new InstanceRequest.Move(away, member)));
+            }
+        }
+    }
+}

@@ -1,0 +1,211 @@
+package dev.pileus.model.health;
+
+import dev.pileus.api.Instance;
+import dev.pileus.api.MemberState.PoolUsage;
+import dev.pileus.api.Server;
+import dev.pileus.api.StoragePool;
+import dev.pileus.client.ClientException;
+import dev.pileus.client.ServerApi;
+import dev.pileus.client.ServerCalls;
+import dev.pileus.client.Timeouts;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.store.MemberImage.MemberLoad;
+import dev.pileus.model.store.MemberReport;
+import dev.pileus.model.store.Parallel;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Sends the requests of a [HealthSurvey]. A member that fails the first gets no other, so a hung
+/// one costs one timeout.
+final class Surveyor {
+    /// Beyond this many instances their backups are not asked for one by one.
+    static final int MOST_INSTANCES = 500;
+
+    private static final Logger LOG = LoggerFactory.getLogger(Surveyor.class);
+    private static final int AT_ONCE = 8;
+
+    private static final String BACKUPS =
+            """
+            SELECT projects.name || '/' || instances.name FROM instances_backups
+            JOIN instances ON instances.id = instances_backups.instance_id
+            JOIN projects ON projects.id = instances.project_id\
+            """;
+
+    private final ServerApi api;
+    private final ClusterImage image;
+    private final InstantSource time;
+    private final boolean hasMachines;
+
+    Surveyor(ServerApi api, ClusterImage image, Duration timeout, InstantSource time) {
+        this.api = api.only(api.firstEndpoint()).within(new Timeouts(timeout, timeout, timeout));
+        this.image = image;
+        this.time = time;
+        this.hasMachines = image.instances().stream().anyMatch(Instance::isVirtualMachine);
+    }
+
+    /// Returns the facts of those members that are not known to be silent.
+    Map<String, MemberFacts> members(Collection<String> names) throws InterruptedException {
+        var facts = new ConcurrentHashMap<String, MemberFacts>();
+        var asked = names.stream().filter(name -> !hasFailed(name)).toList();
+        Parallel.forEach(asked, AT_ONCE, name -> facts.put(name, member(name)));
+        return facts;
+    }
+
+    private boolean hasFailed(String member) {
+        return image.member(member).filter(one -> one.reachability().hasFailed()).isPresent();
+    }
+
+    private MemberFacts member(String name) {
+        var asked = time.instant();
+        var dated = attempt(() -> api.server().getDated(name));
+        var answered = time.instant();
+        // some servers ignore the target of a restricted client
+        var environment =
+                dated.map(one -> one.server().environment())
+                        .filter(one -> name.isEmpty() || one.serverName().equals(name));
+        if (environment.isEmpty()) {
+            return MemberFacts.NONE;
+        }
+        return new MemberFacts(
+                environment
+                        .map(Server.ServerEnvironment::serverVersion)
+                        .filter(one -> !one.isEmpty()),
+                environment.flatMap(one -> drivers(one.driver(), one.driverVersion())),
+                hasMachines ? vendor(name) : Optional.empty(),
+                dated.flatMap(ServerCalls.Dated::date)
+                        .map(date -> MemberFacts.ClockOffset.of(asked, date, answered)),
+                pools(name));
+    }
+
+    /// Pairs `lxc | qemu` with `6.0.4 | 10.0.2`.
+    static Optional<Map<String, String>> drivers(String names, String versions) {
+        var keys = names.split(" \\| ", -1);
+        var values = versions.split(" \\| ", -1);
+        if (versions.isEmpty() || keys.length != values.length) {
+            return Optional.empty();
+        }
+        var drivers = new TreeMap<String, String>();
+        for (int index = 0; index < keys.length; index++) {
+            drivers.put(keys[index], values[index]);
+        }
+        return Optional.of(drivers);
+    }
+
+    private Optional<String> vendor(String member) {
+        return report(member)
+                .resources()
+                .map(MemberReport.PackedJson::unpack)
+                .or(() -> attempt(() -> api.server().resourcesAsJson(member)))
+                .map(resources ->
+                        resources
+                                .at("/cpu/sockets")
+                                .valueStream()
+                                .map(socket -> socket.path("vendor").asString(""))
+                                .distinct()
+                                .collect(Collectors.joining(", ")))
+                .filter(vendor -> !vendor.isEmpty());
+    }
+
+    /// Returns what the image has already, which needs no request.
+    private MemberReport report(String member) {
+        return image.member(member)
+                .flatMap(MemberImage::load)
+                .map(MemberLoad::report)
+                .orElse(MemberReport.NONE);
+    }
+
+    /// Asks for each pool by itself where the member's state is missing: one broken pool fails it.
+    private Map<String, PoolUsage> pools(String member) {
+        var pools = new HashMap<String, PoolUsage>();
+        if (!member.isEmpty() && image.tellsLoad()) {
+            report(member)
+                    .state()
+                    .or(() -> attempt(() -> api.members().state(member)))
+                    .ifPresent(state -> pools.putAll(state.storagePools()));
+        }
+        for (var pool : image.definitions().pools()) {
+            if (pool.status().equals(StoragePool.CREATED) && !pools.containsKey(pool.name())) {
+                attempt(() -> api.storagePools().usage(member, pool.name()))
+                        .ifPresent(usage -> pools.put(pool.name(), usage));
+            }
+        }
+        return pools;
+    }
+
+    /// Counts the backups of instances. No list has them, so each instance costs a request; for too
+    /// many it queries the database, which not every server allows.
+    ///
+    /// @param members the facts of the members, of which only those that answered are asked
+    Map<InstanceKey, Integer> backups(List<Instance> instances, Map<String, MemberFacts> members)
+            throws InterruptedException {
+        if (image.members().size() < 2 || !image.capabilities().storesBackups()) {
+            return Map.of();
+        }
+        if (instances.size() > MOST_INSTANCES) {
+            return backupsInDatabase(instances);
+        }
+        var counts = new ConcurrentHashMap<InstanceKey, Integer>();
+        Set<String> hung = ConcurrentHashMap.newKeySet();
+        var asked =
+                instances.stream()
+                        .filter(one ->
+                                members.containsKey(one.location()) && !hasFailed(one.location()))
+                        .toList();
+        Parallel.forEach(
+                asked,
+                AT_ONCE,
+                one -> {
+                    try {
+                        if (!hung.contains(one.location())) {
+                            counts.put(
+                                    InstanceKey.of(one),
+                                    api.instances().listBackups(one.project(), one.name()).size());
+                        }
+                    } catch (ClientException failed) {
+                        if (failed.isOutcomeUnknown()) {
+                            hung.add(one.location());
+                        }
+                    } catch (IllegalArgumentException nameless) {
+                        LOG.debug("Cannot ask for the backups of {}", one.name(), nameless);
+                    }
+                });
+        return counts;
+    }
+
+    private Map<InstanceKey, Integer> backupsInDatabase(List<Instance> instances) {
+        var counts = new HashMap<InstanceKey, Integer>();
+        attempt(() -> api.internal().select("global", BACKUPS))
+                .ifPresent(rows -> {
+                    instances.forEach(one -> counts.put(InstanceKey.of(one), 0));
+                    rows.stream()
+                            .map(row -> row.split("/", 2))
+                            .filter(row -> row.length == 2)
+                            .forEach(row ->
+                                    counts.merge(new InstanceKey(row[0], row[1]), 1, Integer::sum));
+                });
+        return counts;
+    }
+
+    private static <T> Optional<T> attempt(Supplier<T> request) {
+        try {
+            return Optional.of(request.get());
+        } catch (ClientException | IllegalArgumentException failed) {
+            LOG.debug("A request of the health survey failed: {}", failed.getMessage());
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package dev.pileus.model.health;
+
+import dev.pileus.api.MemberRole;
+import dev.pileus.model.plan.Quorum;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.text.Phrase;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/// Finds a failure domain, one of several, without which the voters have no majority.
+final class VotersTogetherCheck implements HealthCheck {
+    @Override
+    public void run(CheckRun run) {
+        if (!run.hasCluster() || !FewVotersCheck.knowsRoles(run)) {
+            return;
+        }
+        var members = run.image().members();
+        var voters = FewVotersCheck.voters(run.image());
+        if (members.stream().map(VotersTogetherCheck::domain).distinct().count() < 2) {
+            run.doesNotApply(Phrase.of("health.exempt.oneDomain"));
+        } else if (voters.size() < FewVotersCheck.ENOUGH) {
+            run.doesNotApply(Phrase.of("health.exempt.fewVoters"));
+        } else {
+            var votes =
+                    voters.stream()
+                            .collect(
+                                    Collectors.groupingBy(
+                                            VotersTogetherCheck::domain,
+                                            TreeMap::new,
+                                            Collectors.toList()));
+            var spare =
+                    members.stream()
+                            .filter(one -> one.answers() && !votes.containsKey(domain(one)))
+                            .filter(one ->
+                                    !one.member().roles().contains(MemberRole.DATABASE_CLIENT))
+                            .findFirst();
+            votes.forEach((domain, held) -> {
+                if (!Quorum.counted(voters.size() - held.size(), voters.size()).holds()) {
+                    report(run, domain, held, voters.size(), spare);
+                }
+            });
+        }
+    }
+
+    private static void report(
+            CheckRun run,
+            String domain,
+            List<MemberImage> held,
+            int voters,
+            Optional<MemberImage> spare) {
+        var giver =
+                held.stream()
+                        .filter(one -> !one.member().isLeader())
+                        .findFirst()
+                        .orElse(held.getFirst())
+                        .name();
+        run.found(
+                Severity.WARNING,
+                domain,
+                held.size(),
+                Phrase.of("health.together", domain, held.size(), voters),
+                Phrase.of(
+                        "health.together.evidence",
+                        CheckRun.names(held.stream().map(MemberImage::name).toList())),
+                spare.map(one ->
+                                Remedy.show(
+                                        Phrase.of(
+                                                "health.together.handOver",
+                                                one.name(),
+                                                domain(one),
+                                                giver),
+                                        new Entity.Member(giver)))
+                        .orElse(Remedy.open(Phrase.of("health.together.spread"), Remedy.Page.MAP)));
+    }
+
+    private static String domain(MemberImage member) {
+        return member.member().failureDomain();
+    }
+}

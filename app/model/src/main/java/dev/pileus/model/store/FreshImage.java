@@ -1,0 +1,191 @@
+package dev.pileus.model.store;
+
+import dev.pileus.api.ClusterMember;
+import dev.pileus.api.MemberStatus;
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.store.Trouble.TroubleException;
+import dev.pileus.model.store.UnreadPart.Part;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/// Reads a cluster once, without events or polling, and probes every member that is not offline.
+public final class FreshImage {
+    /// How many members are probed at a time.
+    private static final int MEMBERS_AT_ONCE = 16;
+
+    /// Each further request at a time costs a TLS handshake.
+    private static final int PARTS_AT_ONCE = 3;
+
+    /// A firewall may drop the connections from this computer to single members.
+    private static final Duration DIRECT_TIMEOUT = Duration.ofSeconds(1);
+
+    private final ClusterSource source;
+    private final Board board;
+    private final Duration timeout;
+    private final MemberObservations members = new MemberObservations();
+
+    private FreshImage(ClusterSource source, Board board, Duration timeout) {
+        this.source = source;
+        this.board = board;
+        this.timeout = timeout;
+    }
+
+    /// Blocks until everything is read or has failed. A failure is no exception: the image lists
+    /// the part as unread, and has an interrupted link if that is the member list.
+    ///
+    /// @param parts what to read besides the server, the members and the pools; the others stay
+    ///   pending
+    /// @param timeout for each request to one member
+    public static ClusterImage read(
+            ServerApi api, Set<Part> parts, Duration timeout, InstantSource time)
+            throws InterruptedException {
+        // a list that waits for a hung member would wait again at every other address
+        return read(
+                new ClientSource(api),
+                () -> new ClientSource(api.only(api.firstEndpoint())),
+                parts,
+                timeout,
+                time);
+    }
+
+    /// @param answering gives the source for everything after the member list
+    static ClusterImage read(
+            ClusterSource first,
+            Supplier<ClusterSource> answering,
+            Set<Part> parts,
+            Duration timeout,
+            InstantSource time)
+            throws InterruptedException {
+        try (var board = new Board(time)) {
+            List<ClusterMember> listed;
+            try {
+                listed = first.members();
+            } catch (TroubleException failure) {
+                board.change(draft -> {
+                    draft.link(new Link.Interrupted(failure.trouble(), time.instant()));
+                    draft.unread(Part.MEMBERS, failure.trouble().words());
+                });
+                return uninterrupted(board.image());
+            }
+            new FreshImage(answering.get(), board, timeout).read(listed, parts);
+            return uninterrupted(board.image());
+        }
+    }
+
+    /// The client reports an interrupt as a failed request, which says nothing about the cluster.
+    private static ClusterImage uninterrupted(ClusterImage image) throws InterruptedException {
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        return image;
+    }
+
+    private void read(List<ClusterMember> listed, Set<Part> parts) throws InterruptedException {
+        var listedAt = board.time().instant();
+        members.seen(listed, listedAt);
+        board.change(draft -> draft.link(new Link.Connected(source.endpoint(), false)));
+        // how a member's load is read depends on these two
+        read(Part.SERVER);
+        read(Part.POOLS);
+        var first = EnumSet.of(Part.SERVER, Part.POOLS, Part.MEMBERS);
+        var rest = parts.stream().filter(part -> !first.contains(part)).sorted().toList();
+        var load = new LoadWatch(source, board, members, timeout, () -> {});
+        var probed =
+                listed.stream().filter(one -> one.condition() != MemberStatus.OFFLINE).toList();
+        List<Job> jobs =
+                List.of(
+                        () ->
+                                Parallel.forEach(
+                                        probed,
+                                        MEMBERS_AT_ONCE,
+                                        one -> load.read(one.serverName(), true)),
+                        () -> Parallel.forEach(rest, PARTS_AT_ONCE, this::read),
+                        () -> compareLeaders(listed));
+        Parallel.forEach(jobs, jobs.size(), Job::runUntilInterrupted);
+        var threshold = Readers.offlineThreshold(board.image().server());
+        board.change(draft -> {
+            draft.members(members.images(listedAt, threshold));
+            draft.read(Part.MEMBERS);
+        });
+    }
+
+    /// Asks twice if a member names another leader, since members also differ during an election.
+    private void compareLeaders(List<ClusterMember> listed) {
+        if (listed.size() > 1) {
+            var watch = new DirectWatch(source, board, members, DIRECT_TIMEOUT);
+            watch.ask();
+            if (listed.stream().anyMatch(one -> members.dissents(one.serverName()))) {
+                watch.ask();
+            }
+        }
+    }
+
+    private void read(Part part) {
+        try {
+            var change = fetch(part);
+            board.change(draft -> {
+                change.accept(draft);
+                draft.read(part);
+            });
+        } catch (TroubleException failure) {
+            board.change(draft -> draft.unread(part, failure.trouble().words()));
+        }
+    }
+
+    private Consumer<ClusterImageDraft> fetch(Part part) {
+        return switch (part) {
+            case SERVER -> {
+                var server = source.server();
+                var cluster = Readers.clusterOf(source, server);
+                yield set(server, ClusterImageDraft::server)
+                        .andThen(set(cluster, ClusterImageDraft::cluster));
+            }
+            case MEMBERS -> throw new IllegalArgumentException("The members are read first");
+            case GROUPS -> set(source.groups(), ClusterImageDraft::groups);
+            case INSTANCES ->
+                    set(source.instances(UnaryOperator.identity()), ClusterImageDraft::instances);
+            case OPERATIONS -> set(source.operations(), ClusterImageDraft::operations);
+            case WARNINGS -> set(source.warnings(), ClusterImageDraft::warnings);
+            case CERTIFICATES -> set(source.certificates(), ClusterImageDraft::certificates);
+            case POOLS -> define(source.pools(), ClusterDefinitions::withPools);
+            case NETWORKS -> define(source.networks(), ClusterDefinitions::withNetworks);
+            case IMAGES -> {
+                var holders = source.imageHolders();
+                yield define(
+                        source.images(), (before, images) -> before.withImages(images, holders));
+            }
+            case PROFILES -> define(source.profiles(), ClusterDefinitions::withProfiles);
+            case PROJECTS -> define(source.projects(), ClusterDefinitions::withProjects);
+        };
+    }
+
+    private static <T> Consumer<ClusterImageDraft> set(
+            T value, BiConsumer<ClusterImageDraft, T> setter) {
+        return draft -> setter.accept(draft, value);
+    }
+
+    private static <T> Consumer<ClusterImageDraft> define(
+            T value, BiFunction<ClusterDefinitions, T, ClusterDefinitions> change) {
+        return draft -> draft.definitions(before -> change.apply(before, value));
+    }
+
+    private interface Job {
+        void run() throws InterruptedException;
+
+        default void runUntilInterrupted() {
+            try {
+                run();
+            } catch (InterruptedException cancelled) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+}
