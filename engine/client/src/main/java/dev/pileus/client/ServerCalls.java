@@ -117,6 +117,20 @@ public final class ServerCalls {
         change(before, changes, member);
     }
 
+    /// Sends settings without client-side validation; an empty value unsets.
+    ///
+    /// @param member empty for the one handling the request
+    /// @param config must repeat the present settings, since Incus 6.0 unsets the others when it
+    ///   refuses the request
+    /// @param etag of the present settings; a concurrent change fails with 412
+    public void patch(String member, Map<String, String> config, String etag) {
+        calls.change(
+                ApiRequest.root("PATCH")
+                        .query("target", member)
+                        .ifMatch(etag)
+                        .body(Map.of("config", config)));
+    }
+
     /// Changes settings without client-side validation; an empty value unsets. Safe only on servers
     /// that validate everything before writing: our engine does, Incus 6.0 does not.
     public void set(Map<String, String> changes) {

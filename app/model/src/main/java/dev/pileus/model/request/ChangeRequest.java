@@ -14,6 +14,7 @@ public sealed interface ChangeRequest
                 ImageChange,
                 InstanceRequest,
                 MemberRequest,
+                SettingsRequest,
                 VolumeRequest {
     /// Returns what the request changes or creates.
     Entity subject();

@@ -178,6 +178,46 @@ public final class Capabilities {
         return server.apiExtensions().isEmpty() || server.has("cluster_member_state");
     }
 
+    /// Returns whether the server has a key, for those that came with an API extension; true for
+    /// any other key.
+    public boolean hasSetting(String key) {
+        if (key.startsWith("cluster.rebalance.")) {
+            return server.has("cluster_rebalance");
+        }
+        return switch (key) {
+            case "cluster.healing_threshold" -> server.has("cluster_healing");
+            case "instances.placement.scriptlet" -> server.has("instances_placement_scriptlet");
+            default -> true;
+        };
+    }
+
+    /// Returns whether healing leaves a member alone that answers a ping (Incus 6.0.2, 6.3).
+    public boolean pingsBeforeHealing() {
+        return server.product() == Product.INCUS && server.has("disk_io_bus_cache_filesystem");
+    }
+
+    /// Returns whether rebalancing restarts containers, instead of migrating virtual machines live.
+    public boolean rebalancesContainers() {
+        return isOurEngine();
+    }
+
+    /// Returns whether members are promoted only as far as the number of voters stays odd.
+    public boolean keepsVotersOdd() {
+        return isOurEngine();
+    }
+
+    /// Returns whether lower limits of voters and stand-bys take effect at once (Incus 6.0.6,
+    /// 6.17). Other servers adjust the roles only while one of them is vacant.
+    public boolean demotesSurplusRoles() {
+        return isOurEngine()
+                || (server.product() == Product.INCUS && server.has("backup_override_config"));
+    }
+
+    /// Returns whether a member in maintenance can get a database role, which LXD 6.9 prevents.
+    public boolean promotesEvacuated() {
+        return !server.has("clustering_evacuation_force");
+    }
+
     /// Returns whether a vote moves to a new member so that the voters cover more failure domains.
     public boolean spreadsVotersOnJoin() {
         return isOurEngine();

@@ -1,0 +1,48 @@
+package dev.pileus.model.request;
+
+import dev.pileus.model.settings.ServerKeys;
+import dev.pileus.model.settings.SettingChange;
+import dev.pileus.model.settings.SettingsPlan;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
+import java.util.List;
+
+/// Sets or unsets server keys, cluster-wide or of single members. A key that no longer has the
+/// value that the request names as its old one is not overwritten.
+public record SettingsRequest(List<SettingChange> changes) implements ChangeRequest {
+
+    /// The subject of all such requests, so that one runs at a time.
+    public static final Entity SUBJECT = new Entity.Cluster("config");
+
+    public SettingsRequest {
+        changes = List.copyOf(changes);
+    }
+
+    /// Returns the request that changes one cluster-wide key from its value in the image.
+    ///
+    /// @param value empty to unset the key
+    public static SettingsRequest of(ClusterImage image, String key, String value) {
+        return new SettingsRequest(
+                List.of(new SettingChange("", key, ServerKeys.valueIn(image, key), value)));
+    }
+
+    /// Returns whether the request holds a value that must not be saved.
+    public boolean holdsSecret() {
+        return changes.stream().anyMatch(SettingChange::isSecret);
+    }
+
+    @Override
+    public Entity subject() {
+        return SUBJECT;
+    }
+
+    @Override
+    public boolean needsAdministrator() {
+        return true;
+    }
+
+    @Override
+    public SettingsPlan draft(ClusterImage image, PlanningContext context) {
+        return SettingsPlan.of(image, changes, context.commands(image));
+    }
+}

@@ -1,0 +1,183 @@
+package dev.pileus.model.settings;
+
+import dev.pileus.api.MemberRole;
+import dev.pileus.model.plan.Quorum;
+import dev.pileus.model.settings.RoleLimitForecast.MemberForecast;
+import dev.pileus.model.settings.RoleLimitForecast.Role;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.MemberImage;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/// Follows the leader's assignment of roles by counting. Servers pick among equal members in no
+/// fixed order, so a member's role is certain only where the counts leave no choice.
+final class RoleSimulation {
+
+    /// Smaller clusters have one voter; from this many `control-plane` members on, only they may
+    /// hold a role.
+    private static final int THREE = 3;
+
+    private final ClusterImage image;
+    private final int maxVoters;
+    private final int maxStandbys;
+    private final boolean hasControlPlane;
+
+    /// The members that answer and have a role, or may get one.
+    private final int usable;
+
+    private final int voters;
+    private final int standbys;
+    private final int silentVoters;
+    private final int silentStandbys;
+
+    /// The roles afterwards.
+    ///
+    /// @param voters those that answer
+    /// @param standbys those that answer
+    private record Counts(int voters, int standbys, int silentVoters, int silentStandbys) {}
+
+    RoleSimulation(ClusterImage image, int maxVoters, int maxStandbys) {
+        this.image = image;
+        this.maxVoters = maxVoters;
+        this.maxStandbys = maxStandbys;
+        hasControlPlane = count(one -> has(one, MemberRole.CONTROL_PLANE)) >= THREE;
+        usable = count(one -> one.answers() && isEligible(one));
+        voters = count(one -> one.answers() && one.member().isVoter());
+        standbys = count(one -> one.answers() && one.member().isStandby());
+        silentVoters = count(one -> !one.answers() && one.member().isVoter());
+        silentStandbys = count(one -> !one.answers() && one.member().isStandby());
+    }
+
+    RoleLimitForecast forecast() {
+        var now = Quorum.of(image);
+        if (!now.holds() || image.members().stream().anyMatch(this::isInFlux)) {
+            var unknown = new Quorum(Quorum.State.UNKNOWN, 0, 0, 0);
+            return new RoleLimitForecast(maxVoters, now, unknown, 0, List.of(), false);
+        }
+        var after = counts();
+        var members =
+                image.members().stream()
+                        .map(one ->
+                                new MemberForecast(
+                                        one.name(),
+                                        one.answers(),
+                                        Role.of(one.member()),
+                                        possible(one, after)))
+                        .toList();
+        return new RoleLimitForecast(
+                maxVoters,
+                now,
+                Quorum.counted(after.voters(), after.voters() + after.silentVoters()),
+                after.standbys(),
+                members,
+                after.voters() > maxVoters || after.standbys() > maxStandbys);
+    }
+
+    /// Returns whether it is unknown if a member answers, or it holds a role that it is about to
+    /// lose for another reason.
+    private boolean isInFlux(MemberImage member) {
+        return member.answers()
+                ? !isEligible(member) && Role.of(member.member()) != Role.SPARE
+                : !member.isSilent();
+    }
+
+    private Counts counts() {
+        if (image.capabilities().keepsVotersOdd()) {
+            return withOddVoters();
+        }
+        boolean lacksRoles =
+                voters < maxVoters || standbys < maxStandbys || silentVoters + silentStandbys > 0;
+        boolean adjusts = lacksRoles || image.capabilities().demotesSurplusRoles();
+        return adjusts && image.members().size() >= THREE
+                ? filledInOrder()
+                : new Counts(voters, standbys, silentVoters, silentStandbys);
+    }
+
+    /// Incus and LXD fill the votes, then the stand-bys. A silent member keeps its role until that
+    /// role and those above it are full.
+    private Counts filledInOrder() {
+        int votersAfter = Math.min(maxVoters, usable);
+        int standbysAfter = Math.min(maxStandbys, usable - votersAfter);
+        boolean enoughVoters = votersAfter == maxVoters;
+        return new Counts(
+                votersAfter,
+                standbysAfter,
+                enoughVoters ? 0 : silentVoters,
+                enoughVoters && standbysAfter == maxStandbys ? 0 : silentStandbys);
+    }
+
+    /// Our engine replaces silent voters, then takes the largest odd number that it can reach, and
+    /// drops silent voters first.
+    private Counts withOddVoters() {
+        int unreplaced = Math.max(0, silentVoters - (usable - voters));
+        int reachable = usable + unreplaced;
+        int all = Math.min(maxVoters, reachable - (1 - reachable % 2));
+        int votersAfter = Math.min(all, usable);
+        int room = Math.min(maxStandbys, image.members().size() - all);
+        int standbysAfter = Math.min(room, usable - votersAfter);
+        return new Counts(
+                votersAfter,
+                standbysAfter,
+                all - votersAfter,
+                Math.min(silentStandbys, room - standbysAfter));
+    }
+
+    private Set<Role> possible(MemberImage member, Counts after) {
+        var role = Role.of(member.member());
+        if (!member.answers()) {
+            return switch (role) {
+                case VOTER -> chosen(after.silentVoters(), silentVoters, role, Set.of(Role.SPARE));
+                case STANDBY ->
+                        chosen(after.silentStandbys(), silentStandbys, role, Set.of(Role.SPARE));
+                case SPARE -> Set.of(role);
+            };
+        }
+        if (!isEligible(member) || member.member().isLeader()) {
+            return Set.of(role);
+        }
+        var rest = withoutVote(role, after);
+        return role == Role.VOTER
+                ? chosen(after.voters(), voters, Role.VOTER, rest)
+                : chosen(after.voters() - voters, usable - voters, Role.VOTER, rest);
+    }
+
+    private Set<Role> withoutVote(Role role, Counts after) {
+        var spare = Set.of(Role.SPARE);
+        int others = usable - after.voters();
+        if (after.voters() != voters) {
+            return chosen(after.standbys(), others, Role.STANDBY, spare);
+        }
+        return role == Role.STANDBY
+                ? chosen(after.standbys(), standbys, Role.STANDBY, spare)
+                : chosen(after.standbys() - standbys, others - standbys, Role.STANDBY, spare);
+    }
+
+    /// Returns the roles of one of `among` equal members, of which `places` get or keep a role.
+    private static Set<Role> chosen(int places, int among, Role role, Set<Role> otherwise) {
+        if (places <= 0) {
+            return otherwise;
+        }
+        var possible = EnumSet.of(role);
+        if (places < among) {
+            possible.addAll(otherwise);
+        }
+        return possible;
+    }
+
+    private boolean isEligible(MemberImage member) {
+        return !has(member, MemberRole.DATABASE_CLIENT)
+                && (!hasControlPlane || has(member, MemberRole.CONTROL_PLANE))
+                && (!member.condition().inMaintenance()
+                        || image.capabilities().promotesEvacuated());
+    }
+
+    private static boolean has(MemberImage member, String role) {
+        return member.member().roles().contains(role);
+    }
+
+    private int count(Predicate<MemberImage> counted) {
+        return (int) image.members().stream().filter(counted).count();
+    }
+}

@@ -1,0 +1,86 @@
+package dev.pileus.model.settings;
+
+import dev.pileus.client.ClientException;
+import dev.pileus.client.Failure;
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.text.Phrase;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Writes keys of one scope in one request, unless one of them has changed meanwhile.
+///
+/// @param member empty for the cluster-wide keys
+record SettingsWrite(String member, List<SettingChange> changes) implements StepPlan.Task {
+
+    private static final int ATTEMPTS = 3;
+    private static final int PRECONDITION_FAILED = 412;
+
+    SettingsWrite {
+        changes = List.copyOf(changes);
+    }
+
+    /// Reads again after a 412, since a change of another key is no conflict.
+    @Override
+    public void run(ServerApi server) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                write(server);
+                return;
+            } catch (ClientException refusal) {
+                if (attempt == ATTEMPTS || !isOutdated(refusal)) {
+                    throw refusal;
+                }
+            }
+        }
+    }
+
+    private void write(ServerApi server) {
+        var present = server.server().get(member);
+        var config = present.value().config();
+        var wanted = unmasked(config);
+        for (var change : changes) {
+            if (change.conflictsWith(config)) {
+                throw new StepPlan.FailedException(
+                        SettingObstacles.conflict(change, config).sentences());
+            }
+            wanted.put(change.key(), change.after());
+        }
+        if (changes.stream().allMatch(change -> change.isMadeIn(config))) {
+            return;
+        }
+        try {
+            server.server().patch(member, wanted, present.etag());
+        } catch (ClientException refusal) {
+            throw withoutSecrets(refusal, wanted);
+        }
+    }
+
+    /// Returns the keys to send again. When Incus up to 6.0.5 refuses a request, it unsets every
+    /// key that the request lacks, including the addresses of the member.
+    private static Map<String, String> unmasked(Map<String, String> config) {
+        var kept = new HashMap<>(config);
+        kept.entrySet().removeIf(entry -> SecretValues.isMasked(entry.getKey(), entry.getValue()));
+        return kept;
+    }
+
+    /// Replaces a refusal that quotes a secret, so that neither the window nor the log shows it.
+    private static RuntimeException withoutSecrets(
+            ClientException refusal, Map<String, String> sent) {
+        var reason = refusal.reason();
+        for (var entry : sent.entrySet()) {
+            if (SecretValues.isSecret(entry.getKey(), entry.getValue())) {
+                reason = reason.replace(entry.getValue(), "***");
+            }
+        }
+        return reason.equals(refusal.reason())
+                ? refusal
+                : new StepPlan.FailedException(Phrase.verbatim(reason));
+    }
+
+    private static boolean isOutdated(ClientException refusal) {
+        return refusal.failure() instanceof Failure.Refused refused
+                && refused.status() == PRECONDITION_FAILED;
+    }
+}
