@@ -6,6 +6,7 @@ import dev.pileus.desktop.activity.ActivityFeed;
 import dev.pileus.desktop.activity.Cancelling;
 import dev.pileus.desktop.certificates.CertificateActions;
 import dev.pileus.desktop.cluster.ShownCluster;
+import dev.pileus.desktop.clustersettings.ClusterSettingsView;
 import dev.pileus.desktop.config.ConfigTabs;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.definitions.DefinitionActions;
@@ -121,6 +122,7 @@ final class OpenCluster implements AutoCloseable {
         map.offerRaft(lifetime);
         new FormationActions(context, services).offer();
         new GroupActions(context).offer();
+        new ClusterSettingsView(context).offer();
         var instanceWindow = new InstanceWindow(context);
         instanceWindow.offer();
         new InstanceActions(context).offer();

@@ -9,10 +9,10 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /// Draws a [Remark] as a coloured box.
-final class RemarkBox {
+public final class RemarkBox {
     private RemarkBox() {}
 
-    static Node of(Remark remark, Messages messages) {
+    public static Node of(Remark remark, Messages messages) {
         var box = new VBox(line(messages.text(remark.headline()), "headline"));
         box.getStyleClass().addAll("verdict", remark.tone().styleClass());
         var more = messages.text(ErrorTexts.reason(remark.detail()));

@@ -79,6 +79,11 @@ public final class UnfinishedWork {
         confirm("shell.unfinished.close", List.of(new Item(loss, false, () -> true)), close);
     }
 
+    /// Runs `discard` to drop edits, once the user has confirmed the loss.
+    public void beforeDiscarding(Phrase loss, Runnable discard) {
+        confirm("settings.discard", List.of(new Item(loss, false, () -> true)), discard);
+    }
+
     void beforeQuitting(Runnable quit) {
         confirm("shell.unfinished.quit", items, quit);
     }

@@ -1,0 +1,63 @@
+package dev.pileus.desktop.clustersettings;
+
+import static dev.pileus.desktop.clustersettings.SettingsForm.label;
+
+import dev.pileus.model.settings.RoleLimitForecast;
+import dev.pileus.model.settings.RoleLimitForecast.MemberForecast;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.NaturalOrder;
+import java.util.Comparator;
+import java.util.List;
+import javafx.scene.Node;
+import javafx.scene.layout.ColumnConstraints;
+import javafx.scene.layout.GridPane;
+
+/// Draws the database role of each member, now and afterwards.
+final class RoleGrid {
+
+    private static final int MOST_ROWS = 16;
+    private static final List<Integer> WIDTHS = List.of(28, 28, 44);
+
+    private RoleGrid() {}
+
+    static List<Node> of(RoleLimitForecast forecast, Messages messages) {
+        if (forecast.members().isEmpty()) {
+            return List.of();
+        }
+        var grid = new GridPane(12, 9);
+        for (int percent : WIDTHS) {
+            var column = new ColumnConstraints();
+            column.setPercentWidth(percent);
+            grid.getColumnConstraints().add(column);
+        }
+        grid.addRow(
+                0,
+                label(messages.text("settings.roles.member"), "settings-column"),
+                label(messages.text("settings.roles.now"), "settings-column"),
+                label(messages.text("settings.roles.afterwards"), "settings-column"));
+        forecast.members().stream()
+                .sorted(
+                        Comparator.comparing(MemberForecast::now)
+                                .thenComparing(MemberForecast::name, NaturalOrder.IGNORING_CASE))
+                .limit(MOST_ROWS)
+                .forEach(member -> grid.addRow(grid.getRowCount(), row(member, messages)));
+        int omitted = forecast.members().size() - MOST_ROWS;
+        return omitted > 0
+                ? List.of(grid, label(messages.text("settings.roles.more", omitted), "quiet-text"))
+                : List.of(grid);
+    }
+
+    private static Node[] row(MemberForecast member, Messages messages) {
+        var now = messages.text(member.now().title());
+        return new Node[] {
+            label(member.name(), "settings-name"),
+            member.answers()
+                    ? label(now, "settings-cell")
+                    : label(messages.text("settings.roles.silent", now), "settings-cell", "silent"),
+            label(
+                    messages.text(member.afterwards()),
+                    "settings-cell",
+                    member.isUnchanged() ? "same" : "changed")
+        };
+    }
+}

@@ -1,0 +1,157 @@
+package dev.pileus.desktop.clustersettings;
+
+import static dev.pileus.desktop.clustersettings.SettingsForm.label;
+
+import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.wizards.Form;
+import dev.pileus.model.settings.SecretValues;
+import dev.pileus.model.settings.ServerKey;
+import dev.pileus.model.settings.ServerKeys;
+import dev.pileus.model.settings.SettingValues;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import java.util.Optional;
+import javafx.css.PseudoClass;
+import javafx.scene.Node;
+import javafx.scene.TraversalDirection;
+import javafx.scene.control.Label;
+import javafx.scene.control.PasswordField;
+import javafx.scene.control.TextArea;
+import javafx.scene.control.TextField;
+import javafx.scene.control.TextInputControl;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+
+/// The input for one key, with its description and, below it, the stored value or what is wrong.
+final class SettingField {
+
+    private static final PseudoClass EDITED = PseudoClass.getPseudoClass("edited");
+    private static final PseudoClass INVALID = PseudoClass.getPseudoClass("danger");
+    private static final int NARROW = 150;
+    private static final int WIDE = 220;
+
+    private final SettingsEditor editor;
+    private final String member;
+    private final ServerKey key;
+    private final Messages messages;
+    private final TextInputControl input;
+    private final Label note = label("", "settings-note");
+
+    /// Set while the text is replaced by the editor's, which is not an edit.
+    private boolean replacing;
+
+    SettingField(
+            SettingsEditor editor,
+            String member,
+            ServerKey key,
+            Messages messages,
+            Lifetime lifetime) {
+        this.editor = editor;
+        this.member = member;
+        this.key = key;
+        this.messages = messages;
+        input = input(key, editor.state().getValue().value(member, key.name()));
+        input.setId("setting-" + key.name().replace('.', '-'));
+        input.setPromptText(key.shortDefault());
+        input.setAccessibleHelp(messages.text(key.summary()));
+        note.setId(input.getId() + "-note");
+        lifetime.follow(editor.state(), this::show);
+        input.textProperty().addListener(_ -> edited());
+    }
+
+    private static TextInputControl input(ServerKey key, String value) {
+        if (!key.takesLines() && !value.contains("\n")) {
+            return SecretValues.isSecret(key.name()) || SecretValues.isSecret(key.name(), value)
+                    ? new PasswordField()
+                    : new TextField();
+        }
+        var area = new TextArea();
+        area.setPrefRowCount(3);
+        area.getStyleClass().add("mono");
+        area.addEventFilter(
+                KeyEvent.KEY_PRESSED,
+                pressed -> {
+                    if (pressed.getCode() == KeyCode.TAB && !pressed.isShiftDown()) {
+                        pressed.consume();
+                        area.requestFocusTraversal(TraversalDirection.NEXT);
+                    }
+                });
+        return area;
+    }
+
+    /// Returns the row of a topic's tab, with the key's name beside a title.
+    Node titled(Phrase title) {
+        var name = label(messages.text(title), "settings-name");
+        return row(name, label(key.name(), "settings-key", "mono"), NARROW);
+    }
+
+    /// Returns the row of the list of all keys, with the type, default and scope beside the name.
+    Node listed() {
+        return row(
+                label(key.name(), "settings-name"),
+                label(messages.text(key.facts()), "settings-key"),
+                WIDE);
+    }
+
+    private Node row(Label name, Label beside, int width) {
+        name.setLabelFor(input);
+        input.setAccessibleText(name.getText());
+        var words =
+                new VBox(
+                        2,
+                        new FlowPane(10, 0, name, beside),
+                        label(messages.text(key.summary()), "quiet-text"),
+                        note);
+        words.setMinWidth(0);
+        HBox.setHgrow(words, Priority.ALWAYS);
+        input.setMinWidth(width);
+        input.setPrefWidth(width);
+        var row = new HBox(20, words, input);
+        row.setFillHeight(false);
+        row.getStyleClass().add("settings-row");
+        return row;
+    }
+
+    private String typed() {
+        return input instanceof TextField && !(input instanceof PasswordField)
+                ? input.getText().strip()
+                : input.getText();
+    }
+
+    private void edited() {
+        if (!replacing) {
+            var value = typed();
+            editor.set(member, key.name(), value);
+            editor.refuse(key.name(), SettingValues.problem(key.name(), key.type(), value));
+        }
+    }
+
+    private void show(SettingsEditor.State state) {
+        var value = state.value(member, key.name());
+        // a typed default is no edit, but may be the beginning of one
+        if (!value.equals(typed())
+                && !(input.isFocused() && ServerKeys.same(key.name(), value, typed()))) {
+            replacing = true;
+            input.setText(value);
+            replacing = false;
+        }
+        var edit = state.draft().find(member, key.name());
+        var problem = edit.flatMap(state::problem);
+        Optional<Phrase> said =
+                problem.or(() ->
+                        edit.map(_ ->
+                                Phrase.of(
+                                        "settings.stored",
+                                        SecretValues.shown(
+                                                key.name(), state.stored(member, key.name())))));
+        note.setText(said.map(messages::text).orElse(""));
+        note.pseudoClassStateChanged(INVALID, problem.isPresent());
+        Form.show(said.isPresent(), note);
+        input.pseudoClassStateChanged(EDITED, edit.isPresent() && problem.isEmpty());
+        input.pseudoClassStateChanged(INVALID, problem.isPresent());
+    }
+}

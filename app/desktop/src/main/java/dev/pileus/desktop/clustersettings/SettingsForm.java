@@ -1,0 +1,128 @@
+package dev.pileus.desktop.clustersettings;
+
+import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.plan.RemarkBox;
+import dev.pileus.desktop.shell.Content;
+import dev.pileus.desktop.wizards.Form;
+import dev.pileus.model.settings.ServerKey;
+import dev.pileus.model.settings.SettingRisks;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.util.List;
+import java.util.function.Function;
+import javafx.beans.binding.Bindings;
+import javafx.beans.value.ObservableValue;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+
+/// Builds one tab from fields and remarks, top to bottom.
+final class SettingsForm {
+
+    private static final int WIDEST = 900;
+
+    private final SettingsEditor editor;
+    private final ObservableValue<ClusterImage> image;
+    private final Messages messages;
+    private final Lifetime lifetime;
+    private final VBox page = new VBox();
+
+    SettingsForm(
+            SettingsEditor editor,
+            ObservableValue<ClusterImage> image,
+            Messages messages,
+            Lifetime lifetime) {
+        this.editor = editor;
+        this.image = image;
+        this.messages = messages;
+        this.lifetime = lifetime;
+        page.getStyleClass().add("settings-page");
+        page.setMaxWidth(WIDEST);
+    }
+
+    Messages messages() {
+        return messages;
+    }
+
+    Node node() {
+        var scroll = new ScrollPane(page);
+        scroll.setFitToWidth(true);
+        scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
+        scroll.getStyleClass().add("settings-scroll");
+        return scroll;
+    }
+
+    SettingsForm add(Content content) {
+        return add(content.open(messages, lifetime));
+    }
+
+    private SettingsForm add(Node node) {
+        page.getChildren().add(node);
+        return this;
+    }
+
+    SettingsForm heading(Phrase title) {
+        return add(label(messages.text(title), "settings-heading"));
+    }
+
+    /// Adds the field of a cluster-wide key that has texts of its own.
+    SettingsForm field(String key) {
+        var title = Phrase.of("settings.field." + key);
+        return add(
+                new SettingField(
+                                editor,
+                                SettingsEditor.CLUSTER,
+                                ServerKey.builtIn(key),
+                                messages,
+                                lifetime)
+                        .titled(title));
+    }
+
+    /// Adds a box that says why something is not offered.
+    SettingsForm notice(String name) {
+        var key = "settings.notice." + name;
+        return add(
+                RemarkBox.of(
+                        new Remark(Tone.NEUTRAL, Phrase.of(key), Phrase.of(key + ".detail")),
+                        messages));
+    }
+
+    /// Adds the remarks on the edited values.
+    SettingsForm remarks(Function<SettingRisks, List<Remark>> remarks) {
+        return changing(
+                "", remarks, all -> all.stream().map(one -> RemarkBox.of(one, messages)).toList());
+    }
+
+    /// Adds nodes that are drawn again when an edit or the cluster changes what they show.
+    <T> SettingsForm changing(
+            String id, Function<SettingRisks, T> content, Function<T, List<Node>> draw) {
+        var place = new VBox(8);
+        place.setId(id);
+        var shown =
+                Bindings.createObjectBinding(
+                        () -> content.apply(editor.risks()), editor.state(), image);
+        lifetime.atEnd(shown::dispose);
+        lifetime.follow(
+                shown,
+                now -> {
+                    place.getChildren().setAll(draw.apply(now));
+                    Form.show(!place.getChildren().isEmpty(), place);
+                });
+        return add(place);
+    }
+
+    /// Creates a label that wraps, and shows underscores as they are.
+    static Label label(String text, String... styleClasses) {
+        var label = new Label(text);
+        label.setMnemonicParsing(false);
+        label.setWrapText(true);
+        label.setMinHeight(Region.USE_PREF_SIZE);
+        label.getStyleClass().addAll(styleClasses);
+        return label;
+    }
+}
