@@ -11,6 +11,7 @@ import dev.pileus.desktop.config.ConfigTabs;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.definitions.DefinitionActions;
 import dev.pileus.desktop.definitions.DefinitionTabs;
+import dev.pileus.desktop.figures.FigureTabs;
 import dev.pileus.desktop.formation.FormationActions;
 import dev.pileus.desktop.groups.GroupActions;
 import dev.pileus.desktop.inspector.Inspector;
@@ -100,7 +101,8 @@ final class OpenCluster implements AutoCloseable {
         new SnapshotTab(context, live).addTo(inspector);
         var images = live.subscribe(update -> shown.show(update.image()));
         lifetime.atEnd(images::close);
-        shown.states().readFrom(live, lifetime);
+        shown.states().readFrom(live, services.time(), lifetime);
+        new FigureTabs(context, services.time()).addTo(inspector);
         lifetime.atEnd(operations::close);
         lifetime.atEnd(history::close);
         new ActivityFeed(activity, shown).follow(operations, history, lifetime);

@@ -3,8 +3,11 @@ package dev.pileus.client;
 import dev.pileus.api.AuthIdentity;
 import dev.pileus.api.ConfigKeys;
 import dev.pileus.api.HostDevices;
+import dev.pileus.api.HostHardware;
 import dev.pileus.api.Resources;
 import dev.pileus.api.Server;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,6 +40,26 @@ public final class ServerCalls {
     public HostDevices devices(String member) {
         return calls.send(ApiRequest.of("GET", "resources").query("target", member))
                 .as(HostDevices.class);
+    }
+
+    /// Returns the hardware of a member.
+    ///
+    /// @param member empty for the one that handles the request
+    public HostHardware hardware(String member) {
+        return calls.send(ApiRequest.of("GET", "resources").query("target", member))
+                .as(HostHardware.class);
+    }
+
+    /// Returns the metrics of a project's running instances on one member, as OpenMetrics text.
+    /// Servers cache them for 8 seconds.
+    ///
+    /// @param member empty for the one that handles the request
+    public String metrics(String member, String project) {
+        var request =
+                ApiRequest.of("GET", "metrics").query("target", member).query("project", project);
+        var text = new ByteArrayOutputStream();
+        new Transfer(calls, request).fetch(text, _ -> {});
+        return text.toString(StandardCharsets.UTF_8);
     }
 
     /// Returns the documentation of all configuration keys; empty if the server has none (LXD 5.0).

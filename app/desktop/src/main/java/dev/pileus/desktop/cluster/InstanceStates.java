@@ -4,10 +4,13 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceState;
 import dev.pileus.desktop.FxThread;
 import dev.pileus.desktop.Lifetime;
+import dev.pileus.model.figures.UsageLog;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.LiveCluster;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,13 +29,19 @@ public final class InstanceStates {
     public static final int MOST_WATCHED = 100;
 
     private final ObservableValue<ClusterImage> source;
+    private final Consumer<Set<String>> membersInSight;
     private final ReadOnlyObjectWrapper<ClusterImage> image;
     private final List<Supplier<Stream<Entity>>> views = new ArrayList<>();
     private Map<InstanceKey, InstanceState> states = Map.of();
     private Consumer<Set<InstanceKey>> watch = _ -> {};
+    private Consumer<Set<InstanceKey>> favour = _ -> {};
+    private UsageLog usage = new UsageLog(InstantSource.fixed(Instant.EPOCH));
 
-    InstanceStates(ObservableValue<ClusterImage> source) {
+    /// @param membersInSight receives the names of the visible members whenever they may have
+    ///   changed
+    InstanceStates(ObservableValue<ClusterImage> source, Consumer<Set<String>> membersInSight) {
         this.source = source;
+        this.membersInSight = membersInSight;
         image = new ReadOnlyObjectWrapper<>(source.getValue());
         source.subscribe((before, now) -> {
             boolean reusable = !states.isEmpty() && before.instances().equals(now.instances());
@@ -48,7 +57,7 @@ public final class InstanceStates {
     }
 
     /// Reads states from a cluster as long as the connection lasts.
-    public void readFrom(LiveCluster cluster, Lifetime connection) {
+    public void readFrom(LiveCluster cluster, InstantSource time, Lifetime connection) {
         var polling =
                 cluster.watchStates(read ->
                         FxThread.later(() -> {
@@ -56,12 +65,29 @@ public final class InstanceStates {
                                 show(read);
                             }
                         }));
+        usage = new UsageLog(time);
+        polling.onReading(usage::add);
         watch = polling::watch;
+        favour = polling::favour;
         connection.atEnd(() -> {
             polling.close();
             watch = _ -> {};
+            favour = _ -> {};
             states = Map.of();
         });
+    }
+
+    /// Returns the usage that was measured for the instances in sight. It is up to date whenever
+    /// [#image()] changes.
+    public UsageLog usage() {
+        return usage;
+    }
+
+    /// Reads an instance every few seconds until the end of `owner`, however many others are in
+    /// sight.
+    public void favour(InstanceKey instance, Lifetime owner) {
+        favour.accept(Set.of(instance));
+        owner.atEnd(() -> favour.accept(Set.of()));
     }
 
     /// Registers a view until the end of `owner`.
@@ -72,11 +98,17 @@ public final class InstanceStates {
         owner.atEnd(() -> views.remove(inSight));
     }
 
-    /// Recomputes which instances are polled from the entities visible in the registered views.
+    /// Recomputes which instances and members are polled from the entities visible in the
+    /// registered views.
     public void update() {
+        var inSight = views.stream().flatMap(view -> view.get().limit(MOST_WATCHED)).toList();
+        membersInSight.accept(
+                inSight.stream()
+                        .filter(Entity.Member.class::isInstance)
+                        .map(Entity::name)
+                        .collect(Collectors.toSet()));
         watch.accept(
-                views.stream()
-                        .flatMap(view -> view.get().limit(MOST_WATCHED))
+                inSight.stream()
                         .filter(Entity.Instance.class::isInstance)
                         .map(entity -> new InstanceKey(entity.project(), entity.name()))
                         .filter(key ->

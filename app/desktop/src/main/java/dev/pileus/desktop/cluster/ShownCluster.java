@@ -13,7 +13,9 @@ public final class ShownCluster {
     private final ReadOnlyObjectWrapper<ClusterImage> image =
             new ReadOnlyObjectWrapper<>(ClusterImage.nothing());
     private final AtomicReference<@Nullable ClusterImage> next = new AtomicReference<>();
-    private final InstanceStates states = new InstanceStates(image.getReadOnlyProperty());
+    private final ShownHosts hosts = new ShownHosts(image.getReadOnlyProperty());
+    private final InstanceStates states =
+            new InstanceStates(image.getReadOnlyProperty(), hosts::want);
 
     /// Returns the current image, which changes only on the FX thread; [ClusterImage#nothing()]
     /// until the first one arrives.
@@ -23,6 +25,10 @@ public final class ShownCluster {
 
     public InstanceStates states() {
         return states;
+    }
+
+    public ShownHosts hosts() {
+        return hosts;
     }
 
     /// Publishes a new image; may be called from any thread.

@@ -3,6 +3,7 @@ package dev.pileus.desktop.members;
 import dev.pileus.api.MemberState;
 import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.desktop.figures.HostSection;
 import dev.pileus.desktop.inspector.DetailPage;
 import dev.pileus.desktop.inspector.DetailPage.DetailTab;
 import dev.pileus.desktop.inspector.Inspector;
@@ -24,6 +25,7 @@ import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
+import javafx.scene.control.Separator;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
@@ -47,7 +49,7 @@ public final class MemberTabs {
                 context.lifetime());
     }
 
-    /// Adds the tab with a member's uptime, load and resource usage, for the lifetime of the
+    /// Adds the tab with a member's software, hardware, uptime and load, for the lifetime of the
     /// connection.
     public void addState(Inspector inspector) {
         inspector.add(
@@ -93,7 +95,13 @@ public final class MemberTabs {
 
     /// Creates the state tab, which queries the member when it is opened.
     private Node state(String member, Messages messages, Lifetime shown) {
+        var host = HostSection.of(context.cluster().hosts(), member, messages, shown);
+        if (!context.image().tellsLoad()) {
+            return DetailPage.of(host);
+        }
         return DetailPage.of(
+                host,
+                new Separator(),
                 DetailPage.list(
                         context.tasks(),
                         shown,

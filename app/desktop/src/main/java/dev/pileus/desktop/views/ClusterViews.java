@@ -32,8 +32,8 @@ public final class ClusterViews {
     public void add(Lifetime lifetime) {
         List<TableDefinition<?>> listings =
                 List.of(
-                        new MemberTable(),
-                        new InstanceTable(),
+                        new MemberTable(cluster.hosts().known()::getValue),
+                        new InstanceTable(cluster.states()::usage),
                         new ImageTable(),
                         new StoragePoolTable(),
                         new NetworkTable(),

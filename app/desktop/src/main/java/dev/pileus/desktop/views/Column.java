@@ -1,5 +1,6 @@
 package dev.pileus.desktop.views;
 
+import dev.pileus.model.figures.Figure;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.NaturalOrder;
 import dev.pileus.model.text.Phrase;
@@ -7,6 +8,7 @@ import dev.pileus.model.text.Tone;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -29,9 +31,12 @@ record Column<T>(
     /// @param dot colour of a dot before the text
     /// @param code whether it uses a monospaced font
     /// @param spare whether it is hidden until the user asks for it
-    record Manner<T>(Optional<Function<T, Tone>> dot, boolean code, boolean spare) {
+    /// @param measured whether it holds a figure that changes all the time; that is aligned right,
+    ///   and not filtered
+    record Manner<T>(
+            Optional<Function<T, Tone>> dot, boolean code, boolean spare, boolean measured) {
         static <T> Manner<T> plain() {
-            return new Manner<>(Optional.empty(), false, false);
+            return new Manner<>(Optional.empty(), false, false, false);
         }
     }
 
@@ -78,19 +83,31 @@ record Column<T>(
                 Manner.plain());
     }
 
+    /// A measured figure. An unknown one is blank, and sorted below 0.
+    static <T> Column<T> measured(String id, Figure.Unit unit, Function<T, OptionalDouble> value) {
+        return new Column<>(
+                id,
+                value.andThen(known ->
+                        known.isPresent() ? unit.text(known.getAsDouble()) : Phrase.verbatim("")),
+                _ -> "",
+                Comparator.comparingDouble(row -> value.apply(row).orElse(-1)),
+                new Manner<>(Optional.empty(), false, false, true));
+    }
+
     /// Returns a copy with a coloured dot before the text.
     Column<T> dotted(Function<T, Tone> tone) {
-        return drawn(new Manner<>(Optional.of(tone), manner.code(), manner.spare()));
+        return drawn(
+                new Manner<>(Optional.of(tone), manner.code(), manner.spare(), manner.measured()));
     }
 
     /// Returns a copy that uses a monospaced font.
     Column<T> code() {
-        return drawn(new Manner<>(manner.dot(), true, manner.spare()));
+        return drawn(new Manner<>(manner.dot(), true, manner.spare(), manner.measured()));
     }
 
     /// Returns a copy that is hidden by default.
     Column<T> spare() {
-        return drawn(new Manner<>(manner.dot(), manner.code(), true));
+        return drawn(new Manner<>(manner.dot(), manner.code(), true, manner.measured()));
     }
 
     String titleKey() {

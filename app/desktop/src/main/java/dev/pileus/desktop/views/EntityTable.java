@@ -61,7 +61,12 @@ final class EntityTable<T> {
         this.shell = shell;
         this.messages = messages;
         this.rows = new EntityRows<>(listing);
-        this.fields = new FieldTexts<>(listing.columns(), messages);
+        this.fields =
+                new FieldTexts<>(
+                        listing.columns().stream()
+                                .filter(column -> !column.manner().measured())
+                                .toList(),
+                        messages);
         fit = new ColumnFit(view);
         for (var column : listing.columns()) {
             var usual = ColumnMemory.State.usual(column);
@@ -75,7 +80,7 @@ final class EntityTable<T> {
         // no sort policy: after it, TableView would compare each selected row with every other
         view.setOnSort(event -> {
             event.consume();
-            sort();
+            sort(rows.all());
             arrange();
         });
         view.setContextMenu(new ContextMenu());
@@ -88,9 +93,12 @@ final class EntityTable<T> {
     }
 
     void update(List<T> values) {
-        if (rows.update(values)) {
+        var change = rows.update(values);
+        if (change != EntityRows.Change.NONE) {
             columns.forEach(this::makeRoom);
-            sort();
+            // figures change every few seconds, and rows that are in order already are sorted in
+            // one pass
+            sort(change == EntityRows.Change.VALUES ? sorted : rows.all());
             arrange();
         }
     }
@@ -110,6 +118,14 @@ final class EntityTable<T> {
             sorted.forEach(EntityRow::forgetText);
         }
         arrange();
+    }
+
+    /// Returns whether the rows are sorted by a measured figure.
+    boolean isSortedByFigure() {
+        return columns.entrySet().stream()
+                .anyMatch(column ->
+                        column.getKey().manner().measured()
+                                && view.getSortOrder().contains(column.getValue()));
     }
 
     /// Returns all rows, shown or not.
@@ -171,12 +187,9 @@ final class EntityTable<T> {
         }
     }
 
-    private void sort() {
+    private void sort(Collection<EntityRow<T>> all) {
         var order = view.getComparator();
-        sorted =
-                order == null
-                        ? List.copyOf(rows.all())
-                        : rows.all().stream().sorted(order).toList();
+        sorted = order == null ? List.copyOf(all) : all.stream().sorted(order).toList();
     }
 
     private boolean isLet(EntityRow<T> row) {
@@ -217,68 +230,6 @@ final class EntityTable<T> {
                                 ActionMenu.items(
                                         shell.actions().offeredFor(entity), entity, messages))
                         .orElse(List.of()));
-    }
-
-    /// Maps entities to rows, so that an entity keeps its row across cluster images.
-    private static final class EntityRows<T> {
-        private final TableDefinition<T> listing;
-        private Map<Entity, EntityRow<T>> rows = Map.of();
-
-        EntityRows(TableDefinition<T> listing) {
-            this.listing = listing;
-        }
-
-        /// Returns whether anything has changed.
-        boolean update(List<T> values) {
-            var position = all().iterator();
-            boolean changed = values.size() != rows.size();
-            for (int index = 0; !changed && index < values.size(); index++) {
-                changed = !position.next().value().get().equals(values.get(index));
-            }
-            if (changed && !changeInPlace(values)) {
-                replace(values);
-            }
-            return changed;
-        }
-
-        /// Updates the rows without a new index, which would be large.
-        ///
-        /// @return false if entities were added, removed or reordered
-        private boolean changeInPlace(List<T> values) {
-            if (values.size() != rows.size()) {
-                return false;
-            }
-            var position = rows.entrySet().iterator();
-            for (var value : values) {
-                var row = position.next();
-                if (!row.getValue().value().get().equals(value)) {
-                    if (!row.getKey().equals(listing.entity(value))) {
-                        return false;
-                    }
-                    row.getValue().change(value);
-                }
-            }
-            return true;
-        }
-
-        private void replace(List<T> values) {
-            var next = LinkedHashMap.<Entity, EntityRow<T>>newLinkedHashMap(values.size());
-            for (var value : values) {
-                var entity = listing.entity(value);
-                var known = rows.get(entity);
-                if (known == null) {
-                    next.put(entity, new EntityRow<>(entity, value));
-                } else {
-                    known.change(value);
-                    next.put(entity, known);
-                }
-            }
-            rows = next;
-        }
-
-        Collection<EntityRow<T>> all() {
-            return rows.values();
-        }
     }
 
     /// Provides the texts that filters match. A field is named by its column's ID or localised
@@ -338,6 +289,9 @@ final class EntityTable<T> {
             column.manner().dot().ifPresent(_ -> setGraphic(dot));
             textTruncatedProperty().subscribe(cut -> setTooltip(cut ? whole() : null));
             getStyleClass().add("column-" + column.id());
+            if (column.manner().measured()) {
+                getStyleClass().add("figure");
+            }
             if (column.manner().code()) {
                 getStyleClass().add("mono");
             }

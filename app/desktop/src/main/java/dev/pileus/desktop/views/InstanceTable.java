@@ -6,12 +6,16 @@ import dev.pileus.desktop.cluster.InstanceAddresses;
 import dev.pileus.desktop.cluster.InstanceStates;
 import dev.pileus.desktop.shell.CountBadge;
 import dev.pileus.desktop.shell.View;
+import dev.pileus.model.figures.Figure;
+import dev.pileus.model.figures.UsageLog;
+import dev.pileus.model.figures.UsageSample;
 import dev.pileus.model.plan.InstancePrediction;
 import dev.pileus.model.status.MobilityTexts;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.text.Phrase;
@@ -19,32 +23,52 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
-/// The instances of all projects, in the columns of `incus list`.
+/// The instances of all projects, in the columns of `incus list`, and what they use.
 final class InstanceTable implements TableDefinition<InstanceTable.Row> {
     /// An instance.
     ///
     /// @param silent whether its member does not answer
     /// @param mobility whether it can be migrated, or why not
+    /// @param usage empty unless the instance runs and is in sight
     record Row(
             Instance instance,
             List<String> ipv4,
             List<String> ipv6,
             boolean silent,
-            Phrase mobility) {
-        /// Drops the counters of the state, which would have the table sorted after every poll.
-        static Row of(Instance instance, boolean silent, Phrase mobility) {
+            Phrase mobility,
+            Optional<UsageSample> usage) {
+        /// Returns the sum of some figures; empty if one is unknown.
+        OptionalDouble figure(Figure... parts) {
+            return usage.filter(sample ->
+                            Stream.of(parts).allMatch(part -> sample.of(part).isPresent()))
+                    .map(sample ->
+                            OptionalDouble.of(
+                                    Stream.of(parts)
+                                            .mapToDouble(part -> sample.of(part).orElseThrow())
+                                            .sum()))
+                    .orElse(OptionalDouble.empty());
+        }
+
+        /// Takes the addresses and the usage from the state, and drops the rest of it.
+        static Row of(Instance instance, boolean silent, Phrase mobility, UsageLog usage) {
             return new Row(
                     instance.state() == null ? instance : instance.withState(null),
                     InstanceAddresses.ipv4(instance),
                     InstanceAddresses.ipv6(instance),
                     silent,
-                    mobility);
+                    mobility,
+                    instance.state() == null
+                            ? Optional.empty()
+                            : usage.current(InstanceKey.of(instance)));
         }
 
         /// Returns whether the row was made from this very object, which then has no state.
@@ -75,8 +99,13 @@ final class InstanceTable implements TableDefinition<InstanceTable.Row> {
         }
     }
 
+    private final Supplier<UsageLog> usage;
     private @Nullable Basis basis;
     private List<Row> rows = List.of();
+
+    InstanceTable(Supplier<UsageLog> usage) {
+        this.usage = usage;
+    }
 
     @Override
     public View.Place place() {
@@ -105,6 +134,13 @@ final class InstanceTable implements TableDefinition<InstanceTable.Row> {
                 Column.of("location", row -> row.instance().location()),
                 Column.of("ipv4", row -> String.join(", ", row.ipv4())),
                 Column.<Row>of("ipv6", row -> String.join(", ", row.ipv6())).spare(),
+                Column.measured("cpu", Figure.CPU.unit(), row -> row.figure(Figure.CPU)),
+                Column.measured("memory", Figure.MEMORY.unit(), row -> row.figure(Figure.MEMORY)),
+                Column.measured("disk", Figure.DISK.unit(), row -> row.figure(Figure.DISK)),
+                Column.measured(
+                        "network",
+                        Figure.SENT.unit(),
+                        row -> row.figure(Figure.RECEIVED, Figure.SENT)),
                 Column.word(
                         "type", row -> States.type(row.instance()), row -> row.instance().type()),
                 Column.of("project", row -> row.instance().project()),
@@ -135,11 +171,16 @@ final class InstanceTable implements TableDefinition<InstanceTable.Row> {
             int index = fresh.size();
             boolean silent = now.silent().contains(instance.location());
             if (now.failing().contains(instance.location())) {
-                fresh.add(Row.of(instance, silent, MobilityTexts.of(image, instance)));
+                fresh.add(Row.of(instance, silent, MobilityTexts.of(image, instance), usage.get()));
             } else if (index < reusable.size() && reusable.get(index).shows(instance)) {
                 fresh.add(reusable.get(index));
             } else {
-                fresh.add(Row.of(instance, silent, MobilityTexts.of(forecast.hindrance(instance))));
+                fresh.add(
+                        Row.of(
+                                instance,
+                                silent,
+                                MobilityTexts.of(forecast.hindrance(instance)),
+                                usage.get()));
             }
         }
         basis = now;

@@ -1,8 +1,11 @@
 package dev.pileus.desktop.views;
 
+import dev.pileus.api.ClusterMember;
 import dev.pileus.api.MemberState.Usage;
+import dev.pileus.desktop.cluster.InstanceStates;
 import dev.pileus.desktop.shell.CountBadge;
 import dev.pileus.desktop.shell.View;
+import dev.pileus.model.figures.MemberHost;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
@@ -14,13 +17,29 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
 /// The members, with the columns of `incus cluster list`. The status comes early, where no long
 /// text can push it out of sight.
-final class MemberTable implements TableDefinition<MemberImage> {
+final class MemberTable implements TableDefinition<MemberTable.Row> {
+    private final Supplier<Map<String, MemberHost>> hosts;
+
+    /// A member.
+    ///
+    /// @param host empty unless the member answers and has been in sight
+    record Row(MemberImage image, Optional<MemberHost> host) {
+        ClusterMember member() {
+            return image.member();
+        }
+    }
+
+    MemberTable(Supplier<Map<String, MemberHost>> hosts) {
+        this.hosts = hosts;
+    }
+
     @Override
     public View.Place place() {
         return View.Place.MEMBERS;
@@ -37,23 +56,34 @@ final class MemberTable implements TableDefinition<MemberImage> {
     }
 
     @Override
-    public List<Column<MemberImage>> columns() {
+    public List<Column<Row>> columns() {
         return List.of(
-                Column.of("name", MemberImage::name).dotted(States::tone),
-                Column.word("status", States::name, member -> member.member().status()),
-                Column.of("roles", member -> String.join(", ", member.member().roles())),
-                Column.<MemberImage>of("architecture", one -> one.member().architecture()).spare(),
-                Column.of("domain", member -> member.member().failureDomain()),
-                Column.of("groups", member -> String.join(", ", member.member().groups())),
-                Column.<MemberImage>of("description", one -> one.member().description()).spare(),
+                Column.<Row>of("name", row -> row.image().name())
+                        .dotted(row -> States.tone(row.image())),
+                Column.word(
+                        "status", row -> States.name(row.image()), row -> row.member().status()),
+                Column.of("roles", row -> String.join(", ", row.member().roles())),
+                Column.<Row>of("architecture", row -> row.member().architecture()).spare(),
+                Column.of("domain", row -> row.member().failureDomain()),
+                Column.of("groups", row -> String.join(", ", row.member().groups())),
+                Column.<Row>of("description", row -> row.member().description()).spare(),
+                Column.of("version", row -> row.host().map(MemberHost::version).orElse("")),
+                Column.of("kernel", row -> row.host().map(MemberHost::kernel).orElse("")),
+                Column.word(
+                        "hardware",
+                        row -> row.host().map(MemberHost::size).orElse(Phrase.verbatim("")),
+                        _ -> ""),
                 new Column<>(
                         "storage",
-                        MemberTable::storage,
+                        row -> storage(row.image()),
                         _ -> "",
-                        Comparator.comparingInt(MemberTable::fullest),
+                        Comparator.comparingInt(row -> fullest(row.image())),
                         Column.Manner.plain()),
-                Column.of("url", member -> member.member().url()),
-                Column.word("message", States::message, member -> member.member().message()));
+                Column.of("url", row -> row.member().url()),
+                Column.word(
+                        "message",
+                        row -> States.message(row.image()),
+                        row -> row.member().message()));
     }
 
     /// Describes the usage of each storage pool on a member.
@@ -92,13 +122,24 @@ final class MemberTable implements TableDefinition<MemberImage> {
     }
 
     @Override
-    public List<MemberImage> rows(ClusterImage image) {
-        return image.members();
+    public List<Row> rows(ClusterImage image) {
+        var known = hosts.get();
+        return image.members().stream()
+                .map(member -> new Row(member, Optional.ofNullable(known.get(member.name()))))
+                .toList();
     }
 
     @Override
-    public Entity entity(MemberImage row) {
-        return new Entity.Member(row.name());
+    public Optional<Phrase> filterCaution(String filter, int rows) {
+        return rows > InstanceStates.MOST_WATCHED
+                        && filter.matches(".*((version|kernel|hardware):|\\d\\.).*")
+                ? Optional.of(Phrase.of("views.members.hosts"))
+                : Optional.empty();
+    }
+
+    @Override
+    public Entity entity(Row row) {
+        return new Entity.Member(row.image().name());
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.pileus.desktop.views;
 
 import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.cluster.InstanceStates;
 import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.desktop.settings.Settings;
 import dev.pileus.desktop.shell.Shell;
@@ -12,8 +13,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.fxml.FXML;
 import javafx.scene.control.Button;
@@ -84,6 +87,10 @@ final class TableController<T> {
                 .ifPresent(footer -> root.getChildren().add(footer.open(messages, lifetime)));
         watchStates();
         lifetime.follow(cluster.states().image(), _ -> show());
+        lifetime.follow(cluster.hosts().known(), _ -> show());
+        lifetime.follow(
+                table.comparatorProperty().map(Optional::of).orElse(Optional.empty()),
+                _ -> describe(cluster.image().get()));
         lifetime.follow(root.sceneProperty(), _ -> show());
         lifetime.follow(shell.projects().chosen(), _ -> show());
         lifetime.follow(shell.selection().entity(), rows::mark);
@@ -162,7 +169,14 @@ final class TableController<T> {
         count.setText(all == 0 ? "" : told);
         table.setPlaceholder(hints.placeholder(image, filter.getText()));
         var limit = listing.filterCaution(filter.getText(), all).map(messages::text).orElse("");
-        var warning = (hints.caution(image, all == 0) + " " + limit).strip();
+        var order =
+                all > InstanceStates.MOST_WATCHED && rows.isSortedByFigure()
+                        ? messages.text("views.figures.inSight")
+                        : "";
+        var warning =
+                Stream.of(hints.caution(image, all == 0), limit, order)
+                        .filter(text -> !text.isBlank())
+                        .collect(Collectors.joining(" "));
         caution.setText(warning);
         caution.setVisible(!warning.isBlank());
         caution.setManaged(!warning.isBlank());

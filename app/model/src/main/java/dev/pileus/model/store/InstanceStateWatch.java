@@ -38,7 +38,14 @@ public final class InstanceStateWatch implements AutoCloseable {
 
     private volatile Set<InstanceKey> watched = Set.of();
 
-    private record Reading(InstanceKey instance, Optional<InstanceState> state, Instant time) {}
+    private volatile Set<InstanceKey> favoured = Set.of();
+    private volatile Consumer<Reading> readingListener = _ -> {};
+
+    /// The result of one request for the state of an instance.
+    ///
+    /// @param state empty if it could not be read
+    /// @param time when the answer arrived
+    public record Reading(InstanceKey instance, Optional<InstanceState> state, Instant time) {}
 
     /// @param reader blocks; returns empty if the state cannot be read
     InstanceStateWatch(
@@ -63,9 +70,23 @@ public final class InstanceStateWatch implements AutoCloseable {
         }
     }
 
+    /// Reads these instances at every poll while they are watched, however many others are.
+    public void favour(Set<InstanceKey> instances) {
+        favoured = Set.copyOf(instances);
+    }
+
+    /// Sets the listener that receives each reading, before the subscriber gets the states.
+    public void onReading(Consumer<Reading> listener) {
+        readingListener = listener;
+    }
+
     void poll() {
         var outdated = time.instant().minus(PER_INSTANCE.multipliedBy(watched.size()));
-        var due = watched.stream().filter(instance -> !isReadSince(instance, outdated)).toList();
+        var due =
+                watched.stream()
+                        .filter(instance ->
+                                favoured.contains(instance) || !isReadSince(instance, outdated))
+                        .toList();
         due.stream()
                 .filter(instance -> watched.contains(instance)) // it may have scrolled away
                 .gather(Gatherers.mapConcurrent(AT_ONCE, this::read))
@@ -74,6 +95,7 @@ public final class InstanceStateWatch implements AutoCloseable {
     }
 
     private void publish(List<Reading> fresh) {
+        fresh.forEach(readingListener);
         fresh.forEach(reading -> readings.putLast(reading.instance(), reading));
         while (readings.size() > MOST_KEPT) {
             readings.pollFirstEntry();

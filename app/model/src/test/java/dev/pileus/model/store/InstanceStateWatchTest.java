@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.api.InstanceState;
 import dev.pileus.api.StatusCode;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -39,6 +40,19 @@ class InstanceStateWatchTest {
         assertThat(requests).hasValue(100);
         poll(0, 1);
         assertThat(requests).hasValue(101);
+    }
+
+    @Test
+    void readsAFavouredInstanceAtEveryPoll() {
+        var readings = new ArrayList<InstanceStateWatch.Reading>();
+        poll(0, 100);
+        watch.favour(instances(7, 8));
+        watch.onReading(readings::add);
+        now = now.plusSeconds(3);
+        poll(0, 100);
+
+        assertThat(readings).extracting(reading -> reading.instance().name()).containsExactly("c7");
+        assertThat(readings.getFirst().time()).isEqualTo(now);
     }
 
     @Test

@@ -1,0 +1,68 @@
+package dev.pileus.desktop.cluster;
+
+import dev.pileus.desktop.LatestTask;
+import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.Tasks;
+import dev.pileus.model.figures.MemberHost;
+import dev.pileus.model.figures.MemberHosts;
+import dev.pileus.model.store.ClusterImage;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.value.ObservableValue;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Holds the software and hardware of the members that are in sight. Confined to the FX thread.
+public final class ShownHosts {
+    private static final Logger LOG = LoggerFactory.getLogger(ShownHosts.class);
+
+    private final ObservableValue<ClusterImage> image;
+    private final ReadOnlyObjectWrapper<Map<String, MemberHost>> known =
+            new ReadOnlyObjectWrapper<>(Map.of());
+    private Consumer<Set<String>> reader = _ -> {};
+
+    ShownHosts(ObservableValue<ClusterImage> image) {
+        this.image = image;
+    }
+
+    /// Returns the hosts that have been read, by member name.
+    public ObservableValue<Map<String, MemberHost>> known() {
+        return known.getReadOnlyProperty();
+    }
+
+    /// Reads hosts from a cluster as long as the connection lasts.
+    public void readFrom(MemberHosts source, Tasks tasks, Lifetime connection) {
+        var task =
+                new LatestTask<Wanted, Map<String, MemberHost>>(
+                        tasks,
+                        "read the hosts of members",
+                        connection,
+                        wanted -> source.read(wanted.image(), wanted.members()),
+                        this::show,
+                        failure -> LOG.error("Reading the hosts of members has failed", failure));
+        reader = members -> task.take(new Wanted(image.getValue(), members));
+
+        connection.atEnd(() -> {
+            reader = _ -> {};
+            known.set(Map.of());
+        });
+    }
+
+    /// Shows hosts that were read.
+    public void show(Map<String, MemberHost> hosts) {
+        if (!hosts.equals(known.get())) {
+            known.set(hosts);
+        }
+    }
+
+    /// Reads these members in the background, unless what is known of them is recent.
+    void want(Set<String> members) {
+        if (!members.isEmpty()) {
+            reader.accept(members);
+        }
+    }
+
+    private record Wanted(ClusterImage image, Set<String> members) {}
+}
