@@ -33,8 +33,8 @@ import javafx.scene.layout.VBox;
 import javafx.stage.DirectoryChooser;
 import javafx.stage.FileChooser;
 
-/// The file browser of an instance: lists, uploads, downloads and deletes files, and edits small
-/// text files. Also uploads files dropped from the desktop.
+/// The file browser of an instance: lists, uploads, downloads and deletes files, and opens the
+/// editor. Also uploads files dropped from the desktop.
 final class FilesPane {
     private final FileCalls files;
     private final FileTransfer transfer;
@@ -47,15 +47,12 @@ final class FilesPane {
     private final Button up;
     private final TransferLine line;
     private final FileQuestion question;
+    private final FileEditing editing;
     private final VBox browser;
     private final VBox node;
     private String folder = "/";
     private Lifetime listing;
     private List<File> replacing = List.of();
-    private Optional<TextEditor> editor = Optional.empty();
-
-    /// The content of the edited file as last read or written, used to detect concurrent changes.
-    private String known = "";
 
     /// @param disks returns the paths at which volumes and host folders are mounted in the instance
     /// @param connection the lifetime of transfers, which continue after the page is closed
@@ -74,6 +71,13 @@ final class FilesPane {
         this.line = new TransferLine(tasks, messages, shown, connection, report);
         this.question = new FileQuestion(messages, guards);
         this.transfer = new FileTransfer(files, line::progress);
+        this.editing =
+                new FileEditing(
+                        files,
+                        tasks,
+                        messages,
+                        shown,
+                        new FileEditing.Page(line, question, this::showEditor, this::failed));
         this.tasks = tasks;
         this.messages = messages;
         this.shown = shown;
@@ -132,7 +136,8 @@ final class FilesPane {
                         button("upload", this::chooseUpload),
                         button("newFolder", () -> question.askName(this::makeFolder)),
                         ofSelected("download", this::fetchSelected),
-                        ofSelected("edit", () -> selected().map(this::path).ifPresent(this::edit)),
+                        ofSelected(
+                                "edit", () -> selected().map(this::path).ifPresent(editing::edit)),
                         ofSelected("delete", this::deleteSelected));
         bar.setAlignment(Pos.CENTER_LEFT);
         return bar;
@@ -192,7 +197,7 @@ final class FilesPane {
         selected()
                 .ifPresent(file -> {
                     if (file.getValue().type().equals("file")) {
-                        edit(path(file));
+                        editing.edit(path(file));
                     } else {
                         open(path(file));
                     }
@@ -330,88 +335,21 @@ final class FilesPane {
                 });
     }
 
-    /// Opens a file in the editor, which replaces the table until the user saves or goes back.
-    private void edit(String wanted) {
-        tasks.start(
-                "read a file",
-                shown,
-                () -> TextFile.read(files, wanted),
-                found ->
-                        found.ifPresentOrElse(
-                                text -> edit(wanted, text),
-                                () -> line.say(Phrase.of("instances.files.noText"))),
-                this::failed);
-    }
-
-    private void edit(String wanted, String text) {
-        if (!node.getChildren().contains(browser)) {
-            return;
+    /// Shows the editor in place of the browser, or the browser again.
+    private void showEditor(Optional<Node> editor) {
+        node.getChildren().setAll(editor.orElse(browser), question.node(), line.node());
+        if (editor.isEmpty()) {
+            open(folder);
         }
-        Runnable back =
-                () -> {
-                    if (canClose()) {
-                        leaveEditor();
-                    }
-                };
-        known = text;
-        question.dismiss();
-        Runnable save = () -> editor.ifPresent(open -> save(wanted, known, open.text()));
-        editor = TextEditor.of(wanted, text, messages, back, () -> question.beforeChange(save));
-        editor.ifPresentOrElse(
-                opened -> {
-                    node.getChildren().setAll(opened.node(), question.node(), line.node());
-                    line.say(Phrase.verbatim(""));
-                    opened.focus();
-                },
-                () -> line.say(Phrase.of("instances.files.noText")));
     }
 
-    /// Returns whether the page can be closed. With unsaved edits, warns and returns false; a
-    /// second call without further edits returns true.
+    /// Returns whether the page can be closed; see [FileEditing#canClose].
     boolean canClose() {
-        boolean kept = editor.map(TextEditor::canBeLeft).orElse(true);
-        if (!kept) {
-            line.say(Phrase.of("instances.files.unsaved"));
-        }
-        return kept;
+        return editing.canClose();
     }
 
     /// Returns whether a transfer is under way, or a text has not been saved.
     boolean isBusy() {
-        return line.isMoving()
-                || (!shown.hasEnded()
-                        && editor.filter(open -> !open.text().equals(known)).isPresent());
-    }
-
-    private void leaveEditor() {
-        question.dismiss();
-        editor = Optional.empty();
-        node.getChildren().setAll(browser, question.node(), line.node());
-        open(folder);
-    }
-
-    /// Saves the text. If the file was changed concurrently, only warns; saving again overwrites
-    /// it.
-    private void save(String wanted, String before, String text) {
-        tasks.start(
-                "write a file",
-                shown,
-                () -> TextFile.replace(files, wanted, before, text),
-                other ->
-                        other.ifPresentOrElse(
-                                theirs -> {
-                                    known = theirs;
-                                    line.say(Phrase.of("instances.files.changed"));
-                                },
-                                () -> saved(text)),
-                this::failed);
-    }
-
-    /// Closes the editor after a save, unless the user edited the text during the upload.
-    private void saved(String text) {
-        known = text;
-        if (editor.filter(open -> !open.text().equals(text)).isEmpty()) {
-            leaveEditor();
-        }
+        return line.isMoving() || (!shown.hasEnded() && editing.isUnsaved());
     }
 }
