@@ -31,6 +31,7 @@ import dev.pileus.desktop.members.join.JoinActions;
 import dev.pileus.desktop.plan.PlanService;
 import dev.pileus.desktop.repair.RepairActions;
 import dev.pileus.desktop.shell.Shell;
+import dev.pileus.desktop.warnings.WarningActions;
 import dev.pileus.desktop.wizards.connect.ConnectServices;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.history.History;
@@ -125,6 +126,7 @@ final class OpenCluster implements AutoCloseable {
         new FormationActions(context, services).offer();
         new GroupActions(context).offer();
         new ClusterSettingsView(context).offer();
+        new WarningActions(context).offer();
         var instanceWindow = new InstanceWindow(context);
         instanceWindow.offer();
         new InstanceActions(context).offer();

@@ -15,7 +15,8 @@ public sealed interface ChangeRequest
                 InstanceRequest,
                 MemberRequest,
                 SettingsRequest,
-                VolumeRequest {
+                VolumeRequest,
+                WarningRequest {
     /// Returns what the request changes or creates.
     Entity subject();
 

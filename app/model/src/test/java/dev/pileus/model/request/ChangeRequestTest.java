@@ -12,6 +12,7 @@ import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
+import dev.pileus.model.warnings.WarningChange;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.nio.file.Path;
@@ -41,6 +42,7 @@ class ChangeRequestTest {
                 new MemberRequest.AddToGroup(List.of("m2"), "gpu", ""),
                 new GroupRequest.Create("gpu", "", List.of()),
                 new GroupRequest.Delete("gpu"),
+                new WarningRequest(WarningChange.Kind.DELETE, List.of("a1")),
                 new ClusterRequest.RevokeToken("m4"),
                 new DefinitionChange.Define(
                         DefinitionRequest.begun(DefinitionRequest.Kind.POOL, "", "fast", "dir")),

@@ -1,0 +1,34 @@
+package dev.pileus.model.request;
+
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.warnings.WarningChange;
+import java.util.List;
+
+/// Acknowledges or deletes warnings of the servers.
+///
+/// @param uuids at least one
+public record WarningRequest(WarningChange.Kind kind, List<String> uuids) implements ChangeRequest {
+    /// @throws IllegalArgumentException if no warning is named
+    public WarningRequest {
+        uuids = List.copyOf(uuids);
+        if (uuids.isEmpty()) {
+            throw new IllegalArgumentException("No warning is named");
+        }
+    }
+
+    @Override
+    public Entity subject() {
+        return Entity.of(uuids.stream().<Entity>map(Entity.Warning::new).toList()).orElseThrow();
+    }
+
+    @Override
+    public boolean needsAdministrator() {
+        return true;
+    }
+
+    @Override
+    public WarningChange draft(ClusterImage image, PlanningContext context) {
+        return WarningChange.of(kind, uuids, image, context.commands(image));
+    }
+}
