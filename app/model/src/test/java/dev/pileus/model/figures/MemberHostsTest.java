@@ -14,6 +14,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
@@ -34,7 +35,7 @@ class MemberHostsTest implements MemberHosts.Source {
 
     @Test
     void describesAHost() {
-        var host = hosts.read(image, List.of("m1")).get("m1");
+        var host = firstHost();
         var english = new Messages(Language.ENGLISH, Clock.systemUTC());
 
         assertThat(host.drivers()).isEqualTo("lxc 6.0.4, qemu 9.2");
@@ -57,7 +58,7 @@ class MemberHostsTest implements MemberHosts.Source {
         version = "7.0.2";
         pid = 11;
 
-        assertThat(hosts.read(image, List.of("m1")).get("m1").version()).isEqualTo("7.0.2");
+        assertThat(firstHost().version()).isEqualTo("7.0.2");
         assertThat(asked).endsWith("software m1", "software m1", "hardware m1");
     }
 
@@ -69,6 +70,10 @@ class MemberHostsTest implements MemberHosts.Source {
 
         assertThat(hosts.read(degraded, List.of("m1", "m2", "gone"))).containsOnlyKeys("m1");
         assertThat(asked).isEmpty();
+    }
+
+    private MemberHost firstHost() {
+        return Objects.requireNonNull(hosts.read(image, List.of("m1")).get("m1"));
     }
 
     @Override
