@@ -89,7 +89,7 @@ public final class History implements AutoCloseable {
                 Optional.ofNullable(lifecycle.requestor()));
     }
 
-    private static Severity severity(String action) {
+    static Severity severity(String action) {
         return switch (action) {
             case "cluster-member-restored", "cluster-member-added" -> Severity.GOOD;
             case "cluster-member-removed", "cluster-member-healed", "cluster-disabled" ->

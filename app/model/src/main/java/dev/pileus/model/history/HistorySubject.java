@@ -7,6 +7,7 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /// The entity that a history entry is about.
 ///
@@ -33,6 +34,7 @@ public record HistorySubject(Kind kind, String project, String name) {
     private static final String MEMBERS = "/1.0/cluster/members/";
     private static final String GROUPS = "/1.0/cluster/groups/";
     private static final String VOLUMES = "/volumes/";
+    private static final Pattern PROJECT = Pattern.compile("[?&]project=([\\w.-]+)(?:&|$)");
     private static final int FIRST_SEGMENT = "/1.0/".length();
 
     private static final Map<String, Kind> COLLECTIONS =
@@ -52,6 +54,26 @@ public record HistorySubject(Kind kind, String project, String name) {
 
     static HistorySubject server() {
         return new HistorySubject(Kind.SERVER, "", "");
+    }
+
+    /// Returns a subject in the one form in which events and images name it: with a project exactly
+    /// if its kind belongs to one.
+    static HistorySubject keyed(Kind kind, String project, String name) {
+        return new HistorySubject(
+                kind,
+                switch (kind) {
+                    case INSTANCE, PROFILE, NETWORK, VOLUME, IMAGE ->
+                            project.isEmpty() ? InstanceKey.DEFAULT_PROJECT : project;
+                    default -> "";
+                },
+                name);
+    }
+
+    /// Returns the subject of a lifecycle event in that form.
+    static HistorySubject keyed(String source, String project) {
+        var named = PROJECT.matcher(source);
+        var subject = of(source, named.find() ? named.group(1) : project);
+        return keyed(subject.kind(), subject.project(), subject.name());
     }
 
     /// @param source URL of a lifecycle event

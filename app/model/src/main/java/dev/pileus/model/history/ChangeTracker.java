@@ -1,0 +1,104 @@
+package dev.pileus.model.history;
+
+import dev.pileus.model.store.ClusterImage;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+
+/// Finds the differences of one kind of object from image to image, and keeps its [KnownValues]
+/// current. The first image is compared with the file. Not thread-safe.
+final class ChangeTracker<T> {
+    private final SubjectValues<T> kind;
+    private final Map<HistorySubject, T> known = new HashMap<>();
+
+    /// The stored values of objects whose present values the server does not know.
+    private final Map<HistorySubject, Map<String, String>> stored = new HashMap<>();
+
+    private List<T> last = List.of();
+    private boolean begun;
+
+    ChangeTracker(SubjectValues<T> kind) {
+        this.kind = kind;
+    }
+
+    /// Returns whether the file's values have been compared with the cluster's.
+    boolean hasBegun() {
+        return begun;
+    }
+
+    HistorySubject.Kind kind() {
+        return kind.kind();
+    }
+
+    /// Returns the differences since the last call; none while this part cannot be read.
+    List<SubjectDifference> look(Connection database, ClusterImage image) throws SQLException {
+        var objects = kind.objects().apply(image);
+        if (!image.isCurrent(kind.part()) || (begun && objects.equals(last))) {
+            return List.of();
+        }
+        if (!begun) {
+            stored.putAll(KnownValues.of(database, kind.kind()));
+            begun = true;
+        }
+        last = objects;
+        var differences = new ArrayList<SubjectDifference>();
+        var writes = new HashMap<HistorySubject, Map<String, String>>();
+        var gone = new HashSet<>(known.keySet());
+        gone.addAll(stored.keySet());
+        for (var object : objects) {
+            var subject = kind.subject().apply(object);
+            boolean added = !gone.remove(subject);
+            if (added) {
+                differences.add(
+                        new SubjectDifference(subject, SubjectDifference.Type.ADDED, List.of()));
+                stored.put(subject, Map.of());
+                writes.put(subject, Map.of());
+            }
+            if (!object.equals(known.get(subject))) {
+                compare(subject, object, differences, writes);
+            }
+        }
+        for (var subject : gone) {
+            differences.add(
+                    new SubjectDifference(subject, SubjectDifference.Type.REMOVED, List.of()));
+            known.remove(subject);
+            stored.remove(subject);
+        }
+        KnownValues.put(database, writes);
+        KnownValues.remove(database, gone);
+        return differences;
+    }
+
+    private void compare(
+            HistorySubject subject,
+            T object,
+            List<SubjectDifference> differences,
+            Map<HistorySubject, Map<String, String>> writes) {
+        var values = kind.values().apply(object);
+        if (values.isEmpty()) {
+            return;
+        }
+        var earlier = known.put(subject, object);
+        Map<String, String> before;
+        if (earlier == null) {
+            before = stored.getOrDefault(subject, Map.of());
+            stored.remove(subject);
+            values = SecretFilter.storable(values);
+        } else {
+            before = kind.values().apply(earlier);
+        }
+        if (before.equals(values)) {
+            return;
+        }
+        writes.put(subject, earlier == null ? values : SecretFilter.storable(values));
+        var changes = SubjectValues.changes(before, values);
+        if (!changes.isEmpty()) {
+            differences.add(
+                    new SubjectDifference(subject, SubjectDifference.Type.CHANGED, changes));
+        }
+    }
+}

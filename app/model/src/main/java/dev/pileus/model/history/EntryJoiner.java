@@ -1,0 +1,220 @@
+package dev.pileus.model.history;
+
+import dev.pileus.model.history.HistorySubject.Kind;
+import dev.pileus.model.history.RecordedEntry.Author;
+import dev.pileus.model.history.RecordedEntry.Observed;
+import dev.pileus.model.history.RecordedEntry.Reported;
+import dev.pileus.model.history.RecordedEntry.ValueChange;
+import dev.pileus.model.text.Tone;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Joins events, which name an author but no values, with differences between images, which have
+/// values but no author. Either may come first. A difference that several authors could have caused
+/// is attributed to none. Not thread-safe.
+final class EntryJoiner {
+    /// How long an event waits for its difference.
+    private static final Duration EVENT_WAITS = Duration.ofSeconds(30);
+
+    /// How long a difference waits for its event.
+    private static final Duration DIFFERENCE_WAITS = Duration.ofSeconds(3);
+
+    /// How long a server may take from changing a profile to its next event about that.
+    private static final Duration PROFILE_TAKES = Duration.ofMinutes(1);
+
+    /// The longest time between the events that several members send for one change.
+    private static final Duration ONE_CHANGE = Duration.ofSeconds(10);
+
+    /// Sent for each instance of a changed profile too, so it is stored only once it has a
+    /// difference of its own, or has waited in vain while no profile changed.
+    private static final Reported INSTANCE_UPDATED = new Reported("instance-updated");
+
+    private final Map<HistorySubject, List<Open>> recent = new LinkedHashMap<>();
+    private Instant profileUntil = Instant.MIN;
+
+    /// An entry that may still be completed.
+    private static final class Open {
+        private final Set<String> members = new HashSet<>();
+        private RecordedEntry entry;
+        private Instant waitsUntil;
+        private boolean inherited;
+
+        Open(RecordedEntry entry, Duration waits) {
+            this.entry = entry;
+            waitsUntil = entry.at().plus(waits);
+        }
+
+        boolean waits(Instant now) {
+            return now.isBefore(waitsUntil);
+        }
+    }
+
+    /// Takes an event.
+    ///
+    /// @param subject the key under which differences name its subject
+    /// @param member the member that sent it
+    void hear(Connection database, HistorySubject subject, RecordedEntry event, String member)
+            throws SQLException {
+        var now = event.at();
+        if (subject.kind() == Kind.PROFILE && changesValues(event)) {
+            profileChanged(now);
+        }
+        var list = recent.computeIfAbsent(subject, _ -> new ArrayList<>());
+        var last = list.isEmpty() ? null : list.getLast();
+        if (last != null && repeats(last, event, member)) {
+            last.members.add(member);
+            last.waitsUntil =
+                    now.plus(last.entry.changes().isEmpty() ? EVENT_WAITS : Duration.ZERO);
+            if (!isClient(last.entry.author()) && isClient(event.author())) {
+                last.entry = EntryTable.save(database, last.entry.by(event.author()));
+            }
+            return;
+        }
+        var open = new Open(event, EVENT_WAITS);
+        open.members.add(member);
+        if (last != null
+                && last.entry.content() instanceof Observed
+                && last.waits(now)
+                && changesValues(event)) {
+            list.removeLast();
+            open.waitsUntil = now;
+            open.entry =
+                    EntryTable.save(
+                            database, event.numbered(last.entry.id()).with(last.entry.changes()));
+        } else if (!event.content().equals(INSTANCE_UPDATED)) {
+            open.entry = EntryTable.save(database, event);
+        } else if (now.isBefore(profileUntil)) {
+            open.inherited = true;
+        }
+        list.add(open);
+    }
+
+    /// Returns whether an event about a subject arrived recently.
+    boolean hasHeardOf(HistorySubject subject) {
+        return recent.getOrDefault(subject, List.of()).stream()
+                .anyMatch(open -> open.entry.content() instanceof Reported);
+    }
+
+    /// Adds changes to the event that explains them.
+    ///
+    /// @return false if no event waits for them
+    boolean explain(
+            Connection database, Instant now, HistorySubject subject, List<ValueChange> changes)
+            throws SQLException {
+        if (subject.kind() == Kind.PROFILE) {
+            profileChanged(now);
+        }
+        var waiting = waiting(subject, now).toList();
+        if (waiting.isEmpty()) {
+            return false;
+        }
+        if (waiting.stream().map(open -> open.entry.author().identity()).distinct().count() > 1) {
+            EntryTable.save(database, observed(now, subject, changes));
+        } else {
+            var first = waiting.getFirst();
+            var all = Stream.concat(first.entry.changes().stream(), changes.stream()).toList();
+            first.entry = EntryTable.save(database, first.entry.with(all));
+            first.waitsUntil = now;
+        }
+        // the others are part of this difference, or of the very next one
+        var soon = now.plus(DIFFERENCE_WAITS);
+        waiting.stream().filter(open -> open.waits(soon)).forEach(open -> open.waitsUntil = soon);
+        return true;
+    }
+
+    /// Returns the author of the recent events about all objects of a kind, if they have only one.
+    Author onlyAuthor(Kind kind) {
+        var authors =
+                recent.entrySet().stream()
+                        .filter(one -> one.getKey().kind() == kind)
+                        .flatMap(one -> one.getValue().stream())
+                        .map(open -> open.entry.author())
+                        .toList();
+        return authors.stream().map(Author::identity).distinct().count() == 1
+                ? authors.getFirst()
+                : Author.UNKNOWN;
+    }
+
+    /// Stores a change that no event explains so far.
+    void observe(Connection database, HistorySubject subject, RecordedEntry change)
+            throws SQLException {
+        var waits = subject.kind() == Kind.PROFILE ? PROFILE_TAKES : DIFFERENCE_WAITS;
+        recent.computeIfAbsent(subject, _ -> new ArrayList<>())
+                .add(new Open(EntryTable.save(database, change), waits));
+    }
+
+    /// Gives the recent entries about a subject another display name.
+    void rename(Connection database, HistorySubject subject, HistorySubject shown)
+            throws SQLException {
+        for (var open : recent.getOrDefault(subject, List.of())) {
+            open.entry = EntryTable.save(database, open.entry.about(shown));
+        }
+    }
+
+    /// Forgets what has waited long enough, and stores the events that were held back.
+    void expire(Connection database, Instant now) throws SQLException {
+        for (var list : recent.values()) {
+            for (var each = list.iterator(); each.hasNext(); ) {
+                var open = each.next();
+                if (!open.waits(now) && !now.isBefore(open.entry.at().plus(EVENT_WAITS))) {
+                    each.remove();
+                    if (open.entry.id() == 0 && !open.inherited) {
+                        EntryTable.save(database, open.entry);
+                    }
+                }
+            }
+        }
+        recent.values().removeIf(List::isEmpty);
+    }
+
+    static RecordedEntry observed(Instant at, HistorySubject subject, List<ValueChange> changes) {
+        return RecordedEntry.of(
+                        at, Tone.NEUTRAL, new Observed(SubjectDifference.Type.CHANGED), subject)
+                .with(changes);
+    }
+
+    private Stream<Open> waiting(HistorySubject subject, Instant now) {
+        return recent.getOrDefault(subject, List.of()).stream()
+                .filter(open -> open.waits(now) && changesValues(open.entry));
+    }
+
+    private void profileChanged(Instant now) {
+        profileUntil = now.plus(PROFILE_TAKES);
+        recent.values().forEach(list -> list.forEach(open -> open.inherited = true));
+    }
+
+    private static boolean changesValues(RecordedEntry entry) {
+        return entry.content() instanceof Reported(var action)
+                && (action.endsWith("-updated")
+                        || action.equals("instance-migrated")
+                        || action.equals("instance-restored"));
+    }
+
+    /// A member reports a change once, except a creation: first as pending, then as done.
+    private static boolean repeats(Open open, RecordedEntry event, String member) {
+        var first = open.entry;
+        return event.content() instanceof Reported(var action)
+                && first.content().equals(event.content())
+                && event.location().isEmpty()
+                && first.subject().kind() != Kind.INSTANCE
+                && event.at().isBefore(first.at().plus(ONE_CHANGE))
+                && (action.endsWith("-created") || !open.members.contains(member))
+                && (!isClient(first.author())
+                        || !isClient(event.author())
+                        || first.author().identity().equals(event.author().identity()));
+    }
+
+    /// Returns whether an author is known, and is not a member that notifies the others.
+    private static boolean isClient(Author author) {
+        return !author.identity().isEmpty() && !author.protocol().equals("cluster");
+    }
+}

@@ -1,0 +1,139 @@
+package dev.pileus.model.history;
+
+import dev.pileus.api.Event;
+import dev.pileus.api.Event.Lifecycle;
+import dev.pileus.api.Instance;
+import dev.pileus.model.history.History.HistoryEntry.Severity;
+import dev.pileus.model.history.History.Occurrence;
+import dev.pileus.model.history.HistorySubject.Kind;
+import dev.pileus.model.history.RecordedEntry.Author;
+import dev.pileus.model.history.RecordedEntry.Content;
+import dev.pileus.model.history.RecordedEntry.FailedOperation;
+import dev.pileus.model.operations.OperationWork;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Tone;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import tools.jackson.databind.JsonNode;
+
+/// Makes entries without secrets from events and observations. Of an event's context, which holds
+/// the command of an exec, it takes only the old name of a renamed object. Not thread-safe.
+final class EntryMaker {
+    /// The kinds whose events name the member where they happened, not the one that was asked.
+    private static final Set<Kind> LOCAL = Set.of(Kind.INSTANCE, Kind.VOLUME);
+
+    /// The names of certificates by fingerprint, including those that were deleted since.
+    private final Map<String, String> names = new HashMap<>();
+
+    void learnNames(ClusterImage image) {
+        image.certificates().stream()
+                .filter(one -> !one.name().isBlank())
+                .forEach(one -> names.put(one.fingerprint(), one.name()));
+    }
+
+    /// Returns a subject as users know it: a certificate by its name.
+    HistorySubject shown(HistorySubject subject) {
+        return subject.kind() == Kind.CERTIFICATE
+                ? new HistorySubject(Kind.CERTIFICATE, "", name(subject.name()))
+                : subject;
+    }
+
+    RecordedEntry event(Instant at, Event event, Lifecycle lifecycle, HistorySubject subject) {
+        var entry =
+                RecordedEntry.of(
+                        at,
+                        tone(History.severity(lifecycle.action())),
+                        new RecordedEntry.Reported(lifecycle.action()),
+                        shown(subject));
+        if (LOCAL.contains(subject.kind()) && !event.location().equals("none")) {
+            entry = entry.on(event.location());
+        }
+        var by = lifecycle.requestor();
+        if (by != null) {
+            entry =
+                    entry.by(
+                            new Author(
+                                    name(by.username()),
+                                    by.username(),
+                                    by.protocol(),
+                                    by.address()));
+        }
+        var name = subject.name().substring(subject.name().lastIndexOf('/') + 1);
+        return entry.with(
+                Optional.ofNullable(lifecycle.context().get("old_name"))
+                        .flatMap(JsonNode::stringValueOpt)
+                        .map(old -> SecretFilter.change("name", old, name))
+                        .stream()
+                        .toList());
+    }
+
+    /// Returns empty for a link that is back, which the entry of the gap reports.
+    Optional<RecordedEntry> notice(Instant at, Observer.Notice notice, ClusterImage image) {
+        Optional<Content> content =
+                switch (notice.occurrence()) {
+                    case Occurrence.StatusChanged(var before, var after, var message) ->
+                            Optional.of(
+                                    new RecordedEntry.StatusChange(
+                                            before, after, SecretFilter.text(message)));
+                    case Occurrence.LeaderMoved(var before) ->
+                            Optional.of(new RecordedEntry.LeaderChange(before));
+                    case Occurrence.OperationFailed(var work, var error) ->
+                            Optional.of(failure(work, error, image));
+                    case Occurrence.ConnectionLost(var trouble) ->
+                            Optional.of(
+                                    new RecordedEntry.LinkLoss(SecretFilter.text(trouble.words())));
+                    case Occurrence.ConnectionBack _, Occurrence.Told _ -> Optional.empty();
+                };
+        return content.map(
+                what -> RecordedEntry.of(at, tone(notice.severity()), what, notice.subject()));
+    }
+
+    private static FailedOperation failure(OperationWork work, String error, ClusterImage image) {
+        var settings = new ArrayList<>(List.of(image.server().config()));
+        image.definitions().pools().forEach(pool -> settings.add(pool.config()));
+        image.definitions().profiles().forEach(profile -> settings.add(profile.config()));
+        if (work instanceof OperationWork.OnInstance(var _, InstanceKey key)) {
+            image.instance(key).map(Instance::config).ifPresent(settings::add);
+        }
+        var words = SecretFilter.text(error, settings);
+        return switch (work) {
+            case OperationWork.Evacuating _ -> new FailedOperation("evacuating", "", words);
+            case OperationWork.Restoring _ -> new FailedOperation("returning", "", words);
+            case OperationWork.Healing _ -> new FailedOperation("healing", "", words);
+            case OperationWork.OnInstance(var verb, var _) ->
+                    new FailedOperation(
+                            verb.name().toLowerCase(Locale.ROOT).replace("_", ""),
+                            "",
+                            verb == OperationWork.Verb.EXECUTING
+                                    ? SecretFilter.execError(error)
+                                    : words);
+            case OperationWork.Other(var description) ->
+                    new FailedOperation(
+                            "",
+                            SecretFilter.text(description),
+                            description.startsWith("Executing")
+                                    ? SecretFilter.execError(error)
+                                    : words);
+        };
+    }
+
+    private String name(String user) {
+        return names.getOrDefault(user, EventNames.shortened(user));
+    }
+
+    private static Tone tone(Severity severity) {
+        return switch (severity) {
+            case INFO -> Tone.NEUTRAL;
+            case GOOD -> Tone.OK;
+            case WARNING -> Tone.CAUTION;
+            case ERROR -> Tone.DANGER;
+        };
+    }
+}

@@ -1,0 +1,200 @@
+package dev.pileus.model.history;
+
+import dev.pileus.model.history.HistorySubject.Kind;
+import dev.pileus.model.history.RecordedEntry.FailedOperation;
+import dev.pileus.model.history.RecordedEntry.Gap;
+import dev.pileus.model.history.RecordedEntry.LeaderChange;
+import dev.pileus.model.history.RecordedEntry.LinkLoss;
+import dev.pileus.model.history.RecordedEntry.Observed;
+import dev.pileus.model.history.RecordedEntry.Reported;
+import dev.pileus.model.history.RecordedEntry.StatusChange;
+import dev.pileus.model.history.RecordedEntry.ValueChange;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Phrase;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/// Words the entries of a history.
+public final class EntryTexts {
+    /// The most changes or counts that a summary names.
+    private static final int NAMED = 3;
+
+    private EntryTexts() {}
+
+    /// Returns what happened to what, e.g. "Changed profile default".
+    public static Phrase title(RecordedEntry entry) {
+        var name = name(entry.subject());
+        return switch (entry.content()) {
+            case Reported(var action) -> event(action, name);
+            case Observed(var type) -> difference(entry.subject(), type);
+            case StatusChange(var _, var after, var _) ->
+                    Phrase.of("activity.turned", name, Phrase.of("status.member." + code(after)));
+            case LeaderChange _ -> Phrase.of("activity.leads", name);
+            case FailedOperation(var work, var description, var _) ->
+                    work.isEmpty()
+                            ? Phrase.of("activity.failed", description)
+                            : Phrase.of("history.failed." + work, name);
+            case LinkLoss _ -> Phrase.of("activity.lost");
+            case Gap gap ->
+                    Phrase.of(
+                            "history.gap." + code(gap.reason()),
+                            Duration.between(gap.since(), entry.at()));
+        };
+    }
+
+    /// Returns the first changes, the server's words or the net difference; may be empty.
+    public static Phrase summary(RecordedEntry entry) {
+        var parts = parts(entry);
+        var named = new ArrayList<>(parts.subList(0, Math.min(NAMED, parts.size())));
+        if (parts.size() > NAMED) {
+            named.add(Phrase.more(parts.size() - NAMED));
+        }
+        return new Phrase.Joined(" · ", named);
+    }
+
+    /// Returns the title with the summary, e.g. "Changed profile default: limits.memory 2GiB →
+    /// 4GiB".
+    public static Phrase sentence(RecordedEntry entry) {
+        return parts(entry).isEmpty()
+                ? title(entry)
+                : Phrase.of("history.sentence", title(entry), summary(entry));
+    }
+
+    /// Returns all that an entry holds beyond its title, one line per change.
+    public static List<Phrase> lines(RecordedEntry entry) {
+        var lines = new ArrayList<>(parts(entry));
+        if (entry.content() instanceof Gap gap) {
+            for (var one : gap.differences()) {
+                var title = difference(one.subject(), one.type());
+                var changes = one.changes().stream().map(EntryTexts::change).toList();
+                lines.add(
+                        changes.isEmpty()
+                                ? title
+                                : Phrase.of(
+                                        "history.sentence",
+                                        title,
+                                        new Phrase.Joined(" · ", changes)));
+            }
+        }
+        return lines;
+    }
+
+    /// Returns the author's name; "unknown" if there is one that is not known, and nothing for what
+    /// the console only observes, such as a new leader.
+    public static Phrase author(RecordedEntry entry) {
+        if (!entry.author().name().isEmpty()) {
+            return Phrase.verbatim(entry.author().name());
+        }
+        return switch (entry.content()) {
+            case StatusChange _, LeaderChange _, LinkLoss _ -> Phrase.verbatim("");
+            case Gap gap when gap.counts().isEmpty() -> Phrase.verbatim("");
+            default -> Phrase.of("history.unknown");
+        };
+    }
+
+    /// Returns the server's words, or nothing.
+    public static String message(RecordedEntry entry) {
+        return switch (entry.content()) {
+            case StatusChange(var _, var _, var message) -> message;
+            case FailedOperation(var _, var _, var error) -> error;
+            case LinkLoss(var error) -> error;
+            default -> "";
+        };
+    }
+
+    /// Returns e.g. "Created instance web".
+    public static Phrase difference(HistorySubject subject, SubjectDifference.Type type) {
+        var verb =
+                switch (type) {
+                    case ADDED -> subject.kind() == Kind.MEMBER ? "added" : "created";
+                    case REMOVED -> subject.kind() == Kind.MEMBER ? "removed" : "deleted";
+                    case CHANGED -> "updated";
+                };
+        var noun =
+                switch (subject.kind()) {
+                    case MEMBER, GROUP -> "cluster-" + code(subject.kind());
+                    case SERVER -> "config";
+                    default -> code(subject.kind());
+                };
+        return event(noun + "-" + verb, name(subject));
+    }
+
+    /// Returns the name of a kind in the plural, e.g. "Profiles".
+    public static Phrase kind(Kind kind) {
+        return Phrase.of("history.kind." + code(kind));
+    }
+
+    /// Returns a value, or "not set".
+    public static Phrase value(String value) {
+        return value.isEmpty() ? Phrase.of("history.unset") : Phrase.verbatim(value);
+    }
+
+    /// Returns the name of a constant as in keys and exports, e.g. `storage-pool`.
+    public static String code(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    private static List<Phrase> parts(RecordedEntry entry) {
+        return switch (entry.content()) {
+            case Reported _, Observed _ ->
+                    entry.changes().stream().map(EntryTexts::change).toList();
+            case LeaderChange(var before) -> List.of(Phrase.of("activity.led", before));
+            case Gap gap -> net(gap);
+            case FailedOperation(var _, var _, var error) when error.isEmpty() ->
+                    List.of(Phrase.of("history.withheld"));
+            case StatusChange _, FailedOperation _, LinkLoss _ ->
+                    message(entry).isEmpty() ? List.of() : List.of(Phrase.verbatim(message(entry)));
+        };
+    }
+
+    private static List<Phrase> net(Gap gap) {
+        var parts = new ArrayList<Phrase>();
+        if (!gap.complete()) {
+            parts.add(Phrase.of("history.net.incomplete"));
+        }
+        for (var count : gap.counts()) {
+            var things = Phrase.of("history.count." + code(count.kind()), count.number());
+            parts.add(Phrase.of("history.net." + code(count.type()), things, count.number()));
+        }
+        return parts.isEmpty() ? List.of(Phrase.of("history.net.none")) : parts;
+    }
+
+    private static Phrase change(ValueChange change) {
+        return change.hidden()
+                ? Phrase.of("history.change.hidden", change.key())
+                : Phrase.of(
+                        "history.change.values",
+                        change.key(),
+                        value(change.before()),
+                        value(change.after()));
+    }
+
+    private static Phrase event(String action, String name) {
+        if (EventNames.WHOLE.contains(action)) {
+            return Phrase.of("history.event." + action, name);
+        }
+        int dash = action.lastIndexOf('-');
+        var noun = action.substring(0, Math.max(0, dash));
+        var verb = action.substring(dash + 1);
+        if (!EventNames.NOUNS.contains(noun) || !EventNames.VERBS.contains(verb)) {
+            return name.isEmpty()
+                    ? EventNames.action(action)
+                    : Phrase.of("history.sentence", EventNames.action(action), name);
+        }
+        var object =
+                Phrase.of(
+                        "history.noun." + noun,
+                        name.replaceFirst("/(snapshots|backups|logs)/", "/")
+                                .replaceFirst("/files$|^aliases/", ""));
+        return Phrase.of("history.verb." + verb, object);
+    }
+
+    private static String name(HistorySubject subject) {
+        var name = EventNames.shortened(subject.name());
+        return subject.project().isEmpty()
+                ? name
+                : new InstanceKey(subject.project(), name).title();
+    }
+}

@@ -1,0 +1,122 @@
+package dev.pileus.model.history;
+
+import dev.pileus.api.Certificate;
+import dev.pileus.model.connections.SavedConnection;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.trust.files.AtomicFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Finds the history file of a cluster. A cluster is known by its certificate and, since that can
+/// be replaced, by the certificates of its members; a restricted client sees another cluster than
+/// an administrator, and has a file of its own. Small files in `names` map each of these, and the
+/// addresses of connections, to the history file. All methods block.
+public final class HistoryFolder {
+    private static final Logger LOG = LoggerFactory.getLogger(HistoryFolder.class);
+
+    private final Path folder;
+
+    /// @param configuration the console's configuration directory
+    public HistoryFolder(Path configuration) {
+        folder = configuration.resolve("history");
+    }
+
+    /// Returns the history of a cluster that has been read. Its file need not exist.
+    public HistoryStore of(ClusterImage image) {
+        var names = names(image);
+        return store(first(names.stream()).orElse(digest(names.getFirst())));
+    }
+
+    /// Returns the history that was last recorded through a connection, or for its pinned
+    /// certificate, without reaching the cluster.
+    public Optional<HistoryStore> find(SavedConnection connection) {
+        var pinned = connection.pin().map(pin -> certificate(pin.hex(), ""));
+        return first(Stream.concat(addresses(connection), pinned.stream())).map(this::store);
+    }
+
+    /// Notes the present names of a cluster and of its connection. A failure is only logged, since
+    /// the recorder reports a folder that cannot be written.
+    public void remember(HistoryStore store, ClusterImage image, SavedConnection connection) {
+        var id = String.valueOf(store.path().getFileName()).replace(".db", "");
+        try {
+            for (var name : names(image)) {
+                if (lookUp(name).isEmpty()) {
+                    AtomicFile.write(file(name), id);
+                }
+            }
+            for (var name : addresses(connection).limit(8).toList()) {
+                if (!lookUp(name).equals(Optional.of(id))) {
+                    AtomicFile.write(file(name), id);
+                }
+            }
+        } catch (IOException unwritable) {
+            LOG.warn("The names of a history were not saved: {}", unwritable.toString());
+        }
+    }
+
+    /// Returns the names by which a cluster is recognised; they change with its certificate and its
+    /// members.
+    public static List<String> names(ClusterImage image) {
+        var server = image.server();
+        var client = image.isRestricted() ? server.authUserName() + " restricted" : "";
+        var own = certificate(server.environment().certificateFingerprint(), client);
+        var members =
+                image.certificates().stream()
+                        .filter(one -> one.type().equals("server"))
+                        .map(Certificate::fingerprint)
+                        .sorted()
+                        .toList();
+        return members.size() < 2 ? List.of(own) : List.of(own, "members " + members + client);
+    }
+
+    private static String certificate(String fingerprint, String client) {
+        return "certificate " + fingerprint + " " + client;
+    }
+
+    private static Stream<String> addresses(SavedConnection connection) {
+        var pin = connection.pin().map(one -> one.hex()).orElse("");
+        return connection.endpoints().stream()
+                .map(endpoint -> "address " + endpoint + " " + pin + " " + connection.identity());
+    }
+
+    private Optional<String> first(Stream<String> names) {
+        return names.flatMap(name -> lookUp(name).stream()).findFirst();
+    }
+
+    private Optional<String> lookUp(String name) {
+        try {
+            return Optional.of(Files.readString(file(name)).strip())
+                    .filter(id -> id.matches("[0-9a-f]{16}"));
+        } catch (IOException unknown) {
+            return Optional.empty();
+        }
+    }
+
+    private Path file(String name) {
+        return folder.resolve("names").resolve(digest(name));
+    }
+
+    private HistoryStore store(String id) {
+        return new HistoryStore(folder.resolve(id + ".db"));
+    }
+
+    private static String digest(String name) {
+        try {
+            var bytes = name.getBytes(StandardCharsets.UTF_8);
+            return HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-256").digest(bytes), 0, 8);
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+}

@@ -1,0 +1,227 @@
+package dev.pileus.model.history;
+
+import dev.pileus.model.history.HistoryRecorder.Heard;
+import dev.pileus.model.history.HistorySubject.Kind;
+import dev.pileus.model.history.RecordedEntry.Gap;
+import dev.pileus.model.history.RecordedEntry.ValueChange;
+import dev.pileus.model.history.RecordedPeriod.Ending;
+import dev.pileus.model.store.ClusterDelta;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.ClusterUpdate;
+import dev.pileus.model.store.Link;
+import dev.pileus.model.text.Tone;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Writes the entries of one [RecordedPeriod]. It is discarded when a transaction fails, since its
+/// memory is then ahead of the file. Not thread-safe.
+final class PeriodWriter {
+    /// How long the image may take to catch up after events were missed.
+    private static final Duration CATCHING_UP = Duration.ofSeconds(30);
+
+    /// A shorter gap without a difference, as when another console takes over, gets no entry.
+    private static final Duration SHORTEST_GAP = Duration.ofSeconds(2);
+
+    /// The most differences that the entry of a gap lists.
+    private static final int LISTED = 200;
+
+    private final List<HistoryTrack> tracks;
+    private final List<ChangeTracker<?>> trackers = new ArrayList<>();
+    private final Observer observer = new Observer();
+    private final EntryMaker maker = new EntryMaker();
+    private final EntryJoiner joiner = new EntryJoiner();
+    private final List<SubjectDifference> missed = new ArrayList<>();
+    private final Instant start;
+    private ClusterImage image;
+    private long id;
+    private @Nullable RecordedEntry gap;
+    private Instant gapOpenUntil = Instant.MIN;
+    private Instant deafUntil = Instant.MIN;
+
+    PeriodWriter(List<HistoryTrack> tracks, Instant start, ClusterImage image) {
+        this.tracks = tracks;
+        this.start = start;
+        this.image = image;
+        SubjectValues.ALL.forEach(kind -> trackers.add(new ChangeTracker<>(kind)));
+    }
+
+    long id() {
+        return id;
+    }
+
+    /// Returns the image that was written last.
+    ClusterImage image() {
+        return image;
+    }
+
+    /// Begins the period, and describes the gap since the previous one.
+    void begin(Connection database) throws SQLException {
+        var previous = PeriodTable.last(database);
+        id = PeriodTable.begin(database, start);
+        maker.learnNames(image);
+        // takes note of the leader, and of failures that the previous period may hold
+        observer.look(new ClusterUpdate(image, ClusterDelta.between(image, image)));
+        for (var tracker : trackers) {
+            var differences = tracker.look(database, image);
+            if (previous.isPresent()) {
+                missed.addAll(differences);
+            }
+        }
+        if (previous.isPresent()) {
+            var since = previous.get().end().isAfter(start) ? start : previous.get().end();
+            var reason = previous.get().ending();
+            var content = new Gap(since, reason, List.of(), List.of(), true);
+            gap = RecordedEntry.of(start, Tone.NEUTRAL, content, HistorySubject.server());
+            if (reason == Ending.LINK_LOST || reason == Ending.SUSPENDED) {
+                gapOpenUntil = start.plus(CATCHING_UP);
+            }
+            saveGap(database);
+        }
+        for (var track : tracks) {
+            track.createTables(database);
+            track.begin(database, start, image);
+        }
+    }
+
+    void write(Connection database, Instant now, ClusterImage newest, List<Heard> events)
+            throws SQLException {
+        maker.learnNames(newest);
+        for (var heard : events) {
+            var event = heard.event();
+            var lifecycle = event.lifecycle();
+            if (lifecycle.isPresent()) {
+                var subject = HistorySubject.keyed(lifecycle.get().source(), event.project());
+                var at = heard.at().isBefore(start) ? start : heard.at();
+                var entry = maker.event(at, event, lifecycle.get(), subject);
+                joiner.hear(database, subject, entry, event.location());
+            }
+        }
+        if (!(image.link() instanceof Link.Connected link && link.live())) {
+            deafUntil = now.plus(CATCHING_UP);
+        }
+        var update = new ClusterUpdate(newest, ClusterDelta.between(image, newest));
+        image = newest;
+        if (!update.delta().isEmpty()) {
+            for (var notice : observer.look(update)) {
+                var entry = maker.notice(now, notice, newest);
+                if (entry.isPresent()) {
+                    EntryTable.save(database, entry.get());
+                }
+            }
+            compare(database, now);
+            for (var track : tracks) {
+                track.record(database, now, update);
+            }
+        }
+        joiner.expire(database, now);
+    }
+
+    /// Stores the events that still wait for a difference.
+    void end(Connection database) throws SQLException {
+        joiner.expire(database, Instant.MAX);
+    }
+
+    private void compare(Connection database, Instant now) throws SQLException {
+        boolean gapChanged = false;
+        for (var tracker : trackers) {
+            boolean begun = tracker.hasBegun();
+            var differences = tracker.look(database, image);
+            if (!begun) {
+                gapChanged |= tracker.hasBegun();
+                missed.addAll(differences);
+                continue;
+            }
+            for (var difference : differences) {
+                if (now.isBefore(gapOpenUntil) && !joiner.hasHeardOf(difference.subject())) {
+                    gapChanged = true;
+                    missed.add(difference);
+                } else {
+                    record(database, now, difference);
+                }
+            }
+        }
+        if (gapChanged) {
+            saveGap(database);
+        }
+    }
+
+    /// Events tell of new and deleted objects and of an instance's status; such differences are
+    /// stored only if events were missed.
+    private void record(Connection database, Instant now, SubjectDifference difference)
+            throws SQLException {
+        var subject = difference.subject();
+        var shown = maker.shown(subject);
+        boolean untold = now.isBefore(deafUntil) && !joiner.hasHeardOf(subject);
+        if (difference.type() != SubjectDifference.Type.CHANGED) {
+            if (untold) {
+                var content = new RecordedEntry.Observed(difference.type());
+                EntryTable.save(database, RecordedEntry.of(now, Tone.NEUTRAL, content, shown));
+            } else if (!shown.equals(subject)) {
+                joiner.rename(database, subject, shown);
+            }
+            return;
+        }
+        boolean withStatus = untold && subject.kind() == Kind.INSTANCE;
+        var changes =
+                difference.changes().stream()
+                        .filter(one -> withStatus || !one.key().equals(SubjectValues.STATUS))
+                        .toList();
+        if (changes.isEmpty() || joiner.explain(database, now, subject, changes)) {
+            return;
+        }
+        var entry = EntryJoiner.observed(now, shown, changes);
+        if (changes.stream().map(ValueChange::key).allMatch("groups"::equals)) {
+            entry = entry.by(joiner.onlyAuthor(Kind.GROUP));
+        }
+        joiner.observe(database, subject, entry);
+    }
+
+    private void saveGap(Connection database) throws SQLException {
+        var entry = gap;
+        if (entry == null || !(entry.content() instanceof Gap old)) {
+            return;
+        }
+        boolean complete = true;
+        for (var tracker : trackers) {
+            complete &= tracker.hasBegun() || !KnownValues.hasAny(database, tracker.kind());
+        }
+        if (missed.isEmpty() && old.since().plus(SHORTEST_GAP).isAfter(start)) {
+            return;
+        }
+        var listed =
+                missed.stream()
+                        .limit(LISTED)
+                        .map(one ->
+                                new SubjectDifference(
+                                        maker.shown(one.subject()), one.type(), one.changes()))
+                        .toList();
+        var content = new Gap(old.since(), old.reason(), listed, counts(), complete);
+        gap =
+                EntryTable.save(
+                        database,
+                        RecordedEntry.of(start, Tone.NEUTRAL, content, entry.subject())
+                                .numbered(entry.id()));
+    }
+
+    private List<Gap.Count> counts() {
+        return missed.stream()
+                .collect(
+                        Collectors.groupingBy(
+                                one -> new Gap.Count(one.subject().kind(), one.type(), 0),
+                                Collectors.mapping(SubjectDifference::subject, Collectors.toSet())))
+                .entrySet()
+                .stream()
+                .map(one ->
+                        new Gap.Count(
+                                one.getKey().kind(), one.getKey().type(), one.getValue().size()))
+                .sorted(Comparator.comparing(Gap.Count::kind).thenComparing(Gap.Count::type))
+                .toList();
+    }
+}

@@ -1,0 +1,144 @@
+package dev.pileus.model.history;
+
+import dev.pileus.model.history.RecordedEntry.ValueChange;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/// Keeps secrets out of the history. In doubt it leaves a value out.
+final class SecretFilter {
+    /// Stands for a value that is set but not stored.
+    private static final String HIDDEN = "\u0001";
+
+    private static final String CUT = "…";
+    private static final int LONGEST_VALUE = 300;
+    private static final int LONGEST_TEXT = 2000;
+
+    /// The namespaces whose values users choose freely.
+    private static final String FREE =
+            "(?:user|raw|environment|cloud-init|smbios11|credential(?:-binary)?)\\.";
+
+    private static final String WORDS =
+            "pass(?:w|phrase|\\b)|pwd|secret|token|credential|private|key|psk|bearer|cookie";
+
+    private static final Pattern FREE_KEY =
+            Pattern.compile(
+                    "(?:^|\\.)(?:" + FREE + "|environment$|entrypoint$|scriptlet$)",
+                    Pattern.CASE_INSENSITIVE);
+    private static final Pattern SECRET_KEY =
+            Pattern.compile(WORDS + "|auth|header", Pattern.CASE_INSENSITIVE);
+
+    /// A key in a text, after which its value may follow in any form.
+    private static final Pattern MENTION =
+            Pattern.compile(
+                    "(?<![\\w/-])"
+                            + FREE
+                            + "[\\w.-]+|\\.entrypoint|\\bforkexec\\b|-----BEGIN|\\b(?:bearer|basic) "
+                            + "|--[\\w-]{0,40}(?:"
+                            + WORDS
+                            + ")[\\w-]*|\\.[\\w.-]{0,40}(?:"
+                            + WORDS
+                            + ")[\\w.-]*|(?:"
+                            + WORDS
+                            + ")[\\w.-]{0,40}[\"']?\\s*[=:]",
+                    Pattern.CASE_INSENSITIVE);
+
+    private static final Pattern QUOTED = Pattern.compile("\"[^\"]*\"|'[^']*'");
+    private static final Pattern LOGIN = Pattern.compile("://\\S*@|[^\\s/:@\"]+:[^\\s/@]+@");
+    private static final Pattern URL_PATH =
+            Pattern.compile("(https?://[^\\s/?#\"]+)[/?#][^\\s\"]+");
+    private static final Pattern QUERY = Pattern.compile("\\?[^\\s\"]*=[^\\s\"]*");
+    private static final Pattern VARIABLE = Pattern.compile("\\b([A-Z][A-Z0-9_]+=)\\S+");
+    private static final Pattern BLOB = Pattern.compile("[A-Za-z0-9+_=]{32,}");
+    private static final Pattern PLAIN = Pattern.compile("[\\w.%/,-]{0,31}");
+
+    /// The errors of an exec that cannot quote its command.
+    private static final Set<String> EXEC_ERRORS =
+            Set.of(
+                    "Command not found",
+                    "Command not executable",
+                    "Instance is not running",
+                    "Instance is frozen",
+                    "Timed out waiting for websockets to connect");
+
+    private SecretFilter() {}
+
+    /// Returns the values as they may be stored.
+    static Map<String, String> storable(Map<String, String> values) {
+        var safe = new TreeMap<String, String>();
+        values.forEach((key, value) -> safe.put(key, hides(key, value) ? HIDDEN : value(value)));
+        return safe;
+    }
+
+    /// Describes a change of raw or of storable values.
+    static ValueChange change(String key, String before, String after) {
+        if (hides(key, before) || hides(key, after) || value(before).equals(value(after))) {
+            return new ValueChange(key, "", "", true);
+        }
+        return new ValueChange(key, value(before), value(after), false);
+    }
+
+    /// Returns the error of an exec if it is one of the fixed ones, otherwise nothing.
+    static String execError(String error) {
+        return EXEC_ERRORS.contains(error) ? error : "";
+    }
+
+    /// Cleans a server's text, which may also quote any of the secret values of the settings.
+    static String text(String text, List<Map<String, String>> settings) {
+        var secrets =
+                settings.stream()
+                        .flatMap(values -> values.entrySet().stream())
+                        .filter(one -> hides(one.getKey(), one.getValue()))
+                        .flatMap(one -> one.getValue().lines())
+                        .map(String::strip)
+                        .filter(line -> line.length() > 3)
+                        .sorted(Comparator.comparingInt(String::length).reversed())
+                        .toList();
+        var clean = text;
+        for (var secret : secrets) {
+            clean = clean.replace(secret, CUT);
+        }
+        return text(clean);
+    }
+
+    /// Removes credentials and paths from URLs, long tokens, and all that follows the name of a
+    /// secret.
+    static String text(String text) {
+        var clean = text;
+        if (clean.length() > LONGEST_TEXT) {
+            // at a space, since half a secret would match no pattern
+            clean = clean.substring(0, clean.lastIndexOf(' ', LONGEST_TEXT) + 1) + CUT;
+        }
+        clean =
+                LOGIN.matcher(clean)
+                        .replaceAll(found -> (found.group().startsWith("://") ? "://" : "") + "…@");
+        clean = URL_PATH.matcher(clean).replaceAll("$1/…");
+        clean = QUERY.matcher(clean).replaceAll("?…");
+        clean = VARIABLE.matcher(clean).replaceAll("$1…");
+        var mention = MENTION.matcher(clean);
+        if (mention.find()) {
+            var head = QUOTED.matcher(clean.substring(0, mention.start())).replaceAll("\"…\"");
+            clean = head + mention.group().strip() + (mention.end() < clean.length() ? " …" : "");
+        }
+        return BLOB.matcher(EventNames.shortened(clean)).replaceAll(CUT);
+    }
+
+    private static String value(String value) {
+        return PLAIN.matcher(value).matches() ? value : text(value);
+    }
+
+    private static boolean hides(String key, String value) {
+        if (value.equals(HIDDEN)
+                || value.length() > LONGEST_VALUE
+                || value.contains("\n")
+                || FREE_KEY.matcher(key).find()) {
+            return true;
+        }
+        return !key.endsWith("_expiry")
+                && !key.endsWith("_authentication")
+                && SECRET_KEY.matcher(key).find();
+    }
+}

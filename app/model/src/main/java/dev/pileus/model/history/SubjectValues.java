@@ -1,0 +1,186 @@
+package dev.pileus.model.history;
+
+import dev.pileus.api.Certificate;
+import dev.pileus.api.ClusterGroup;
+import dev.pileus.api.ClusterMember;
+import dev.pileus.api.Instance;
+import dev.pileus.api.Network;
+import dev.pileus.api.Profile;
+import dev.pileus.api.Project;
+import dev.pileus.api.Server;
+import dev.pileus.api.StatusCode;
+import dev.pileus.api.StoragePool;
+import dev.pileus.model.history.HistorySubject.Kind;
+import dev.pileus.model.history.RecordedEntry.ValueChange;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.store.UnreadPart.Part;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// One kind of object whose changes are recorded, and how an object of it is flattened into keys
+/// and values.
+///
+/// @param values returns raw values, secrets included; none if the server does not know them
+record SubjectValues<T>(
+        Kind kind,
+        Part part,
+        Function<ClusterImage, List<T>> objects,
+        Function<T, HistorySubject> subject,
+        Function<T, Map<String, String>> values) {
+    static final String STATUS = "status";
+
+    /// The member that answered for the server's settings.
+    private static final String ANSWERED_BY = "@member";
+
+    private static final List<String> NOISE = List.of("volatile.", "image.", "user.pileus.");
+    private static final Pattern MEMBER_KEY =
+            Pattern.compile(
+                    ".*_address|storage\\..*_volume|storage\\.linstor\\.satellite.*"
+                            + "|core\\.(bgp_routerid|syslog_socket)|maas\\.machine|network\\.ovs.*");
+
+    static final List<SubjectValues<?>> ALL =
+            List.of(
+                    new SubjectValues<Server>(
+                            Kind.SERVER,
+                            Part.SERVER,
+                            image -> List.of(image.server()),
+                            _ -> HistorySubject.server(),
+                            SubjectValues::server),
+                    new SubjectValues<ClusterMember>(
+                            Kind.MEMBER,
+                            Part.MEMBERS,
+                            image -> image.members().stream().map(MemberImage::member).toList(),
+                            one -> HistorySubject.member(one.serverName()),
+                            SubjectValues::member),
+                    new SubjectValues<ClusterGroup>(
+                            Kind.GROUP,
+                            Part.GROUPS,
+                            ClusterImage::groups,
+                            one -> HistorySubject.keyed(Kind.GROUP, "", one.name()),
+                            one -> flat(one.description(), one.config(), Map.of())),
+                    new SubjectValues<Project>(
+                            Kind.PROJECT,
+                            Part.PROJECTS,
+                            image -> image.definitions().projects(),
+                            one -> HistorySubject.keyed(Kind.PROJECT, "", one.name()),
+                            one -> flat(one.description(), one.config(), Map.of())),
+                    new SubjectValues<Profile>(
+                            Kind.PROFILE,
+                            Part.PROFILES,
+                            image -> image.definitions().profiles(),
+                            one -> HistorySubject.keyed(Kind.PROFILE, one.project(), one.name()),
+                            one -> flat(one.description(), one.config(), one.devices())),
+                    new SubjectValues<Network>(
+                            Kind.NETWORK,
+                            Part.NETWORKS,
+                            image -> image.definitions().networks(),
+                            one -> HistorySubject.keyed(Kind.NETWORK, one.project(), one.name()),
+                            one -> flat(one.description(), one.config(), Map.of())),
+                    new SubjectValues<StoragePool>(
+                            Kind.STORAGE_POOL,
+                            Part.POOLS,
+                            image -> image.definitions().pools(),
+                            one -> HistorySubject.keyed(Kind.STORAGE_POOL, "", one.name()),
+                            one -> flat(one.description(), one.config(), Map.of())),
+                    new SubjectValues<Certificate>(
+                            Kind.CERTIFICATE,
+                            Part.CERTIFICATES,
+                            ClusterImage::certificates,
+                            one -> HistorySubject.keyed(Kind.CERTIFICATE, "", one.fingerprint()),
+                            SubjectValues::certificate),
+                    new SubjectValues<Instance>(
+                            Kind.INSTANCE,
+                            Part.INSTANCES,
+                            ClusterImage::instances,
+                            one -> HistorySubject.keyed(Kind.INSTANCE, one.project(), one.name()),
+                            SubjectValues::instance));
+
+    /// Compares two sets of values, both raw or both storable. Unknown values differ from none.
+    static List<ValueChange> changes(Map<String, String> before, Map<String, String> after) {
+        if (before.isEmpty() || after.isEmpty()) {
+            return List.of();
+        }
+        boolean sameMember =
+                before.getOrDefault(ANSWERED_BY, "").equals(after.getOrDefault(ANSWERED_BY, ""));
+        var keys = new TreeSet<>(before.keySet());
+        keys.addAll(after.keySet());
+        keys.remove(ANSWERED_BY);
+        var changes = new ArrayList<ValueChange>();
+        for (var key : keys) {
+            var old = before.getOrDefault(key, "");
+            var now = after.getOrDefault(key, "");
+            if (!old.equals(now) && (sameMember || !MEMBER_KEY.matcher(key).matches())) {
+                changes.add(SecretFilter.change(key, old, now));
+            }
+        }
+        return changes;
+    }
+
+    private static Map<String, String> server(Server server) {
+        var values = flat("", server.config(), Map.of());
+        values.put(ANSWERED_BY, server.environment().serverName());
+        return values;
+    }
+
+    /// A member's groups are recorded here, and not again as the members of each group. The roles
+    /// in the database are left out, since the server assigns them.
+    private static Map<String, String> member(ClusterMember member) {
+        var values = flat(member.description(), member.config(), Map.of());
+        values.put(STATUS, member.status());
+        values.put("url", member.url());
+        values.put("failure_domain", member.failureDomain());
+        values.put("groups", sorted(member.groups()));
+        var roles =
+                member.roles().stream()
+                        .filter(role -> !role.matches("database(-leader|-standby|-voter)?"));
+        values.put("roles", sorted(roles.toList()));
+        return values;
+    }
+
+    private static Map<String, String> certificate(Certificate certificate) {
+        var values = flat(certificate.description(), Map.of(), Map.of());
+        values.put("name", certificate.name());
+        values.put("type", certificate.type());
+        values.put("restricted", Boolean.toString(certificate.restricted()));
+        values.put("projects", sorted(certificate.projects()));
+        return values;
+    }
+
+    /// Takes the instance's own settings, not those of its profiles. An instance on a member that
+    /// does not answer is listed without any.
+    private static Map<String, String> instance(Instance instance) {
+        if (instance.statusCode() == StatusCode.ERROR && instance.config().isEmpty()) {
+            return Map.of();
+        }
+        var values = flat(instance.description(), instance.config(), instance.devices());
+        values.put(STATUS, instance.status());
+        values.put("location", instance.location());
+        values.put("profiles", String.join(", ", instance.profiles()));
+        values.put("ephemeral", instance.ephemeral() ? "true" : "");
+        values.values().removeIf(String::isEmpty);
+        return values;
+    }
+
+    private static Map<String, String> flat(
+            String description,
+            Map<String, String> config,
+            Map<String, Map<String, String>> devices) {
+        var values = new HashMap<>(config);
+        values.keySet().removeIf(key -> NOISE.stream().anyMatch(key::startsWith));
+        values.put("description", description);
+        devices.forEach((name, device) ->
+                device.forEach((key, value) -> values.put("devices." + name + "." + key, value)));
+        return values;
+    }
+
+    private static String sorted(List<String> names) {
+        return names.stream().sorted().collect(Collectors.joining(", "));
+    }
+}
