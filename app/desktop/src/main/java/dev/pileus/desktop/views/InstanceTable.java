@@ -141,8 +141,11 @@ final class InstanceTable implements TableDefinition<InstanceTable.Row> {
                         "network",
                         Figure.SENT.unit(),
                         row -> row.figure(Figure.RECEIVED, Figure.SENT)),
-                Column.word(
-                        "type", row -> States.type(row.instance()), row -> row.instance().type()),
+                Column.<Row>word(
+                                "type",
+                                row -> States.type(row.instance()),
+                                row -> row.instance().type())
+                        .spare(),
                 Column.of("project", row -> row.instance().project()),
                 Column.word("moves", Row::mobility, _ -> ""));
     }
