@@ -37,6 +37,9 @@ import javafx.beans.property.StringProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.collections.FXCollections;
 import javafx.scene.Node;
+import dev.pileus.model.placement.CreationTexts;
+import dev.pileus.model.scriptlet.ScriptletSetup;
+import dev.pileus.model.plan.SinglePlacement;
 
 /// The form for creating an instance from an image or as a copy of another instance.
 final class InstanceWorkflow extends FormWorkflow {
@@ -165,7 +168,7 @@ final class InstanceWorkflow extends FormWorkflow {
         if (!cluster.members().isEmpty()) {
             form.section(Phrase.of("instances.target"))
                     .select("instance-target", target, targets(), Phrase.of("instances.anywhere"))
-                    .note(this::place, target, project, source);
+                    .note(this::place, causes());
         }
         if (original.isEmpty()) {
             form.section(Phrase.of("instances.settings"))
@@ -227,27 +230,18 @@ final class InstanceWorkflow extends FormWorkflow {
     /// Returns the note on placement: the predicted member if the server chooses, or a warning if
     /// the chosen member is not online.
     private Note place() {
-        if (!target.get().isEmpty() && !target.get().startsWith(GROUP)) {
-            return cluster.member(target.get())
-                    .filter(member -> member.condition() != MemberStatus.ONLINE)
-                    .map(member ->
-                            new Note(
-                                    Tone.CAUTION, Phrase.of("instances.place.away", member.name())))
-                    .orElse(new Note(Tone.NEUTRAL, Phrase.verbatim("")));
+        var named = cluster.member(target.get());
+        if (named.filter(member -> member.condition() != MemberStatus.ONLINE).isPresent()) {
+            return new Note(Tone.CAUTION, Phrase.of("instances.place.away", target.get()));
         }
-        var group = target.get().isEmpty() ? "" : target.get().substring(GROUP.length());
         var needed = typedImage().map(Image::architecture).orElse(architecture());
-        return switch (new InstancePrediction(cluster).destination(project.get(), group, needed)) {
-            case Destination.MovesTo(var member) ->
-                    new Note(Tone.NEUTRAL, Phrase.of("instances.place", member));
-            case Destination.OneOf(var members) ->
-                    new Note(
-                            Tone.NEUTRAL,
-                            Phrase.of("instances.place", String.join(" / ", members)));
-            case Destination.NoMemberFits _ ->
-                    new Note(Tone.DANGER, Phrase.of("instances.place.none"));
-            default -> new Note(Tone.NEUTRAL, Phrase.of("instances.place.unknown"));
-        };
+        var prediction =
+                new SinglePlacement(cluster, ScriptletSetup.saved(cluster))
+                        .ofNew(project.get(), instance(), target.get(), needed);
+        var remark = CreationTexts.of(prediction);
+        return named.isPresent() && remark.tone() == Tone.NEUTRAL
+                ? new Note(Tone.NEUTRAL, Phrase.verbatim(""))
+                : new Note(remark.tone(), remark.sentences());
     }
 
     private Note settingsNote() {

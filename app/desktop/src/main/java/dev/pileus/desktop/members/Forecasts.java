@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.ArrayList;
 
 /// Summarizes a plan in one sentence, shown while a member's card is being dragged.
 public final class Forecasts {
@@ -55,8 +56,10 @@ public final class Forecasts {
         if (plan.instances().isEmpty()) {
             return messages.text("plan.drop.empty", plan.member());
         }
-        var targets = targets(plan.instances());
-        var moving = targets.values().stream().mapToInt(Integer::intValue).sum();
+        var refusal = plan.instances().stream().filter(Forecasts::endsEvacuation).findFirst();
+        if (refusal.isPresent()) {
+            return messages.text("placement.drop.fails", plan.member(), refusal.get().key().title());
+        }
         var nowhere =
                 plan.instances().stream()
                         .filter(one -> one.destination() instanceof Destination.NoMemberFits)
@@ -67,28 +70,44 @@ public final class Forecasts {
                                 one.meanwhile() == UserImpact.STOPPED_UNTIL_RESTORE
                                         || one.meanwhile() == UserImpact.STOPPED_BY_FAILURE)
                         .count();
-        var moves =
-                moving == 0
-                        ? messages.text("plan.drop.noneMoves")
-                        : messages.text("plan.drop.moves", moving, arrows(targets));
         var rest =
                 nowhere > 0
                         ? messages.text("plan.drop.nowhere", nowhere)
                         : messages.text("plan.drop.stopped", stopped);
-        return messages.text("plan.drop.evacuate", plan.member(), moves, rest);
+        return messages.text("plan.drop.evacuate", plan.member(), moves(plan.instances()), rest);
+    }
+
+    private static boolean endsEvacuation(InstanceForecast one) {
+        return one.destination() instanceof Destination.ScriptletFails;
+    }
+
+    private String moves(List<InstanceForecast> instances) {
+        var targets = targets(instances);
+        var parts = new ArrayList<String>();
+        if (!targets.isEmpty()) {
+            boolean unsure =
+                    instances.stream().anyMatch(one -> one.destination() instanceof Destination.Probably);
+            parts.add(unsure ? messages.text("placement.to.probably", arrows(targets)) : arrows(targets));
+        }
+        long unknown =
+                instances.stream()
+                        .filter(one -> one.destination().equals(Destination.unknownScripted()))
+                        .count();
+        if (unknown > 0) {
+            parts.add(messages.text("plan.drop.arrow", unknown, messages.text("plan.to.unknown")));
+        }
+        long moving = unknown + targets.values().stream().mapToInt(Integer::intValue).sum();
+        return moving == 0
+                ? messages.text("plan.drop.noneMoves")
+                : messages.text("plan.drop.moves", moving, String.join(", ", parts));
     }
 
     private static Map<String, Integer> targets(List<InstanceForecast> instances) {
         var targets = new TreeMap<String, Integer>();
         for (var instance : instances) {
-            switch (instance.destination()) {
-                case Destination.MovesTo(var member) -> targets.merge(member, 1, Integer::sum);
-                case Destination.OneOf(var members) ->
-                        targets.merge(members.getFirst(), 1, Integer::sum);
-                default -> {
-                    // the instance does not move, or its target is unknown
-                }
-            }
+            instance.destination().targets().stream()
+                    .limit(1)
+                    .forEach(member -> targets.merge(member, 1, Integer::sum));
         }
         return targets;
     }

@@ -7,6 +7,8 @@ import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.Optional;
+import java.util.ArrayList;
+import dev.pileus.model.scriptlet.ScriptletTexts;
 
 /// Formats the cautions and obstacles of a plan as phrases.
 public final class CautionTexts {
@@ -14,7 +16,7 @@ public final class CautionTexts {
     private CautionTexts() {}
 
     /// Returns the remark for a caution; empty if the dialog already shows it elsewhere.
-    static Optional<Remark> remark(String member, Caution caution) {
+    public static Optional<Remark> remark(String member, Caution caution) {
         return switch (caution) {
             case Caution.NoTarget noTarget -> Optional.of(noTarget(member, noTarget));
             case Caution.Stops(var stopped) ->
@@ -71,6 +73,11 @@ public final class CautionTexts {
                                     InstanceTexts.names(uncertain),
                                     uncertain.size()),
                             Phrase.of("plan.unforeseen." + InstanceTexts.word(cause)));
+            case Caution.ScriptletFailure failure -> Optional.of(scriptlet(member, failure));
+            case Caution.ScriptletDoubt(var unsure, var why) ->
+                    caution(
+                            Phrase.of("placement.caution.unsure", InstanceTexts.names(unsure)),
+                            ScriptletTexts.explained(why));
             case Caution.Uncertain(var doubts) ->
                     caution(Phrase.of("plan.caution.uncertain"), DoubtTexts.of(doubts));
             case Caution.StaleImage() -> caution(Phrase.of("plan.caution.stale"));
@@ -92,6 +99,27 @@ public final class CautionTexts {
             case Caution.StayAway(var away) ->
                     caution(Phrase.of("plan.caution.away", InstanceTexts.names(away), away.size()));
         };
+    }
+
+    private static Remark scriptlet(String member, Caution.ScriptletFailure failure) {
+        var details = new ArrayList<Phrase>();
+        details.add(
+                failure.stoppedByFailure().isEmpty()
+                        ? Phrase.of("plan.caution.nowhere.fails", member)
+                        : Phrase.of(
+                                "plan.caution.nowhere.failsStopped",
+                                member,
+                                InstanceTexts.names(failure.stoppedByFailure())));
+        failure.doubt().map(ScriptletTexts::explained).ifPresent(details::add);
+        return new Remark(
+                Tone.DANGER,
+                Phrase.of(
+                        failure.doubt().isEmpty()
+                                ? "placement.caution.fails"
+                                : "placement.caution.mayFail",
+                        failure.instance().title(),
+                        ScriptletTexts.of(failure.result())),
+                new Phrase.Joined(" ", details));
     }
 
     private static Remark noTarget(String member, Caution.NoTarget noTarget) {

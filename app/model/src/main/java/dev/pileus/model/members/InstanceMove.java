@@ -30,12 +30,14 @@ import java.util.stream.Stream;
 /// @param targets the target member; several when an undo returns instances to their sources
 /// @param hindrances the reasons why the move cannot run; empty if it can
 /// @param undone the moves that this one undoes; empty if it is not an undo
+/// @param cautions the warnings, such as that the placement scriptlet refuses a move
 public record InstanceMove(
         List<Move> moves,
         List<String> targets,
         List<Hindrance> hindrances,
         StockCommands commands,
-        List<Move> undone)
+        List<Move> undone,
+        List<Remark> cautions)
         implements StepPlan {
     private static final String STATEFUL = "migration.stateful";
 
@@ -44,6 +46,17 @@ public record InstanceMove(
         targets = List.copyOf(targets);
         hindrances = List.copyOf(hindrances);
         undone = List.copyOf(undone);
+        cautions = List.copyOf(cautions);
+    }
+
+    /// Creates a move without cautions.
+    public InstanceMove(
+            List<Move> moves,
+            List<String> targets,
+            List<Hindrance> hindrances,
+            StockCommands commands,
+            List<Move> undone) {
+        this(moves, targets, hindrances, commands, undone, List.of());
     }
 
     enum Manner {
@@ -149,6 +162,19 @@ public record InstanceMove(
             List<InstanceKey> instances,
             String target,
             StockCommands commands) {
+        return unscripted(image, instances, target, commands).scripted(image);
+    }
+
+    private InstanceMove scripted(ClusterImage image) {
+        return new InstanceMove(
+                moves, targets, hindrances, commands, undone, ScriptedMoves.cautions(image, moves));
+    }
+
+    private static InstanceMove unscripted(
+            ClusterImage image,
+            List<InstanceKey> instances,
+            String target,
+            StockCommands commands) {
         var moves =
                 instances.stream()
                         .flatMap(key -> image.instance(key).stream())
@@ -166,14 +192,14 @@ public record InstanceMove(
         // of the two differs from the target.
         var free = new HashMap<String, InstanceKey>();
         var hindered = new HashMap<String, InstanceKey>();
-        for (var move : of(image, instances, "", commands).moves()) {
+        for (var move : unscripted(image, instances, "", commands).moves()) {
             var alone = of(image, List.of(move), List.of(), commands, List.of());
             (alone.isPossible() ? free : hindered).putIfAbsent(move.from(), move.instance());
         }
         var sample =
                 Stream.of(free, hindered).flatMap(each -> each.values().stream().limit(2)).toList();
         return image.members().stream()
-                .filter(member -> of(image, sample, member.name(), commands).isPossible())
+                .filter(member -> unscripted(image, sample, member.name(), commands).isPossible())
                 .toList();
     }
 
@@ -185,7 +211,7 @@ public record InstanceMove(
                 moves.isEmpty()
                         ? undone.stream().map(Move::from)
                         : moves.stream().map(Move::target);
-        return of(image, moves, targets.distinct().toList(), commands, undone);
+        return of(image, moves, targets.distinct().toList(), commands, undone).scripted(image);
     }
 
     private static InstanceMove of(
@@ -245,6 +271,9 @@ public record InstanceMove(
         if (moves.isEmpty()) {
             return Phrase.of("members.move.summary", destination());
         }
+        if (hindrances.isEmpty() && !cautions.isEmpty()) {
+            return cautions.getFirst().headline();
+        }
         return hindrances.isEmpty()
                 ? new Phrase.Joined(
                         " · ",
@@ -264,6 +293,7 @@ public record InstanceMove(
     @Override
     public boolean isNoticed() {
         return !hindrances.isEmpty()
+                || !cautions.isEmpty()
                 || isDestructive()
                 || moves.size() < undone.size()
                 || Stream.concat(moves.stream(), undone.stream())

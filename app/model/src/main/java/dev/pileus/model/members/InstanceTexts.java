@@ -8,6 +8,9 @@ import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import dev.pileus.model.plan.InstanceForecast;
+import dev.pileus.model.scriptlet.ScriptletTexts;
+import dev.pileus.model.scriptlet.ScriptletVerdict;
 
 /// Formats a plan's forecast for an instance as phrases.
 public final class InstanceTexts {
@@ -26,11 +29,14 @@ public final class InstanceTexts {
         return more > 0 ? Phrase.of("plan.andMore", shown, more) : Phrase.verbatim(shown);
     }
 
-    static Phrase destination(String member, Destination destination) {
+    /// Describes where an instance of that member goes.
+    public static Phrase destination(String member, Destination destination) {
         return switch (destination) {
             case Destination.MovesTo(var target) -> Phrase.verbatim(target);
             case Destination.OneOf(var members) ->
                     Phrase.of("plan.to.oneOf", String.join(", ", members));
+            case Destination.Probably(var target) -> Phrase.of("placement.to.probably", target);
+            case Destination.ScriptletFails() -> Phrase.of("placement.to.fails");
             case Destination.StaysHere() -> Phrase.of("plan.to.stays", member);
             case Destination.Deleted() -> Phrase.verbatim("–");
             case Destination.NoMemberFits _ -> Phrase.of("plan.to.nobody");
@@ -41,6 +47,25 @@ public final class InstanceTexts {
 
     static Phrase meanwhile(UserImpact meanwhile) {
         return Phrase.of("plan.meanwhile." + word(meanwhile));
+    }
+
+    /// Explains an instance's action and target, with the line of the scriptlet that has decided.
+    public static Phrase why(InstanceForecast one) {
+        if (one.scriptlet().isEmpty() || one.destination() instanceof Destination.NoMemberFits) {
+            return why(one.why(), one.destination());
+        }
+        var scripted = why(one.scriptlet().get(), one.destination());
+        return one.why() instanceof Reason.Automatic
+                ? scripted
+                : new Phrase.Joined("; ", List.of(scripted, reason(one.why())));
+    }
+
+    /// Names the line that has decided or, without a target, why there is none.
+    public static Phrase why(ScriptletVerdict verdict, Destination destination) {
+        return verdict.doubt()
+                .filter(_ -> destination instanceof Destination.NotPredictable && !verdict.mayFail())
+                .map(ScriptletTexts::brief)
+                .orElseGet(() -> ScriptletTexts.of(verdict.result()));
     }
 
     /// Explains why an instance gets its action or, if it has no known target, why not.

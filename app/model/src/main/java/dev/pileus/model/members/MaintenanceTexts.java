@@ -142,7 +142,7 @@ final class MaintenanceTexts {
                                         : one.action().word())),
                 messages.text(InstanceTexts.destination(member, destination)),
                 messages.text(InstanceTexts.meanwhile(one.meanwhile())),
-                messages.text(InstanceTexts.why(one.why(), destination)),
+                messages.text(InstanceTexts.why(one)),
                 tone(one));
     }
 
@@ -169,7 +169,8 @@ final class MaintenanceTexts {
     }
 
     private static Tone tone(InstanceForecast one) {
-        if (one.destination() instanceof Destination.NoMemberFits) {
+        if (one.destination() instanceof Destination.NoMemberFits
+ || one.destination() instanceof Destination.ScriptletFails) {
             return Tone.DANGER;
         }
         return switch (one.meanwhile()) {
@@ -180,8 +181,7 @@ final class MaintenanceTexts {
     }
 
     private static boolean leaves(Destination destination) {
-        return destination instanceof Destination.MovesTo
-                || destination instanceof Destination.OneOf
+        return !destination.targets().isEmpty()
                 || destination instanceof Destination.NotPredictable;
     }
 

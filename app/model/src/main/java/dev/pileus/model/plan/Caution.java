@@ -4,6 +4,9 @@ import dev.pileus.model.plan.Quorum.QuorumForecast;
 import dev.pileus.model.plan.ServerRules.NoTargetRule;
 import dev.pileus.model.store.InstanceKey;
 import java.util.List;
+import java.util.Optional;
+import dev.pileus.model.scriptlet.ScriptletResult;
+import dev.pileus.model.scriptlet.Uncertainty;
 
 /// A warning to show before the user confirms a plan.
 public sealed interface Caution {
@@ -85,6 +88,29 @@ public sealed interface Caution {
     /// The target of some instances cannot be predicted.
     record NotPredictable(List<InstanceKey> instances, Destination.Cause cause) implements Caution {
         public NotPredictable {
+            instances = List.copyOf(instances);
+        }
+    }
+
+    /// The placement scriptlet fails for an instance, which ends the evacuation.
+    ///
+    /// @param doubt why it may not fail after all; empty if it does
+    /// @param stoppedByFailure instances that end up stopped on the member and must be started
+    ///   manually
+    record ScriptletFailure(
+            InstanceKey instance,
+            ScriptletResult result,
+            Optional<Uncertainty> doubt,
+            List<InstanceKey> stoppedByFailure)
+            implements Caution {
+        public ScriptletFailure {
+            stoppedByFailure = List.copyOf(stoppedByFailure);
+        }
+    }
+
+    /// The placement scriptlet may choose other members than the plan names, if it names any.
+    record ScriptletDoubt(List<InstanceKey> instances, Uncertainty why) implements Caution {
+        public ScriptletDoubt {
             instances = List.copyOf(instances);
         }
     }

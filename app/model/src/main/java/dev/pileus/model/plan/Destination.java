@@ -6,7 +6,29 @@ import java.util.List;
 
 /// Where an instance is after the evacuation.
 public sealed interface Destination {
+    /// Returns the destination for which a scriptlet decides, and the forecast cannot tell how.
+    static Destination unknownScripted() {
+        return new NotPredictable(Cause.PLACEMENT_SCRIPTLET);
+    }
+
+    /// Returns the members that the instance is expected on, the likeliest first; empty if it stays
+    /// or its target is unknown.
+    default List<String> targets() {
+        return switch (this) {
+            case MovesTo(var member) -> List.of(member);
+            case Probably(var member) -> List.of(member);
+            case OneOf(var members) -> members;
+            case StaysHere(), Deleted(), NoMemberFits _, NotReached(), NotPredictable _, ScriptletFails() -> List.of();
+        };
+    }
+
     record MovesTo(String member) implements Destination {}
+
+    /// A scriptlet chooses this member now, but may choose any other when the server runs it.
+    record Probably(String member) implements Destination {}
+
+    /// The scriptlet fails for the instance, and the request with it.
+    record ScriptletFails() implements Destination {}
 
     /// The target is one of several members; the server's choice cannot be predicted.
     ///
@@ -62,7 +84,7 @@ public sealed interface Destination {
 
     /// Why the target cannot be predicted.
     enum Cause {
-        /// `instances.placement.scriptlet` is set.
+        /// `instances.placement.scriptlet` is set, and running it here gives no answer.
         PLACEMENT_SCRIPTLET,
         /// LXD's `placement.group` has its own rules.
         PLACEMENT_GROUP,

@@ -18,6 +18,10 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.Comparator;
+import java.util.EnumMap;
+import dev.pileus.model.scriptlet.ScriptletResult;
+import dev.pileus.model.scriptlet.Uncertainty;
 
 /// Collects the warnings for an evacuation plan, the most serious first.
 final class EvacuationCautions {
@@ -34,6 +38,7 @@ final class EvacuationCautions {
             EvacuationForecaster inputs, List<InstanceForecast> forecasts, QuorumForecast quorum) {
         var reader = new EvacuationCautions(inputs, forecasts);
         reader.failures();
+        reader.scriptlet();
         reader.targets();
         reader.downtime();
         reader.members();
@@ -69,10 +74,31 @@ final class EvacuationCautions {
         }
     }
 
+    /// Names one failure, a certain one if there is any. A list of possible members needs no
+    /// caution, as without a scriptlet.
+    private void scriptlet() {
+        var failures = new ArrayList<Caution.ScriptletFailure>();
+        var doubts = new EnumMap<Uncertainty, List<InstanceKey>>(Uncertainty.class);
+        var stopped = meanwhile(UserImpact.STOPPED_BY_FAILURE);
+        for (var one : forecasts) {
+            one.scriptlet().ifPresent(verdict -> {
+                if (verdict.result() instanceof ScriptletResult.Fails) {
+                    failures.add(new Caution.ScriptletFailure(one.key(), verdict.result(), verdict.doubt(), stopped));
+                } else if (!(one.destination() instanceof Destination.OneOf)) {
+                    verdict.doubt().ifPresent(why -> doubts.computeIfAbsent(why, _ -> new ArrayList<>()).add(one.key()));
+                }
+            });
+        }
+        failures.stream()
+                .min(Comparator.comparing(failure -> failure.doubt().isPresent()))
+                .ifPresent(cautions::add);
+        doubts.forEach((why, instances) -> cautions.add(new Caution.ScriptletDoubt(instances, why)));
+    }
+
     private void targets() {
         for (var cause : Destination.Cause.values()) {
             var destination = new Destination.NotPredictable(cause);
-            var unknown = which(one -> one.destination().equals(destination));
+            var unknown = which(one -> one.destination().equals(destination) && one.scriptlet().isEmpty());
             if (!unknown.isEmpty()) {
                 cautions.add(new Caution.NotPredictable(unknown, cause));
             }

@@ -12,13 +12,19 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.ArrayList;
+import java.util.Optional;
+import dev.pileus.model.scriptlet.ScriptletSession;
+import dev.pileus.model.scriptlet.ScriptletSetup;
 
 /// Computes an evacuation plan.
 record EvacuationForecaster(
-        ClusterImage image, String member, EvacuationMode mode, String remote, ServerRules rules) {
+        ClusterImage image, String member, EvacuationMode mode, String remote, ServerRules rules, ScriptletSetup scriptlet) {
     EvacuationPlan plan() {
-        var instances = image.instancesOn(member);
-        var forecasts = forecasts(instances);
+        var forecasts =
+                scriptlet.isSet()
+                        ? ScriptedEvacuations.of(this, this::forecasts)
+                        : forecasts();
         var quorum = QuorumReader.forecast(image, member, rules.guardsVoters());
         var cautions = EvacuationCautions.of(this, forecasts, quorum);
         return new EvacuationPlan(
@@ -32,52 +38,38 @@ record EvacuationForecaster(
                 new Obstacles(image, member, rules).toEvacuation(mode));
     }
 
-    private List<InstanceForecast> forecasts(List<Instance> instances) {
-        var runs =
-                ProjectOrders.of(instances).stream()
-                        .map(order ->
-                                new EvacuationSimulation(image, member, mode, rules).run(order))
-                        .toList();
-        var first = runs.getFirst();
-        return runs.size() == 1 ? first : first.stream().map(one -> merged(one, runs)).toList();
+    private List<InstanceForecast> forecasts() {
+        var instances = image.instancesOn(member);
+        var session =
+                scriptlet.isSet() && !instances.isEmpty()
+                        ? Optional.of(new ScriptletSession(image, scriptlet))
+                        : Optional.<ScriptletSession>empty();
+        int atOnce = Math.min(instances.size(), scriptedAtOnce());
+        var runs = new ArrayList<List<InstanceForecast>>();
+        for (var order : ProjectOrders.of(instances)) {
+            var scripted =
+                    session.map(one -> ScriptedPlacement.ofEvacuation(one, rules, member, atOnce));
+            runs.add(new EvacuationSimulation(image, member, mode, rules, scripted).run(order));
+        }
+        return MergedForecasts.of(image, runs);
     }
 
-    /// Merges an instance's targets from all simulated runs, since the server's project order is
-    /// unknown.
-    private InstanceForecast merged(InstanceForecast one, List<List<InstanceForecast>> runs) {
-        Set<String> targets =
-                runs.stream()
-                        .flatMap(List::stream)
-                        .filter(other -> other.key().equals(one.key()))
-                        .flatMap(other -> targets(other.destination()).stream())
-                        .collect(Collectors.toCollection(LinkedHashSet::new));
-        return targets.size() <= 1 || targets(one.destination()).isEmpty()
-                ? one
-                : one.goingTo(new Destination.OneOf(inServerOrder(targets)));
-    }
-
-    private List<String> inServerOrder(Set<String> members) {
-        return image.members().stream().map(MemberImage::name).filter(members::contains).toList();
-    }
-
-    private static List<String> targets(Destination destination) {
-        return switch (destination) {
-            case Destination.MovesTo(var target) -> List.of(target);
-            case Destination.OneOf(var targets) -> targets;
-            case Destination.StaysHere(),
-                    Destination.Deleted(),
-                    Destination.NoMemberFits _,
-                    Destination.NotReached(),
-                    Destination.NotPredictable _ ->
-                    List.of();
-        };
+    /// Returns how many instances the member may move at once: several, while the number of its
+    /// hardware threads is unknown.
+    int scriptedAtOnce() {
+        int processors =
+                image.member(member)
+                        .flatMap(MemberImage::load)
+                        .map(MemberImage.MemberLoad::processors)
+                        .orElse(0);
+        return processors == 0 && rules.worksInParallel() ? 2 : rules.atOnce(processors);
     }
 
     private List<MemberCount> counts(List<InstanceForecast> forecasts) {
         var before = image.instancesByMember();
         Map<String, Long> arrivals =
                 forecasts.stream()
-                        .map(one -> targets(one.destination()))
+                        .map(one -> one.destination().targets())
                         .filter(targets -> !targets.isEmpty())
                         .collect(Collectors.groupingBy(List::getFirst, Collectors.counting()));
         var leaving =
@@ -87,7 +79,7 @@ record EvacuationForecaster(
                                 .filter(to ->
                                         to instanceof Destination.Deleted
                                                 || isPlacedElsewhere(to)
-                                                || !targets(to).isEmpty())
+                                                || !to.targets().isEmpty())
                                 .count());
         return image.members().stream()
                 .map(one -> {

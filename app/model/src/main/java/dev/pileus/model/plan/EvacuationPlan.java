@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import dev.pileus.model.scriptlet.ScriptletSetup;
 
 /// The predicted effects of evacuating a member, computed from one cluster image.
 ///
@@ -45,7 +46,13 @@ public record EvacuationPlan(
     public static EvacuationPlan of(
             ClusterImage image, String member, EvacuationMode mode, String remote) {
         var rules = ServerRules.of(image.server());
-        return new EvacuationForecaster(image, member, mode, remote, rules).plan();
+        return new EvacuationForecaster(image, member, mode, remote, rules, ScriptletSetup.saved(image)).plan();
+    }
+
+    /// Computes the plan for the automatic mode as if the cluster had another scriptlet.
+    public static EvacuationPlan under(ClusterImage image, String member, ScriptletSetup scriptlet) {
+        var rules = ServerRules.of(image.server());
+        return new EvacuationForecaster(image, member, EvacuationMode.AUTOMATIC, "", rules, scriptlet).plan();
     }
 
     /// Returns how many instances each member receives, e.g. for badges while dragging. Omits

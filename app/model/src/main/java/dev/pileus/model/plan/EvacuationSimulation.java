@@ -8,6 +8,8 @@ import dev.pileus.model.plan.ServerRules.NoTargetRule;
 import dev.pileus.model.store.ClusterImage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import dev.pileus.model.scriptlet.ScriptletVerdict;
 
 /// Simulates an evacuation instance by instance, as the server performs it. Use it for one run
 /// only.
@@ -18,10 +20,19 @@ final class EvacuationSimulation {
     private final ActionRule actions;
     private final PlacementForecast placement;
     private final boolean single;
+    private final Optional<ScriptedPlacement> scripted;
     private boolean failed;
+    private boolean goesOn;
 
+    /// @param scripted empty without a placement scriptlet
     EvacuationSimulation(
-            ClusterImage image, String member, EvacuationMode mode, ServerRules rules) {
+            ClusterImage image,
+            String member,
+            EvacuationMode mode,
+            ServerRules rules,
+            Optional<ScriptedPlacement> scripted) {
+        this.scripted = scripted;
+        this.goesOn = rules.goesOnAfterFailure();
         this.image = image;
         this.mode = mode;
         this.rules = rules;
@@ -70,6 +81,7 @@ final class EvacuationSimulation {
                     instance, decision, new Destination.StaysHere(), UserImpact.LEFT_RUNNING);
         }
         if (decision.why() instanceof Reason.DiskMayMove) {
+            scripted.ifPresent(ScriptedPlacement::loseTrack);
             return forecast(
                     instance,
                     decision,
@@ -86,23 +98,54 @@ final class EvacuationSimulation {
                     new Destination.StaysHere(),
                     instance.isUp() ? UserImpact.STOPPED_UNTIL_RESTORE : UserImpact.WAS_STOPPED);
         }
-        var destination = destination(instance);
-        boolean stuck = destination instanceof Destination.NoMemberFits;
-        failed = stuck && rules.noTarget() == NoTargetRule.FAILS;
-        var meanwhile =
-                stuck ? stuck(instance, decision.action()) : moving(instance, decision.action());
-        return forecast(instance, decision, destination, meanwhile);
+        var prediction = prediction(instance);
+        var destination = prediction.destination();
+        var forecast =
+                forecast(instance, decision, destination, impact(instance, decision, destination))
+                        .judged(prediction.scriptlet());
+        if (destination instanceof Destination.ScriptletFails) {
+            failed = true;
+            goesOn &= !rules.placesScriptedInTurn();
+        } else if (prediction.scriptlet().filter(ScriptletVerdict::mayFail).isPresent()) {
+            return forecast.unpredictable();
+        } else if (destination instanceof Destination.NoMemberFits) {
+            failed = rules.noTarget() == NoTargetRule.FAILS;
+        }
+        return forecast;
     }
 
-    private Destination destination(Instance instance) {
-        var server = image.server();
-        if (!server.config().getOrDefault("instances.placement.scriptlet", "").isEmpty()) {
-            return new Destination.NotPredictable(Destination.Cause.PLACEMENT_SCRIPTLET);
+    private PlacementPrediction prediction(Instance instance) {
+        if (scripted.isPresent()) {
+            var members = placement.eligibility(instance);
+            return members.fitting().isEmpty() && rules.placesScriptedInTurn()
+                    ? PlacementPrediction.unscripted(
+                            new Destination.NoMemberFits(members.misfits()))
+                    : scripted.get().evacuate(instance, members);
         }
         boolean grouped = !instance.setting("placement.group").isEmpty();
-        return grouped && image.capabilities().hasPlacementGroups()
-                ? new Destination.NotPredictable(Destination.Cause.PLACEMENT_GROUP)
-                : placement.place(instance);
+        return PlacementPrediction.unscripted(
+                grouped && image.capabilities().hasPlacementGroups()
+                        ? new Destination.NotPredictable(Destination.Cause.PLACEMENT_GROUP)
+                        : placement.place(instance));
+    }
+
+    private UserImpact impact(
+            Instance instance, ActionRule.Decision decision, Destination destination) {
+        return switch (destination) {
+            case Destination.NoMemberFits _ -> stuck(instance, decision.action());
+            case Destination.ScriptletFails _ -> refused(instance, decision.action());
+            default -> moving(instance, decision.action());
+        };
+    }
+
+    /// Incus and LXD stop an instance for a cold migration before they ask the scriptlet.
+    private UserImpact refused(Instance instance, EvacuationAction action) {
+        if (!instance.isUp()) {
+            return UserImpact.WAS_STOPPED;
+        }
+        return action == EvacuationAction.MIGRATE && !rules.placesScriptedInTurn()
+                ? UserImpact.STOPPED_BY_FAILURE
+                : UserImpact.LEFT_RUNNING;
     }
 
     private UserImpact moving(Instance instance, EvacuationAction action) {
@@ -133,7 +176,7 @@ final class EvacuationSimulation {
             return UserImpact.WAS_STOPPED;
         }
         boolean stops =
-                rules.goesOnAfterFailure()
+                goesOn
                         && decision.action() != EvacuationAction.LIVE_MIGRATE
                         && decision.action() != EvacuationAction.REFRESH_MIGRATE;
         return stops ? UserImpact.STOPPED_BY_FAILURE : UserImpact.LEFT_RUNNING;

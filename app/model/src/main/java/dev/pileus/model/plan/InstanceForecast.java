@@ -2,10 +2,14 @@ package dev.pileus.model.plan;
 
 import dev.pileus.model.plan.ActionRule.EvacuationAction;
 import dev.pileus.model.store.InstanceKey;
+import java.util.Optional;
+import dev.pileus.model.scriptlet.ScriptletVerdict;
+import dev.pileus.model.scriptlet.Uncertainty;
 
 /// What an evacuation does with one instance.
 ///
 /// @param running whether the instance is up before the evacuation
+/// @param scriptlet what the placement scriptlet does with it; empty if none is asked
 public record InstanceForecast(
         String project,
         String instance,
@@ -13,7 +17,20 @@ public record InstanceForecast(
         EvacuationAction action,
         Reason why,
         Destination destination,
-        UserImpact meanwhile) {
+        UserImpact meanwhile,
+        Optional<ScriptletVerdict> scriptlet) {
+    /// Creates the forecast for an instance that no scriptlet places.
+    public InstanceForecast(
+            String project,
+            String instance,
+            boolean running,
+            EvacuationAction action,
+            Reason why,
+            Destination destination,
+            UserImpact meanwhile) {
+        this(project, instance, running, action, why, destination, meanwhile, Optional.empty());
+    }
+
     public InstanceKey key() {
         return new InstanceKey(project, instance);
     }
@@ -31,6 +48,28 @@ public record InstanceForecast(
 
     InstanceForecast goingTo(Destination destination) {
         return new InstanceForecast(
-                project, instance, running, action, why, destination, meanwhile);
+                project, instance, running, action, why, destination, meanwhile, scriptlet);
+    }
+
+    InstanceForecast judged(Optional<ScriptletVerdict> verdict) {
+        return new InstanceForecast(
+                project, instance, running, action, why, destination, meanwhile, verdict);
+    }
+
+    InstanceForecast doubted(Uncertainty doubt) {
+        return judged(scriptlet.map(verdict -> verdict.doubted(doubt)));
+    }
+
+    /// Returns this forecast for an instance that a scriptlet may move anywhere, or not at all.
+    InstanceForecast unpredictable() {
+        return new InstanceForecast(
+                project,
+                instance,
+                running,
+                action,
+                why,
+                Destination.unknownScripted(),
+                running ? UserImpact.NOT_PREDICTABLE : UserImpact.WAS_STOPPED,
+                scriptlet);
     }
 }

@@ -8,16 +8,16 @@ import dev.pileus.model.store.MemberImage;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import dev.pileus.api.NewInstance;
+import dev.pileus.model.scriptlet.ScriptletSetup;
 
 /// Predicts whether a single instance can migrate, and where a new one is placed.
 public final class InstancePrediction {
     private final ClusterImage image;
-    private final ServerRules rules;
     private final ActionRule evacuation;
 
     public InstancePrediction(ClusterImage image) {
         this.image = image;
-        this.rules = ServerRules.of(image.server());
         this.evacuation = new ActionRule(image);
     }
 
@@ -49,30 +49,19 @@ public final class InstancePrediction {
                 .toList();
     }
 
-    /// Predicts where the server places a new instance that has no target member.
+    /// Predicts where the server places a new instance that has no target member. Under a
+    /// scriptlet, which needs the whole instance, use [SinglePlacement].
     ///
     /// @param group the target cluster group; may be empty
     /// @param architecture the architecture of its image; empty if unknown
     public Destination destination(String project, String group, String architecture) {
-        if (!image.server().config().getOrDefault("instances.placement.scriptlet", "").isEmpty()) {
-            return new Destination.NotPredictable(Destination.Cause.PLACEMENT_SCRIPTLET);
+        var scriptlet = ScriptletSetup.saved(image);
+        if (scriptlet.isSet()) {
+            return Destination.unknownScripted();
         }
-        var wanted =
-                Json.mapper()
-                        .convertValue(
-                                Map.of(
-                                        "architecture",
-                                        architecture,
-                                        "config",
-                                        Map.of(Instance.CLUSTER_GROUP, group)),
-                                Instance.class);
-        return PlacementForecast.ofCreation(image, allowedMembers(project), rules).place(wanted);
-    }
-
-    private List<MemberImage> allowedMembers(String project) {
-        var allowed = PlacementForecast.allowedGroups(image, project);
-        return image.members().stream()
-                .filter(member -> PlacementForecast.isAllowed(member, allowed))
-                .toList();
+        var any = Json.mapper().convertValue(Map.of(), NewInstance.class);
+        return new SinglePlacement(image, scriptlet)
+                .ofNew(project, any, group.isEmpty() ? "" : "@" + group, architecture)
+                .destination();
     }
 }

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 /// thread-safe.
 final class PlacementForecast {
     /// The largest number of candidates for which the sort that Incus uses is stable.
-    private static final int STABLE_SORT = 12;
+    static final int STABLE_SORT = 12;
 
     /// The maximum number of recent arrivals that are counted twice. Servers keep counting a create
     /// operation for five seconds after its end (seen on 6.0.4), and a migration is a create
@@ -110,14 +110,21 @@ final class PlacementForecast {
 
     /// Returns whether the operation is creating an instance. Servers count it even if the
     /// instance's database record exists already.
-    private static boolean creates(Operation operation) {
+    static boolean creates(Operation operation) {
         return operation.description().equals("Creating instance") && !operation.isFinished();
     }
 
-    /// Chooses a member and counts the instance there.
-    Destination place(Instance instance) {
+    /// The members that can take an instance, and why the others cannot; both in the server's
+    /// order.
+    record Eligibility(List<ClusterMember> fitting, List<Misfit> misfits) {
+        List<String> names() {
+            return fitting.stream().map(ClusterMember::serverName).toList();
+        }
+    }
+
+    Eligibility eligibility(Instance instance) {
         var misfits = new ArrayList<Destination.Misfit>();
-        var fitting = new ArrayList<String>();
+        var fitting = new ArrayList<ClusterMember>();
         var allowed = projectGroups.apply(instance.project());
         for (var member : others) {
             fit.misfit(member.member(), instance)
@@ -129,20 +136,35 @@ final class PlacementForecast {
                                                     member.name(),
                                                     Obstruction.OUTSIDE_GROUP,
                                                     String.join(", ", allowed))))
-                    .ifPresentOrElse(misfits::add, () -> fitting.add(member.name()));
+                    .ifPresentOrElse(misfits::add, () -> fitting.add(member.member()));
         }
+        return new Eligibility(fitting, misfits);
+    }
+
+    /// Chooses among the members but one, and counts the instance nowhere.
+    Destination lightestBut(String member, Instance instance) {
+        var members = eligibility(instance);
+        var fitting = members.names().stream().filter(name -> !name.equals(member)).toList();
         if (fitting.isEmpty()) {
-            return new Destination.NoMemberFits(misfits);
+            return new Destination.NoMemberFits(members.misfits());
+        }
+        var equals = lightest(fitting, 0);
+        return equals.size() == 1 || !sorts || members.fitting().size() <= STABLE_SORT
+                ? new Destination.MovesTo(equals.getFirst())
+                : new Destination.OneOf(equals);
+    }
+
+    /// Chooses a member and counts the instance there.
+    Destination place(Instance instance) {
+        var members = eligibility(instance);
+        var fitting = members.names();
+        if (fitting.isEmpty()) {
+            return new Destination.NoMemberFits(members.misfits());
         }
         boolean stable = !sorts || fitting.size() <= STABLE_SORT;
         var destination =
                 atOnce > 1 ? inParallel(fitting) : stable ? byPace(fitting) : byLoad(fitting);
-        var likeliest =
-                switch (destination) {
-                    case Destination.OneOf(var members) -> members.getFirst();
-                    case Destination.MovesTo(var member) -> member;
-                    default -> throw new IllegalStateException(destination.toString());
-                };
+        var likeliest = destination.targets().getFirst();
         loads.merge(likeliest, 1, Integer::sum);
         arrivals.addFirst(likeliest);
         return destination;
@@ -152,7 +174,7 @@ final class PlacementForecast {
     /// target is certain only if all results agree.
     private Destination byPace(List<String> fitting) {
         var possible =
-                paces().mapToObj(lingering -> lightest(fitting, lingering).getFirst())
+                paces(arrivals.size()).mapToObj(lingering -> lightest(fitting, lingering).getFirst())
                         .distinct()
                         .toList();
         return possible.size() == 1
@@ -183,8 +205,8 @@ final class PlacementForecast {
 
     /// Returns the possible numbers of recent arrivals that are still counted twice. The likeliest,
     /// one, comes first: only the last migration has just ended when the next target is chosen.
-    private IntStream paces() {
-        int most = Math.min(arrivals.size(), LINGERING);
+    static IntStream paces(int arrivals) {
+        int most = Math.min(arrivals, LINGERING);
         int likeliest = Math.min(most, 1);
         return IntStream.concat(
                 IntStream.of(likeliest),

@@ -100,8 +100,13 @@ record RebootReader(ClusterImage image, String name, QuorumForecast quorum) {
         }
         var staying = which(plan, UserImpact.LEFT_RUNNING);
         var failing = which(plan, UserImpact.STOPPED_BY_FAILURE);
-        if (!staying.isEmpty() || !failing.isEmpty()) {
-            staying.addAll(failing);
+        staying.addAll(failing);
+        plan.instances().stream()
+                .filter(one -> one.destination() instanceof Destination.ScriptletFails)
+                .map(InstanceForecast::key)
+                .filter(key -> !staying.contains(key))
+                .forEach(staying::add);
+        if (!staying.isEmpty()) {
             grounds.add(new Ground.EvacuationFails(staying));
             return Answer.NO;
         }

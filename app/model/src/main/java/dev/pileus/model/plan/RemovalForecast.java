@@ -110,6 +110,7 @@ public record RemovalForecast(
                 .filter(one ->
                         one.destination() instanceof Destination.StaysHere
                                 || one.destination() instanceof Destination.NoMemberFits
+                                || one.destination() instanceof Destination.ScriptletFails
                                 || one.destination() instanceof Destination.NotReached)
                 .map(InstanceForecast::key)
                 .toList();

@@ -27,6 +27,8 @@ import java.util.List;
 /// @param worksInParallel handles one instance at a time for every 16 hardware threads
 /// @param startsReturning a restore starts returning instances that the evacuation of their current
 ///   member has stopped
+/// @param placesScriptedInTurn asks a scriptlet before it stops an instance and not without
+///   candidates, offers them in a fixed order, and touches no instance after a refusal
 record ServerRules(
         NoTargetRule noTarget,
         boolean honoursGroup,
@@ -42,6 +44,7 @@ record ServerRules(
         boolean keepsVotersOdd,
         boolean worksInParallel,
         boolean startsReturning,
+        boolean placesScriptedInTurn,
         List<EvacuationMode> evacuationModes,
         List<RestoreMode> restoreModes) {
     ServerRules {
@@ -66,6 +69,7 @@ record ServerRules(
                 pileus || (!lxd && server.has("cluster_evacuating_restoring")),
                 pileus,
                 !lxd && !pileus && server.has("cluster_rebalance"),
+                pileus,
                 pileus,
                 evacuationModes(server),
                 restoreModes(server));

@@ -1,0 +1,47 @@
+package dev.pileus.model.members;
+
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
+import java.util.LinkedHashMap;
+import java.util.List;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.scriptlet.ScriptletSetup;
+import dev.pileus.model.scriptlet.ScriptletTexts;
+import dev.pileus.model.scriptlet.ScriptletVerdict;
+import dev.pileus.model.plan.SinglePlacement;
+import dev.pileus.model.text.Tone;
+
+/// Finds the moves that the placement scriptlet refuses. With a named target it cannot choose
+/// another member.
+final class ScriptedMoves {
+    private ScriptedMoves() {}
+
+    /// Returns at most one caution, which quotes the first refusal.
+    static List<Remark> cautions(ClusterImage image, List<InstanceMove.Move> moves) {
+        var scriptlet = ScriptletSetup.saved(image);
+        if (!scriptlet.isSet() || moves.isEmpty()) {
+            return List.of();
+        }
+        var placement = new SinglePlacement(image, scriptlet);
+        var refused = new LinkedHashMap<InstanceKey, ScriptletVerdict>();
+        for (var move : moves) {
+            image.instance(move.instance())
+                    .flatMap(instance -> placement.ofMove(instance, move.target()).scriptlet())
+                    .filter(ScriptletVerdict::mayFail)
+                    .ifPresent(verdict -> refused.put(move.instance(), verdict));
+        }
+        if (refused.isEmpty()) {
+            return List.of();
+        }
+        boolean certain = refused.values().stream().allMatch(one -> one.doubt().isEmpty());
+        return List.of(
+                new Remark(
+                        certain ? Tone.DANGER : Tone.CAUTION,
+                        Phrase.of(
+                                certain ? "placement.caution.fails" : "placement.caution.mayFail",
+                                InstanceTexts.names(List.copyOf(refused.keySet())),
+                                ScriptletTexts.of(refused.firstEntry().getValue().result())),
+                        Phrase.of("placement.caution.move")));
+    }
+}

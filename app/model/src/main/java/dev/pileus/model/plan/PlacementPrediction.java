@@ -1,0 +1,13 @@
+package dev.pileus.model.plan;
+
+import java.util.Optional;
+import dev.pileus.model.scriptlet.ScriptletVerdict;
+
+/// Where a server puts one instance.
+///
+/// @param scriptlet what the placement scriptlet does; empty if none is asked
+public record PlacementPrediction(Destination destination, Optional<ScriptletVerdict> scriptlet) {
+    static PlacementPrediction unscripted(Destination destination) {
+        return new PlacementPrediction(destination, Optional.empty());
+    }
+}

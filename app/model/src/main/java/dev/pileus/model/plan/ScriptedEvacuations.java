@@ -1,0 +1,102 @@
+package dev.pileus.model.plan;
+
+import java.lang.ref.SoftReference;
+import java.util.ArrayDeque;
+import dev.pileus.model.store.ClusterImage;
+import java.util.Deque;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.store.MemberReport;
+import dev.pileus.api.MemberStatus;
+import java.util.Objects;
+import dev.pileus.api.Operation;
+import java.util.function.Supplier;
+
+/// Remembers the newest forecasts under a scriptlet. Plans are computed again for every image and
+/// every drag, but few images differ in what a scriptlet can see. Thread-safe.
+final class ScriptedEvacuations {
+    private static final int MOST = 16;
+
+    /// In a larger cluster some member reports all the time, so reports are taken only this often.
+    private static final int LARGE = 50;
+
+    private static final Duration REPORT_AGE = Duration.ofSeconds(10);
+
+    private static final Deque<SoftReference<Entry>> NEWEST = new ArrayDeque<>();
+
+    private record Entry(
+            List<Object> inputs,
+            List<MemberReport> reports,
+            Instant at,
+            List<InstanceForecast> forecasts) {}
+
+    private ScriptedEvacuations() {}
+
+    /// Returns the forecasts for these inputs, computing them unless they are remembered.
+    static List<InstanceForecast> of(
+            EvacuationForecaster forecaster, Supplier<List<InstanceForecast>> compute) {
+        var image = forecaster.image();
+        var inputs = inputs(forecaster);
+        var reports = forecaster.scriptlet().mayAskMembers() ? reports(image) : List.<MemberReport>of();
+        for (var entry : entries()) {
+            if (entry.inputs().equals(inputs) && suits(entry, reports, image.takenAt())) {
+                return entry.forecasts();
+            }
+        }
+        var forecasts = compute.get();
+        // an interrupted run ends as if it had taken too long
+        if (!Thread.currentThread().isInterrupted()) {
+            remember(new Entry(inputs, reports, image.takenAt(), forecasts));
+        }
+        return forecasts;
+    }
+
+    private static boolean suits(Entry entry, List<MemberReport> reports, Instant now) {
+        return entry.reports().equals(reports)
+                || (reports.size() > LARGE
+                        && now.isAfter(entry.at())
+                        && now.isBefore(entry.at().plus(REPORT_AGE))
+                        && !entry.reports().contains(MemberReport.NONE));
+    }
+
+    /// Returns all that a forecast depends on but the reports, what is quick to compare first.
+    private static List<Object> inputs(EvacuationForecaster forecaster) {
+        var image = forecaster.image();
+        return List.of(
+                forecaster.member(),
+                forecaster.mode(),
+                forecaster.scriptlet(),
+                forecaster.scriptedAtOnce(),
+                image.pending(),
+                image.unread(),
+                image.isRestricted(),
+                image.server(),
+                image.operations().stream()
+                        .filter(PlacementForecast::creates)
+                        .map(Operation::location)
+                        .toList(),
+                image.members().stream().map(MemberImage::member).toList(),
+                image.definitions(),
+                image.instances());
+    }
+
+    private static List<MemberReport> reports(ClusterImage image) {
+        return image.members().stream()
+                .filter(member -> member.condition() == MemberStatus.ONLINE)
+                .map(one -> one.load().map(MemberImage.MemberLoad::report).orElse(MemberReport.NONE))
+                .toList();
+    }
+
+    private static synchronized List<Entry> entries() {
+        return NEWEST.stream().map(SoftReference::get).filter(Objects::nonNull).toList();
+    }
+
+    private static synchronized void remember(Entry entry) {
+        NEWEST.addFirst(new SoftReference<>(entry));
+        if (NEWEST.size() > MOST) {
+            NEWEST.removeLast();
+        }
+    }
+}

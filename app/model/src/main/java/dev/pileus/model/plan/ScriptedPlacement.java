@@ -1,0 +1,267 @@
+package dev.pileus.model.plan;
+
+import dev.pileus.model.plan.PlacementForecast.Eligibility;
+import dev.pileus.model.scriptlet.Circumstances.Order;
+import dev.pileus.model.scriptlet.ScriptletSession.Basis;
+import dev.pileus.model.scriptlet.ScriptletSession.Run;
+import dev.pileus.scriptlet.PlacementRequest;
+import java.util.ArrayList;
+import dev.pileus.model.scriptlet.Circumstances;
+import dev.pileus.api.ClusterMember;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.HashSet;
+import dev.pileus.api.Instance;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import dev.pileus.model.scriptlet.PlacementRequests;
+import dev.pileus.model.scriptlet.PredictedMoves;
+import dev.pileus.model.scriptlet.ScriptletResult;
+import dev.pileus.model.scriptlet.ScriptletSession;
+import dev.pileus.model.scriptlet.ScriptletVerdict;
+import java.util.Set;
+import java.util.stream.Stream;
+import dev.pileus.model.scriptlet.Uncertainty;
+
+/// Predicts placement under a scriptlet. Runs it in every state in which the server may find the
+/// cluster, and calls a target certain only if all runs agree and no state is left out. Each
+/// evacuated instance counts towards later ones. Not thread-safe.
+final class ScriptedPlacement {
+    /// The number of different courses of an evacuation that are followed.
+    private static final int MOST_COURSES = 12;
+
+    private final ScriptletSession session;
+    private final ServerRules rules;
+    private final Circumstances start;
+    private final int atOnce;
+
+    /// The courses that the evacuation may have taken so far, the likeliest first.
+    private List<PredictedMoves> courses = List.of(PredictedMoves.NONE);
+
+    /// Whether it can have taken no other.
+    private boolean complete = true;
+
+    /// The runs for one instance.
+    private final class Attempts {
+        private final PlacementRequest request;
+        private final List<ClusterMember> eligible;
+        private final Circumstances likeliest;
+        private final Run first;
+        private final Map<PredictedMoves, List<Run>> byCourse = new LinkedHashMap<>();
+        private final Set<Basis> basis = EnumSet.noneOf(Basis.class);
+        private boolean skipped;
+
+        Attempts(PlacementRequest request, List<ClusterMember> eligible) {
+            this.request = request;
+            this.eligible = eligible;
+            var course = courses.getFirst();
+            likeliest = start.after(course, paces(course).getFirst());
+            first = session.run(request, eligible, likeliest);
+            add(course, first);
+        }
+
+        /// Returns whether the result follows from the request alone.
+        boolean isIndependent() {
+            return Collections.disjoint(basis, Set.of(Basis.MEMBERS, Basis.INSTANCES));
+        }
+
+        void tryOthers() {
+            for (var course : courses) {
+                var orders = new HashSet<List<String>>();
+                for (int pace : paces(course)) {
+                    var now = start.after(course, pace);
+                    boolean fresh = !session.hasStepsToSpare() || orders.add(order(now));
+                    if (!now.equals(likeliest) && (fresh || basis.contains(Basis.PENDING))) {
+                        run(now).ifPresent(run -> add(course, run));
+                    }
+                }
+            }
+            var course = likeliest.moves();
+            if (hasLooseTies()) {
+                run(likeliest.in(Order.TIES_REVERSED)).ifPresent(run -> add(course, run));
+            }
+            if (atOnce > 1) {
+                run(start.after(course.without(atOnce - 1), 0)).ifPresent(run -> add(course, run));
+            }
+        }
+
+        private List<String> order(Circumstances now) {
+            return session.ordered(eligible, now).stream().map(ClusterMember::serverName).toList();
+        }
+
+        private Optional<Run> run(Circumstances now) {
+            var run =
+                    Optional.of(now)
+                            .filter(_ -> session.hasStepsToSpare())
+                            .map(_ -> session.run(request, eligible, now))
+                            .filter(ended -> !(ended.result() instanceof ScriptletResult.Unknown));
+            skipped |= run.isEmpty();
+            return run;
+        }
+
+        private void add(PredictedMoves course, Run run) {
+            byCourse.computeIfAbsent(course, _ -> new ArrayList<>()).add(run);
+            basis.addAll(run.basis());
+        }
+
+        private boolean hasLooseTies() {
+            return rules.sortsCandidates()
+                    && !rules.placesScriptedInTurn()
+                    && eligible.size() > PlacementForecast.STABLE_SORT;
+        }
+
+        /// Returns why the server may get a result that no run has had.
+        Optional<Uncertainty> doubt() {
+            if (first.result() instanceof ScriptletResult.Unknown(var why, _)) {
+                return Optional.of(why);
+            }
+            if (basis.contains(Basis.MUCH_WORK)) {
+                return Optional.of(Uncertainty.HEAVY);
+            }
+            if (basis.contains(Basis.CHANGING_FIGURES)) {
+                return Optional.of(Uncertainty.FIGURES);
+            }
+            if (isIndependent()) {
+                return Optional.empty();
+            }
+            boolean counts = basis.contains(Basis.INSTANCES);
+            if (atOnce > 1 && (counts || followsOrder())) {
+                return Optional.of(Uncertainty.PARALLEL);
+            }
+            if (hasLooseTies() && followsOrder()) {
+                return Optional.of(Uncertainty.TIES);
+            }
+            if (!complete && (counts || followsOrder())) {
+                return Optional.of(Uncertainty.EARLIER);
+            }
+            return skipped ? Optional.of(Uncertainty.UNCHECKED) : Optional.empty();
+        }
+
+        private boolean followsOrder() {
+            return (first.result() instanceof ScriptletResult.LeftToServer && eligible.size() > 1)
+                    || outcomes().size() > 1
+                    || Stream.of(Order.REVERSED, Order.ROTATED)
+                            .flatMap(order -> run(likeliest.in(order)).stream())
+                            .anyMatch(run -> !run.target().equals(first.target()));
+        }
+
+        Stream<Run> runs() {
+            return byCourse.values().stream().flatMap(List::stream);
+        }
+
+        /// Returns the targets of all runs, the likeliest first; an empty one for a failure.
+        List<Optional<String>> outcomes() {
+            return runs().map(Run::target).distinct().toList();
+        }
+    }
+
+    private ScriptedPlacement(
+            ScriptletSession session,
+            ServerRules rules,
+            String executing,
+            boolean evacuating,
+            int atOnce) {
+        this.session = session;
+        this.rules = rules;
+        this.atOnce = atOnce;
+        var order = rules.sortsCandidates() ? Order.FEWEST_FIRST : Order.LISTED;
+        this.start = new Circumstances(executing, evacuating, PredictedMoves.NONE, 0, order);
+    }
+
+    /// @param atOnce how many instances the server may move at the same time
+    static ScriptedPlacement ofEvacuation(
+            ScriptletSession session, ServerRules rules, String member, int atOnce) {
+        return new ScriptedPlacement(session, rules, member, true, atOnce);
+    }
+
+    /// Predicts the placement of one instance that is created or moved on its own.
+    ///
+    /// @param executing the member that handles the request
+    static PlacementPrediction single(
+            ScriptletSession session,
+            ServerRules rules,
+            String executing,
+            PlacementRequest request,
+            Eligibility members) {
+        var placement = new ScriptedPlacement(session, rules, executing, false, 1);
+        return prediction(placement.attempt(request, members), members);
+    }
+
+    /// Predicts the target of an evacuated instance, and counts it there.
+    PlacementPrediction evacuate(Instance instance, Eligibility members) {
+        var attempts =
+                attempt(PlacementRequests.of(PlacementRequest.Reason.EVACUATION, instance), members);
+        var prediction = prediction(attempts, members);
+        var next = new ArrayList<PredictedMoves>();
+        for (var course : courses) {
+            attempts.byCourse.getOrDefault(course, List.of(attempts.first)).stream()
+                    .flatMap(run -> run.target().stream())
+                    .distinct()
+                    .forEach(target -> next.add(course.then(instance, target)));
+        }
+        var doubt = prediction.scriptlet().flatMap(ScriptletVerdict::doubt);
+        complete &= next.size() <= MOST_COURSES && doubt.stream().allMatch(Uncertainty.PACE::equals);
+        if (!next.isEmpty()) {
+            courses = List.copyOf(next.subList(0, Math.min(next.size(), MOST_COURSES)));
+        }
+        return prediction;
+    }
+
+    /// Notes that an instance may have moved to an unknown member.
+    void loseTrack() {
+        complete = false;
+    }
+
+    private Attempts attempt(PlacementRequest request, Eligibility members) {
+        var attempts = new Attempts(request, members.fitting());
+        if (!attempts.isIndependent()
+                && !(attempts.first.result() instanceof ScriptletResult.Unknown)) {
+            attempts.tryOthers();
+        }
+        return attempts;
+    }
+
+    /// Returns the possible numbers of moves that are still counted twice, the likeliest first.
+    private List<Integer> paces(PredictedMoves course) {
+        return rules.placesScriptedInTurn()
+                ? List.of(0)
+                : PlacementForecast.paces(course.size()).boxed().toList();
+    }
+
+    private static PlacementPrediction prediction(Attempts attempts, Eligibility members) {
+        var doubt = attempts.doubt();
+        var outcomes = attempts.outcomes();
+        var shown =
+                attempts.runs()
+                        .filter(run -> run.result() instanceof ScriptletResult.Fails)
+                        .findFirst()
+                        .orElse(attempts.first);
+        var verdict = new ScriptletVerdict(shown.result(), doubt, shown.log());
+        if (outcomes.size() == 1) {
+            return new PlacementPrediction(only(shown, doubt, members), Optional.of(verdict));
+        }
+        boolean exhaustive = doubt.isEmpty() || outcomes.size() == members.fitting().size();
+        return new PlacementPrediction(
+                exhaustive && !verdict.mayFail()
+                        ? new Destination.OneOf(
+                                outcomes.stream().flatMap(Optional::stream).toList())
+                        : Destination.unknownScripted(),
+                Optional.of(verdict.doubted(Uncertainty.PACE)));
+    }
+
+    private static Destination only(Run run, Optional<Uncertainty> doubt, Eligibility members) {
+        return switch (run.result()) {
+            case ScriptletResult.Unknown _ -> Destination.unknownScripted();
+            case ScriptletResult.Fails _ -> new Destination.ScriptletFails();
+            case ScriptletResult.Chose _, ScriptletResult.LeftToServer _ ->
+                    run.target()
+                            .<Destination>map(member ->
+                                    doubt.isEmpty()
+                                            ? new Destination.MovesTo(member)
+                                            : new Destination.Probably(member))
+                            .orElseGet(() -> new Destination.NoMemberFits(members.misfits()));
+        };
+    }
+}

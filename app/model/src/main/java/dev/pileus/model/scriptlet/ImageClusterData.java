@@ -1,0 +1,199 @@
+package dev.pileus.model.scriptlet;
+
+import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.scriptlet.ClusterData;
+import dev.pileus.starlark.value.RunBudget;
+import tools.jackson.databind.JsonNode;
+import dev.pileus.api.ApiException;
+import java.util.ArrayList;
+import dev.pileus.api.ClusterMember;
+import java.util.Collections;
+import java.util.stream.Collectors;
+import dev.pileus.api.Instance;
+import dev.pileus.model.store.InstanceKey;
+import java.util.List;
+import dev.pileus.model.store.MemberImage;
+import dev.pileus.api.MemberState;
+import dev.pileus.api.MemberStatus;
+import dev.pileus.api.Project;
+import java.util.Set;
+import java.util.stream.Stream;
+import java.util.TreeMap;
+
+/// Answers the questions of one run from a cluster image and the moves predicted so far, and notes
+/// what was asked.
+final class ImageClusterData implements ClusterData {
+    /// More requests to other members may not fit into the five seconds of an evacuation.
+    private static final int MANY_REQUESTS = 100;
+
+    /// More queries, or more instances in their answers, come near the limits of our engine.
+    private static final int MANY_RECORDS = 2_000;
+
+    private final ClusterIndex index;
+    private final Circumstances now;
+    private final List<Instance> lingering;
+    private boolean askedForInstances;
+    private boolean askedForPending;
+    private int requests;
+    private int records;
+
+    ImageClusterData(ClusterIndex index, Circumstances now) {
+        this.index = index;
+        this.now = now;
+        this.lingering = now.moves().newest(now.lingering());
+    }
+
+    boolean askedForInstances() {
+        return askedForInstances;
+    }
+
+    /// Returns whether an answer has depended on the instances that count as being created.
+    boolean askedForPending() {
+        return askedForPending;
+    }
+
+    boolean askedMuch() {
+        return requests > MANY_REQUESTS || records > MANY_RECORDS;
+    }
+
+    /// Returns the number by which servers sort candidates.
+    int weight(String member) {
+        return index.instancesOn(member).size() + now.moves().change(member) + pending("", member);
+    }
+
+    /// Returns members in the order in which the server offers them.
+    ///
+    /// @param listed in the order of the member list
+    List<ClusterMember> ordered(List<ClusterMember> listed) {
+        return switch (now.order()) {
+            case LISTED -> listed;
+            case FEWEST_FIRST -> sorted(listed);
+            case TIES_REVERSED -> sorted(listed.reversed());
+            case REVERSED -> sorted(listed).reversed();
+            case ROTATED -> {
+                var members = sorted(listed);
+                Collections.rotate(members, -1);
+                yield members;
+            }
+        };
+    }
+
+    private List<ClusterMember> sorted(List<ClusterMember> members) {
+        var byWeight = new TreeMap<Integer, List<ClusterMember>>();
+        members.forEach(one ->
+                byWeight.computeIfAbsent(weight(one.serverName()), _ -> new ArrayList<>()).add(one));
+        var sorted = new ArrayList<ClusterMember>(members.size());
+        byWeight.values().forEach(sorted::addAll);
+        return sorted;
+    }
+
+    @Override
+    public String executingMember() {
+        return now.executing();
+    }
+
+    @Override
+    public JsonNode resources(String member) {
+        requests++;
+        return index.resources(member);
+    }
+
+    @Override
+    public MemberState state(String member) {
+        requests++;
+        return index.state(member);
+    }
+
+    @Override
+    public List<Instance> instances(String project, String location) {
+        var found = located(project, location).sorted(ClusterIndex.ORDER).toList();
+        RunBudget.step(4L * found.size());
+        records += 1 + found.size();
+        return found;
+    }
+
+    @Override
+    public int instanceCount(String project, String location, boolean pending) {
+        records++;
+        askForInstances();
+        if (index.image().capabilities().checksScriptletFilters()) {
+            if (!project.isEmpty()) {
+                project(project);
+            }
+            if (!location.isEmpty() && index.image().member(location).isEmpty()) {
+                throw new ApiException(404, "Cluster member not found");
+            }
+        }
+        askedForPending |= pending;
+        int created =
+                project.isEmpty()
+                        ? index.instancesOn(location).size() + now.moves().change(location)
+                        : (int) located(project, location).count();
+        return created + (pending ? pending(project, location) : 0);
+    }
+
+    @Override
+    public List<ClusterMember> members(String group) {
+        records++;
+        askedForPending = true;
+        RunBudget.step(2L * index.image().members().size());
+        return ordered(
+                index.image().members().stream()
+                        .map(MemberImage::member)
+                        .filter(member -> isEligible(member, group))
+                        .toList());
+    }
+
+    @Override
+    public Project project(String name) {
+        index.require(Part.PROJECTS);
+        RunBudget.step(index.image().definitions().projects().size());
+        return index.image()
+                .definitions()
+                .project(name)
+                .orElseThrow(() -> new ApiException(404, "Project not found"));
+    }
+
+    private void askForInstances() {
+        index.require(Part.INSTANCES);
+        askedForInstances = true;
+    }
+
+    private Stream<Instance> located(String project, String location) {
+        askForInstances();
+        var there = index.instancesOn(location);
+        var moved = now.moves().newest(Integer.MAX_VALUE);
+        RunBudget.step(there.size() + (long) moved.size());
+        // only the member that is evacuated has lost instances
+        var gone =
+                location.isEmpty() || location.equals(now.executing())
+                        ? moved.stream().map(InstanceKey::of).collect(Collectors.toSet())
+                        : Set.<InstanceKey>of();
+        return Stream.concat(
+                        there.stream().filter(one -> !gone.contains(InstanceKey.of(one))),
+                        moved.stream().filter(one -> matches(location, one.location())))
+                .filter(one -> matches(project, one.project()));
+    }
+
+    /// Counts running creations for every project, since operations do not name theirs.
+    private int pending(String project, String location) {
+        int count = index.creationsOn(location);
+        for (var one : lingering) {
+            count += matches(location, one.location()) && matches(project, one.project()) ? 1 : 0;
+        }
+        return count;
+    }
+
+    private boolean isEligible(ClusterMember member, String group) {
+        boolean inGroup = member.groups().contains(group);
+        return member.condition() != MemberStatus.OFFLINE
+                && !member.condition().inMaintenance()
+                && !(now.evacuating() && member.serverName().equals(now.executing()))
+                && !member.scheduler().equals("manual")
+                && (inGroup || (group.isEmpty() && !member.scheduler().equals("group")));
+    }
+
+    private static boolean matches(String filter, String value) {
+        return filter.isEmpty() || filter.equals(value);
+    }
+}

@@ -1,0 +1,185 @@
+package dev.pileus.model.scriptlet;
+
+import dev.pileus.scriptlet.DryRuns;
+import dev.pileus.scriptlet.PlacementRequest;
+import dev.pileus.scriptlet.PlacementScriptlet;
+import dev.pileus.scriptlet.PlacementScriptlet.LogLine;
+import dev.pileus.scriptlet.ScriptletException;
+import dev.pileus.starlark.source.SourcePosition;
+import java.util.ArrayList;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.api.ClusterMember;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.Set;
+
+/// Runs one scriptlet over one cluster image, for any number of instances, within one allowance of
+/// steps. Asks no server. Not thread-safe.
+public final class ScriptletSession {
+    /// The cost of starting a run.
+    private static final int STEPS_PER_RUN = 300;
+
+    /// A run of more steps takes a server about a second.
+    private static final int MANY_STEPS = 10_000_000;
+
+    private static final int MOST_LOG_LINES = 100;
+
+    /// The fields of a member's state and resources that change by themselves.
+    private static final Pattern CHANGING =
+            Pattern.compile(
+                    "ClusterMemberSysInfo\\.(?!total_).*|ResourcesLoad\\..*|ResourcesStoragePool.*"
+                            + "|Resources.*\\.(.*used|frequency|current_vfs|available)");
+
+    private final ScriptletSetup setup;
+    private final Optional<DryRuns> runs;
+    private final ClusterIndex index;
+
+    /// What the result of a run has rested on.
+    public enum Basis {
+        /// Members, and therefore perhaps their order.
+        MEMBERS,
+        INSTANCES,
+        /// The number of instances that are being created.
+        PENDING,
+        CHANGING_FIGURES,
+        MUCH_WORK
+    }
+
+    /// One run.
+    ///
+    /// @param target where the server then puts the instance; empty if the run has not ended well,
+    ///   or there is no member to take
+    public record Run(
+            ScriptletResult result, Optional<String> target, Set<Basis> basis, List<LogLine> log) {
+        public Run {
+            basis = Set.copyOf(basis);
+            log = List.copyOf(log);
+        }
+    }
+
+    public ScriptletSession(ClusterImage image, ScriptletSetup setup) {
+        this.setup = setup;
+        this.runs = compile(setup);
+        this.index = new ClusterIndex(image, this::charge);
+    }
+
+    private static Optional<DryRuns> compile(ScriptletSetup setup) {
+        try {
+            return Optional.of(
+                    new DryRuns(PlacementScriptlet.compile(setup.source()), setup.steps()));
+        } catch (ScriptletException invalid) {
+            return Optional.empty();
+        }
+    }
+
+    /// Returns whether half of the allowance is left, so that less likely cases can be tried
+    /// without starving the likeliest ones.
+    public boolean hasStepsToSpare() {
+        return stepsLeft() > setup.steps() / 2;
+    }
+
+    /// Returns the members in the order in which the server would offer them.
+    public List<ClusterMember> ordered(List<ClusterMember> eligible, Circumstances now) {
+        charge(2L * eligible.size());
+        return new ImageClusterData(index, now).ordered(eligible);
+    }
+
+    /// Runs the scriptlet for one instance.
+    ///
+    /// @param eligible in the order of the member list
+    public Run run(PlacementRequest request, List<ClusterMember> eligible, Circumstances now) {
+        long before = stepsLeft();
+        if (runs.isEmpty() || before <= 0) {
+            var why = runs.isEmpty() ? Uncertainty.UNREADABLE : Uncertainty.TOO_LONG;
+            return new Run(
+                    new ScriptletResult.Unknown(why, 0), Optional.empty(), Set.of(), List.of());
+        }
+        charge(STEPS_PER_RUN);
+        var data = new ImageClusterData(index, now);
+        var candidates = ordered(eligible, now);
+        var log = new ArrayList<LogLine>();
+        var result = result(runs.get(), request, candidates, data, log);
+        var basis = basis(runs.get().fieldsRead(), data, before - stepsLeft());
+        if (result instanceof ScriptletResult.LeftToServer) {
+            basis.add(Basis.MEMBERS);
+        }
+        return new Run(result, target(result, request, candidates, data), basis, log);
+    }
+
+    private ScriptletResult result(
+            DryRuns dry,
+            PlacementRequest request,
+            List<ClusterMember> candidates,
+            ImageClusterData data,
+            List<LogLine> log) {
+        try {
+            return dry.run(request, candidates, data, line -> keep(line, log))
+                    .<ScriptletResult>map(choice ->
+                            new ScriptletResult.Chose(choice.member(), choice.position().line()))
+                    .orElseGet(ScriptletResult.LeftToServer::new);
+        } catch (ClusterIndex.UnreadException unread) {
+            return new ScriptletResult.Unknown(unread.why(), 0);
+        } catch (ScriptletException failure) {
+            int line = failure.position().map(SourcePosition::line).orElse(0);
+            return failure.kind() == ScriptletException.Kind.STOPPED
+                    ? new ScriptletResult.Unknown(Uncertainty.TOO_LONG, line)
+                    : new ScriptletResult.Fails(String.valueOf(failure.getMessage()), line);
+        }
+    }
+
+    private void keep(LogLine line, List<LogLine> log) {
+        if (setup.keepsLog() && log.size() < MOST_LOG_LINES) {
+            log.add(line);
+        }
+    }
+
+    /// Without a choice, a move never ends on the member that runs the scriptlet, which is the
+    /// instance's own.
+    private static Optional<String> target(
+            ScriptletResult result,
+            PlacementRequest request,
+            List<ClusterMember> candidates,
+            ImageClusterData data) {
+        boolean moves = request.reason() == PlacementRequest.Reason.RELOCATION;
+        return switch (result) {
+            case ScriptletResult.Chose(var member, _) -> Optional.of(member);
+            case ScriptletResult.LeftToServer() ->
+                    candidates.stream()
+                            .map(ClusterMember::serverName)
+                            .filter(name -> !(moves && name.equals(data.executingMember())))
+                            .min(Comparator.comparingInt(data::weight));
+            case ScriptletResult.Fails _, ScriptletResult.Unknown _ -> Optional.empty();
+        };
+    }
+
+    private static Set<Basis> basis(Set<String> fields, ImageClusterData data, long steps) {
+        var basis = EnumSet.noneOf(Basis.class);
+        if (fields.stream().anyMatch(field -> field.startsWith("ClusterMember."))) {
+            basis.add(Basis.MEMBERS);
+        }
+        if (fields.stream().anyMatch(CHANGING.asMatchPredicate())) {
+            basis.add(Basis.CHANGING_FIGURES);
+        }
+        if (data.askedForInstances()) {
+            basis.add(Basis.INSTANCES);
+        }
+        if (data.askedForPending()) {
+            basis.add(Basis.PENDING);
+        }
+        if (data.askedMuch() || steps > MANY_STEPS) {
+            basis.add(Basis.MUCH_WORK);
+        }
+        return basis;
+    }
+
+    private long stepsLeft() {
+        return runs.map(DryRuns::stepsLeft).orElse(0L);
+    }
+
+    private void charge(long steps) {
+        runs.ifPresent(dry -> dry.charge(steps));
+    }
+}

@@ -1,0 +1,49 @@
+package dev.pileus.model.scriptlet;
+
+import dev.pileus.model.store.ClusterImage;
+
+/// A scriptlet, and how much work a forecast may spend on it. The work is counted in steps instead
+/// of time, so that equal images give equal plans.
+///
+/// @param source empty for placement without a scriptlet
+/// @param steps the allowance of one forecast, for all of its runs together
+/// @param keepsLog whether verdicts hold what the scriptlet has logged
+public record ScriptletSetup(String source, long steps, boolean keepsLog) {
+    /// The server setting that holds the scriptlet.
+    public static final String KEY = "instances.placement.scriptlet";
+
+    /// About a tenth of a second, since plans are computed on the thread of the window.
+    private static final long PLAN_STEPS = 2_000_000;
+
+    /// A few seconds, which is as long as servers wait for one instance of an evacuation.
+    private static final long TRIAL_STEPS = 50_000_000;
+
+    /// Returns the setup for plans under the cluster's present scriptlet.
+    public static ScriptletSetup saved(ClusterImage image) {
+        return forPlan(image.server().config().getOrDefault(KEY, ""));
+    }
+
+    /// Returns a setup that is quick enough for any thread.
+    public static ScriptletSetup forPlan(String source) {
+        return new ScriptletSetup(source, PLAN_STEPS, false);
+    }
+
+    /// Returns a setup for a background thread.
+    public static ScriptletSetup forTrial(String source) {
+        return new ScriptletSetup(source, TRIAL_STEPS, true);
+    }
+
+    public boolean isSet() {
+        return !source.isEmpty();
+    }
+
+    /// Returns whether the scriptlet may ask for the state or the resources of members.
+    public boolean mayAskMembers() {
+        return source.contains("get_cluster_member_");
+    }
+
+    /// Returns this setup with an equal part of the allowance for each of several forecasts.
+    public ScriptletSetup sharedBy(int forecasts) {
+        return new ScriptletSetup(source, steps / Math.max(1, forecasts), keepsLog);
+    }
+}

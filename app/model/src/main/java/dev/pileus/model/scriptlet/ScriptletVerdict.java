@@ -1,0 +1,27 @@
+package dev.pileus.model.scriptlet;
+
+import dev.pileus.scriptlet.PlacementScriptlet.LogLine;
+import java.util.List;
+import java.util.Optional;
+
+/// What a scriptlet does with one instance.
+///
+/// @param result of the likeliest run, or of one that fails if any does
+/// @param doubt why the server may get another result; empty if it cannot
+/// @param log empty unless [ScriptletSetup#keepsLog]
+public record ScriptletVerdict(
+        ScriptletResult result, Optional<Uncertainty> doubt, List<LogLine> log) {
+    public ScriptletVerdict {
+        log = List.copyOf(log);
+    }
+
+    /// Returns this verdict with a doubt, unless it has one already.
+    public ScriptletVerdict doubted(Uncertainty why) {
+        return new ScriptletVerdict(result, doubt.or(() -> Optional.of(why)), log);
+    }
+
+    /// Returns whether the scriptlet fails, or was not seen to end.
+    public boolean mayFail() {
+        return result instanceof ScriptletResult.Fails || result instanceof ScriptletResult.Unknown;
+    }
+}
