@@ -28,6 +28,7 @@ import dev.pileus.desktop.members.MemberChanges;
 import dev.pileus.desktop.members.MemberTabs;
 import dev.pileus.desktop.members.join.InvitationService;
 import dev.pileus.desktop.members.join.JoinActions;
+import dev.pileus.desktop.placement.ScriptletEditor;
 import dev.pileus.desktop.plan.PlanService;
 import dev.pileus.desktop.repair.RepairActions;
 import dev.pileus.desktop.shell.Shell;
@@ -125,7 +126,7 @@ final class OpenCluster implements AutoCloseable {
         map.offerRaft(lifetime);
         new FormationActions(context, services).offer();
         new GroupActions(context).offer();
-        new ClusterSettingsView(context).offer();
+        ScriptletEditor.addTo(new ClusterSettingsView(context), context).offer();
         new WarningActions(context).offer();
         var instanceWindow = new InstanceWindow(context);
         instanceWindow.offer();

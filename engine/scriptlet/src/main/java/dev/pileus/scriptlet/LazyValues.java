@@ -1,5 +1,6 @@
 package dev.pileus.scriptlet;
 
+import dev.pileus.starlark.value.IntValue;
 import dev.pileus.starlark.value.ListValue;
 import dev.pileus.starlark.value.RunBudget;
 import dev.pileus.starlark.value.Value;
@@ -27,7 +28,7 @@ final class LazyValues implements ValueSource {
 
     @Override
     public int stepsPerQuestion() {
-        return 10;
+        return 20;
     }
 
     @Override
@@ -38,8 +39,8 @@ final class LazyValues implements ValueSource {
             return new ListValue(
                     records.stream().map(one -> record(element, () -> tree(one))).toList());
         }
-        return source instanceof Integer
-                ? ApiValues.convert(type, ApiValues.tree(source), this::nested)
+        return source instanceof Integer count
+                ? IntValue.of(count)
                 : record(type, () -> tree(source));
     }
 

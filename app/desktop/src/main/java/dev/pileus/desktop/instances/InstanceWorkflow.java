@@ -13,11 +13,12 @@ import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.Form.Note;
 import dev.pileus.desktop.wizards.FormWorkflow;
 import dev.pileus.model.instances.InstanceCreation;
-import dev.pileus.model.plan.Destination;
-import dev.pileus.model.plan.InstancePrediction;
+import dev.pileus.model.placement.CreationTexts;
+import dev.pileus.model.plan.SinglePlacement;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.scriptlet.ScriptletSetup;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
@@ -37,9 +38,6 @@ import javafx.beans.property.StringProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.collections.FXCollections;
 import javafx.scene.Node;
-import dev.pileus.model.placement.CreationTexts;
-import dev.pileus.model.scriptlet.ScriptletSetup;
-import dev.pileus.model.plan.SinglePlacement;
 
 /// The form for creating an instance from an image or as a copy of another instance.
 final class InstanceWorkflow extends FormWorkflow {

@@ -10,11 +10,11 @@ import dev.pileus.model.plan.RestorePlan;
 import dev.pileus.model.plan.UserImpact;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Tone;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.ArrayList;
 
 /// Summarizes a plan in one sentence, shown while a member's card is being dragged.
 public final class Forecasts {
@@ -58,7 +58,8 @@ public final class Forecasts {
         }
         var refusal = plan.instances().stream().filter(Forecasts::endsEvacuation).findFirst();
         if (refusal.isPresent()) {
-            return messages.text("placement.drop.fails", plan.member(), refusal.get().key().title());
+            return messages.text(
+                    "placement.drop.fails", plan.member(), refusal.get().key().title());
         }
         var nowhere =
                 plan.instances().stream()
@@ -86,8 +87,12 @@ public final class Forecasts {
         var parts = new ArrayList<String>();
         if (!targets.isEmpty()) {
             boolean unsure =
-                    instances.stream().anyMatch(one -> one.destination() instanceof Destination.Probably);
-            parts.add(unsure ? messages.text("placement.to.probably", arrows(targets)) : arrows(targets));
+                    instances.stream()
+                            .anyMatch(one -> one.destination() instanceof Destination.Probably);
+            parts.add(
+                    unsure
+                            ? messages.text("placement.to.probably", arrows(targets))
+                            : arrows(targets));
         }
         long unknown =
                 instances.stream()

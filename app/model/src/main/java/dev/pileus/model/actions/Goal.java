@@ -77,9 +77,13 @@ record Goal(InstanceKey key, String from, Set<String> to, boolean upBefore, Powe
         return switch (destination) {
             case Destination.MovesTo(var target) -> Set.of(target);
             case Destination.OneOf(var targets) -> Set.copyOf(targets);
-            case Destination.StaysHere(), Destination.NoMemberFits _, Destination.NotReached(), Destination.ScriptletFails() ->
+            case Destination.StaysHere(),
+                    Destination.NoMemberFits _,
+                    Destination.NotReached(),
+                    Destination.ScriptletFails() ->
                     Set.of(member);
-            case Destination.Deleted(), Destination.NotPredictable _, Destination.Probably _ -> Set.of();
+            case Destination.Deleted(), Destination.NotPredictable _, Destination.Probably _ ->
+                    Set.of();
         };
     }
 

@@ -2,13 +2,13 @@ package dev.pileus.model.members;
 
 import dev.pileus.model.plan.Caution;
 import dev.pileus.model.plan.Destination.Obstacle;
+import dev.pileus.model.scriptlet.ScriptletTexts;
 import dev.pileus.model.status.DoubtTexts;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
-import java.util.Optional;
 import java.util.ArrayList;
-import dev.pileus.model.scriptlet.ScriptletTexts;
+import java.util.Optional;
 
 /// Formats the cautions and obstacles of a plan as phrases.
 public final class CautionTexts {

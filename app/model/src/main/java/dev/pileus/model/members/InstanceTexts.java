@@ -1,16 +1,16 @@
 package dev.pileus.model.members;
 
 import dev.pileus.model.plan.Destination;
+import dev.pileus.model.plan.InstanceForecast;
 import dev.pileus.model.plan.Reason;
 import dev.pileus.model.plan.UserImpact;
+import dev.pileus.model.scriptlet.ScriptletTexts;
+import dev.pileus.model.scriptlet.ScriptletVerdict;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
-import dev.pileus.model.plan.InstanceForecast;
-import dev.pileus.model.scriptlet.ScriptletTexts;
-import dev.pileus.model.scriptlet.ScriptletVerdict;
 
 /// Formats a plan's forecast for an instance as phrases.
 public final class InstanceTexts {
@@ -63,7 +63,8 @@ public final class InstanceTexts {
     /// Names the line that has decided or, without a target, why there is none.
     public static Phrase why(ScriptletVerdict verdict, Destination destination) {
         return verdict.doubt()
-                .filter(_ -> destination instanceof Destination.NotPredictable && !verdict.mayFail())
+                .filter(_ ->
+                        destination instanceof Destination.NotPredictable && !verdict.mayFail())
                 .map(ScriptletTexts::brief)
                 .orElseGet(() -> ScriptletTexts.of(verdict.result()));
     }

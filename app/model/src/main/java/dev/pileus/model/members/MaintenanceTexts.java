@@ -170,7 +170,7 @@ final class MaintenanceTexts {
 
     private static Tone tone(InstanceForecast one) {
         if (one.destination() instanceof Destination.NoMemberFits
- || one.destination() instanceof Destination.ScriptletFails) {
+                || one.destination() instanceof Destination.ScriptletFails) {
             return Tone.DANGER;
         }
         return switch (one.meanwhile()) {

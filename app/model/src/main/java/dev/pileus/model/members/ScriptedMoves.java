@@ -1,16 +1,16 @@
 package dev.pileus.model.members;
 
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.InstanceKey;
-import java.util.LinkedHashMap;
-import java.util.List;
-import dev.pileus.model.text.Phrase;
-import dev.pileus.model.text.Remark;
+import dev.pileus.model.plan.SinglePlacement;
 import dev.pileus.model.scriptlet.ScriptletSetup;
 import dev.pileus.model.scriptlet.ScriptletTexts;
 import dev.pileus.model.scriptlet.ScriptletVerdict;
-import dev.pileus.model.plan.SinglePlacement;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
+import java.util.LinkedHashMap;
+import java.util.List;
 
 /// Finds the moves that the placement scriptlet refuses. With a named target it cannot choose
 /// another member.

@@ -1,11 +1,11 @@
 package dev.pileus.model.placement;
 
 import dev.pileus.model.plan.Destination;
-import dev.pileus.model.text.Phrase;
 import dev.pileus.model.plan.PlacementPrediction;
-import dev.pileus.model.text.Remark;
 import dev.pileus.model.scriptlet.ScriptletResult;
 import dev.pileus.model.scriptlet.ScriptletTexts;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 
 /// Says where a new instance will be created.
@@ -37,7 +37,8 @@ public final class CreationTexts {
                                 ? "placement.new.probably"
                                 : "instances.place",
                         String.join(" / ", destination.targets()));
-        return line.map(why -> new Remark(Tone.NEUTRAL, headline, Phrase.of("placement.new.by", why)))
+        return line.map(why ->
+                        new Remark(Tone.NEUTRAL, headline, Phrase.of("placement.new.by", why)))
                 .orElse(new Remark(Tone.NEUTRAL, headline));
     }
 }

@@ -2,11 +2,11 @@ package dev.pileus.model.plan;
 
 import dev.pileus.model.plan.Quorum.QuorumForecast;
 import dev.pileus.model.plan.ServerRules.NoTargetRule;
+import dev.pileus.model.scriptlet.ScriptletResult;
+import dev.pileus.model.scriptlet.Uncertainty;
 import dev.pileus.model.store.InstanceKey;
 import java.util.List;
 import java.util.Optional;
-import dev.pileus.model.scriptlet.ScriptletResult;
-import dev.pileus.model.scriptlet.Uncertainty;
 
 /// A warning to show before the user confirms a plan.
 public sealed interface Caution {

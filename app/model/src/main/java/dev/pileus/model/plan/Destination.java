@@ -18,7 +18,13 @@ public sealed interface Destination {
             case MovesTo(var member) -> List.of(member);
             case Probably(var member) -> List.of(member);
             case OneOf(var members) -> members;
-            case StaysHere(), Deleted(), NoMemberFits _, NotReached(), NotPredictable _, ScriptletFails() -> List.of();
+            case StaysHere(),
+                    Deleted(),
+                    NoMemberFits _,
+                    NotReached(),
+                    NotPredictable _,
+                    ScriptletFails() ->
+                    List.of();
         };
     }
 

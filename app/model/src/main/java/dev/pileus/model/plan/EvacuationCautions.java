@@ -7,21 +7,21 @@ import dev.pileus.model.plan.ActionRule.EvacuationAction;
 import dev.pileus.model.plan.Caution.Refusal;
 import dev.pileus.model.plan.LeftoverInstances.Origins;
 import dev.pileus.model.plan.Quorum.QuorumForecast;
+import dev.pileus.model.scriptlet.ScriptletResult;
+import dev.pileus.model.scriptlet.Uncertainty;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.UnreadPart.Part;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.Comparator;
-import java.util.EnumMap;
-import dev.pileus.model.scriptlet.ScriptletResult;
-import dev.pileus.model.scriptlet.Uncertainty;
 
 /// Collects the warnings for an evacuation plan, the most serious first.
 final class EvacuationCautions {
@@ -81,24 +81,33 @@ final class EvacuationCautions {
         var doubts = new EnumMap<Uncertainty, List<InstanceKey>>(Uncertainty.class);
         var stopped = meanwhile(UserImpact.STOPPED_BY_FAILURE);
         for (var one : forecasts) {
-            one.scriptlet().ifPresent(verdict -> {
-                if (verdict.result() instanceof ScriptletResult.Fails) {
-                    failures.add(new Caution.ScriptletFailure(one.key(), verdict.result(), verdict.doubt(), stopped));
-                } else if (!(one.destination() instanceof Destination.OneOf)) {
-                    verdict.doubt().ifPresent(why -> doubts.computeIfAbsent(why, _ -> new ArrayList<>()).add(one.key()));
-                }
-            });
+            one.scriptlet()
+                    .ifPresent(verdict -> {
+                        if (verdict.result() instanceof ScriptletResult.Fails) {
+                            failures.add(
+                                    new Caution.ScriptletFailure(
+                                            one.key(), verdict.result(), verdict.doubt(), stopped));
+                        } else if (!(one.destination() instanceof Destination.OneOf)) {
+                            verdict.doubt()
+                                    .ifPresent(why ->
+                                            doubts.computeIfAbsent(why, _ -> new ArrayList<>())
+                                                    .add(one.key()));
+                        }
+                    });
         }
         failures.stream()
                 .min(Comparator.comparing(failure -> failure.doubt().isPresent()))
                 .ifPresent(cautions::add);
-        doubts.forEach((why, instances) -> cautions.add(new Caution.ScriptletDoubt(instances, why)));
+        doubts.forEach(
+                (why, instances) -> cautions.add(new Caution.ScriptletDoubt(instances, why)));
     }
 
     private void targets() {
         for (var cause : Destination.Cause.values()) {
             var destination = new Destination.NotPredictable(cause);
-            var unknown = which(one -> one.destination().equals(destination) && one.scriptlet().isEmpty());
+            var unknown =
+                    which(one ->
+                            one.destination().equals(destination) && one.scriptlet().isEmpty());
             if (!unknown.isEmpty()) {
                 cautions.add(new Caution.NotPredictable(unknown, cause));
             }

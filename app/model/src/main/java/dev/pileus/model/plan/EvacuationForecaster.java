@@ -2,29 +2,30 @@ package dev.pileus.model.plan;
 
 import dev.pileus.api.Instance;
 import dev.pileus.model.plan.Quorum.MemberCount;
+import dev.pileus.model.scriptlet.ScriptletSession;
+import dev.pileus.model.scriptlet.ScriptletSetup;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.ArrayList;
-import java.util.Optional;
-import dev.pileus.model.scriptlet.ScriptletSession;
-import dev.pileus.model.scriptlet.ScriptletSetup;
 
 /// Computes an evacuation plan.
 record EvacuationForecaster(
-        ClusterImage image, String member, EvacuationMode mode, String remote, ServerRules rules, ScriptletSetup scriptlet) {
+        ClusterImage image,
+        String member,
+        EvacuationMode mode,
+        String remote,
+        ServerRules rules,
+        ScriptletSetup scriptlet) {
     EvacuationPlan plan() {
         var forecasts =
-                scriptlet.isSet()
-                        ? ScriptedEvacuations.of(this, this::forecasts)
-                        : forecasts();
+                scriptlet.isSet() ? ScriptedEvacuations.of(this, this::forecasts) : forecasts();
         var quorum = QuorumReader.forecast(image, member, rules.guardsVoters());
         var cautions = EvacuationCautions.of(this, forecasts, quorum);
         return new EvacuationPlan(

@@ -3,6 +3,7 @@ package dev.pileus.model.plan;
 import dev.pileus.model.plan.Destination.Obstacle;
 import dev.pileus.model.plan.Quorum.MemberCount;
 import dev.pileus.model.plan.Quorum.QuorumForecast;
+import dev.pileus.model.scriptlet.ScriptletSetup;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import java.util.Collections;
@@ -10,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
-import dev.pileus.model.scriptlet.ScriptletSetup;
 
 /// The predicted effects of evacuating a member, computed from one cluster image.
 ///
@@ -46,13 +46,18 @@ public record EvacuationPlan(
     public static EvacuationPlan of(
             ClusterImage image, String member, EvacuationMode mode, String remote) {
         var rules = ServerRules.of(image.server());
-        return new EvacuationForecaster(image, member, mode, remote, rules, ScriptletSetup.saved(image)).plan();
+        return new EvacuationForecaster(
+                        image, member, mode, remote, rules, ScriptletSetup.saved(image))
+                .plan();
     }
 
     /// Computes the plan for the automatic mode as if the cluster had another scriptlet.
-    public static EvacuationPlan under(ClusterImage image, String member, ScriptletSetup scriptlet) {
+    public static EvacuationPlan under(
+            ClusterImage image, String member, ScriptletSetup scriptlet) {
         var rules = ServerRules.of(image.server());
-        return new EvacuationForecaster(image, member, EvacuationMode.AUTOMATIC, "", rules, scriptlet).plan();
+        return new EvacuationForecaster(
+                        image, member, EvacuationMode.AUTOMATIC, "", rules, scriptlet)
+                .plan();
     }
 
     /// Returns how many instances each member receives, e.g. for badges while dragging. Omits

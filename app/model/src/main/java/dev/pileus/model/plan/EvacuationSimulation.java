@@ -5,11 +5,11 @@ import dev.pileus.model.plan.ActionRule.EvacuationAction;
 import dev.pileus.model.plan.EvacuationCautions.RefusedActions;
 import dev.pileus.model.plan.LeftoverInstances.AutoStart;
 import dev.pileus.model.plan.ServerRules.NoTargetRule;
+import dev.pileus.model.scriptlet.ScriptletVerdict;
 import dev.pileus.model.store.ClusterImage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import dev.pileus.model.scriptlet.ScriptletVerdict;
 
 /// Simulates an evacuation instance by instance, as the server performs it. Use it for one run
 /// only.

@@ -1,10 +1,10 @@
 package dev.pileus.model.plan;
 
 import dev.pileus.model.plan.ActionRule.EvacuationAction;
-import dev.pileus.model.store.InstanceKey;
-import java.util.Optional;
 import dev.pileus.model.scriptlet.ScriptletVerdict;
 import dev.pileus.model.scriptlet.Uncertainty;
+import dev.pileus.model.store.InstanceKey;
+import java.util.Optional;
 
 /// What an evacuation does with one instance.
 ///

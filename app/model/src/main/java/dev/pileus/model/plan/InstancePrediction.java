@@ -2,14 +2,14 @@ package dev.pileus.model.plan;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.Json;
+import dev.pileus.api.NewInstance;
+import dev.pileus.model.scriptlet.ScriptletSetup;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import dev.pileus.api.NewInstance;
-import dev.pileus.model.scriptlet.ScriptletSetup;
 
 /// Predicts whether a single instance can migrate, and where a new one is placed.
 public final class InstancePrediction {

@@ -1,10 +1,10 @@
 package dev.pileus.model.plan;
 
-import dev.pileus.model.store.ClusterImage;
-import java.util.stream.Collectors;
-import java.util.List;
-import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.scriptlet.Uncertainty;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.MemberImage;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /// Merges the simulations of an evacuation for each order of projects, since the server's order is
 /// unknown.
@@ -68,9 +68,7 @@ final class MergedForecasts {
                     .doubted(Uncertainty.PROJECT_ORDER);
         }
         var shown = scripted.stream().filter(MergedForecasts::stays).findFirst();
-        return shown.orElse(scripted.getFirst())
-                .unpredictable()
-                .doubted(Uncertainty.PROJECT_ORDER);
+        return shown.orElse(scripted.getFirst()).unpredictable().doubted(Uncertainty.PROJECT_ORDER);
     }
 
     private static boolean isExhaustive(Destination destination) {

@@ -174,7 +174,8 @@ final class PlacementForecast {
     /// target is certain only if all results agree.
     private Destination byPace(List<String> fitting) {
         var possible =
-                paces(arrivals.size()).mapToObj(lingering -> lightest(fitting, lingering).getFirst())
+                paces(arrivals.size())
+                        .mapToObj(lingering -> lightest(fitting, lingering).getFirst())
                         .distinct()
                         .toList();
         return possible.size() == 1

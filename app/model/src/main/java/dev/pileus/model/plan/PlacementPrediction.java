@@ -1,7 +1,7 @@
 package dev.pileus.model.plan;
 
-import java.util.Optional;
 import dev.pileus.model.scriptlet.ScriptletVerdict;
+import java.util.Optional;
 
 /// Where a server puts one instance.
 ///

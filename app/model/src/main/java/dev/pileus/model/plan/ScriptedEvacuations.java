@@ -1,17 +1,17 @@
 package dev.pileus.model.plan;
 
-import java.lang.ref.SoftReference;
-import java.util.ArrayDeque;
+import dev.pileus.api.MemberStatus;
+import dev.pileus.api.Operation;
 import dev.pileus.model.store.ClusterImage;
-import java.util.Deque;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.MemberReport;
-import dev.pileus.api.MemberStatus;
+import java.lang.ref.SoftReference;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
 import java.util.Objects;
-import dev.pileus.api.Operation;
 import java.util.function.Supplier;
 
 /// Remembers the newest forecasts under a scriptlet. Plans are computed again for every image and
@@ -39,7 +39,8 @@ final class ScriptedEvacuations {
             EvacuationForecaster forecaster, Supplier<List<InstanceForecast>> compute) {
         var image = forecaster.image();
         var inputs = inputs(forecaster);
-        var reports = forecaster.scriptlet().mayAskMembers() ? reports(image) : List.<MemberReport>of();
+        var reports =
+                forecaster.scriptlet().mayAskMembers() ? reports(image) : List.<MemberReport>of();
         for (var entry : entries()) {
             if (entry.inputs().equals(inputs) && suits(entry, reports, image.takenAt())) {
                 return entry.forecasts();
@@ -85,7 +86,8 @@ final class ScriptedEvacuations {
     private static List<MemberReport> reports(ClusterImage image) {
         return image.members().stream()
                 .filter(member -> member.condition() == MemberStatus.ONLINE)
-                .map(one -> one.load().map(MemberImage.MemberLoad::report).orElse(MemberReport.NONE))
+                .map(one ->
+                        one.load().map(MemberImage.MemberLoad::report).orElse(MemberReport.NONE))
                 .toList();
     }
 

@@ -1,29 +1,29 @@
 package dev.pileus.model.plan;
 
-import dev.pileus.model.plan.PlacementForecast.Eligibility;
-import dev.pileus.model.scriptlet.Circumstances.Order;
-import dev.pileus.model.scriptlet.ScriptletSession.Basis;
-import dev.pileus.model.scriptlet.ScriptletSession.Run;
-import dev.pileus.scriptlet.PlacementRequest;
-import java.util.ArrayList;
-import dev.pileus.model.scriptlet.Circumstances;
 import dev.pileus.api.ClusterMember;
-import java.util.Collections;
-import java.util.EnumSet;
-import java.util.HashSet;
 import dev.pileus.api.Instance;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
+import dev.pileus.model.plan.PlacementForecast.Eligibility;
+import dev.pileus.model.scriptlet.Circumstances;
+import dev.pileus.model.scriptlet.Circumstances.Order;
 import dev.pileus.model.scriptlet.PlacementRequests;
 import dev.pileus.model.scriptlet.PredictedMoves;
 import dev.pileus.model.scriptlet.ScriptletResult;
 import dev.pileus.model.scriptlet.ScriptletSession;
+import dev.pileus.model.scriptlet.ScriptletSession.Basis;
+import dev.pileus.model.scriptlet.ScriptletSession.Run;
 import dev.pileus.model.scriptlet.ScriptletVerdict;
+import dev.pileus.model.scriptlet.Uncertainty;
+import dev.pileus.scriptlet.PlacementRequest;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import dev.pileus.model.scriptlet.Uncertainty;
 
 /// Predicts placement under a scriptlet. Runs it in every state in which the server may find the
 /// cluster, and calls a target certain only if all runs agree and no state is left out. Each
@@ -192,7 +192,9 @@ final class ScriptedPlacement {
     /// Predicts the target of an evacuated instance, and counts it there.
     PlacementPrediction evacuate(Instance instance, Eligibility members) {
         var attempts =
-                attempt(PlacementRequests.of(PlacementRequest.Reason.EVACUATION, instance), members);
+                attempt(
+                        PlacementRequests.of(PlacementRequest.Reason.EVACUATION, instance),
+                        members);
         var prediction = prediction(attempts, members);
         var next = new ArrayList<PredictedMoves>();
         for (var course : courses) {
@@ -202,7 +204,8 @@ final class ScriptedPlacement {
                     .forEach(target -> next.add(course.then(instance, target)));
         }
         var doubt = prediction.scriptlet().flatMap(ScriptletVerdict::doubt);
-        complete &= next.size() <= MOST_COURSES && doubt.stream().allMatch(Uncertainty.PACE::equals);
+        complete &=
+                next.size() <= MOST_COURSES && doubt.stream().allMatch(Uncertainty.PACE::equals);
         if (!next.isEmpty()) {
             courses = List.copyOf(next.subList(0, Math.min(next.size(), MOST_COURSES)));
         }

@@ -1,19 +1,19 @@
 package dev.pileus.model.plan;
 
-import dev.pileus.model.plan.PlacementForecast.Eligibility;
-import dev.pileus.scriptlet.PlacementRequest;
-import dev.pileus.model.store.ClusterImage;
-import java.util.HashMap;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Json;
-import java.util.List;
-import java.util.Map;
-import dev.pileus.model.store.MemberImage;
 import dev.pileus.api.NewInstance;
-import java.util.Optional;
+import dev.pileus.model.plan.PlacementForecast.Eligibility;
 import dev.pileus.model.scriptlet.PlacementRequests;
 import dev.pileus.model.scriptlet.ScriptletSession;
 import dev.pileus.model.scriptlet.ScriptletSetup;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.MemberImage;
+import dev.pileus.scriptlet.PlacementRequest;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /// Predicts where the server puts an instance that is created or moved on its own, with or without
 /// a scriptlet. All predictions of one object share the scriptlet's allowance of steps. Not

@@ -1,19 +1,19 @@
 package dev.pileus.model.scriptlet;
 
-import dev.pileus.model.store.MemberReport.PackedJson;
-import dev.pileus.model.store.UnreadPart.Part;
-import tools.jackson.databind.JsonNode;
-import dev.pileus.model.store.ClusterImage;
-import java.util.Comparator;
-import java.util.HashMap;
 import dev.pileus.api.Instance;
-import java.util.List;
-import java.util.function.LongConsumer;
-import java.util.Map;
-import dev.pileus.model.store.MemberImage;
-import dev.pileus.model.store.MemberReport;
 import dev.pileus.api.MemberState;
 import dev.pileus.api.Project;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.store.MemberReport;
+import dev.pileus.model.store.MemberReport.PackedJson;
+import dev.pileus.model.store.UnreadPart.Part;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongConsumer;
+import tools.jackson.databind.JsonNode;
 
 /// The parts of a cluster image that scriptlets ask for, arranged for many questions. Not
 /// thread-safe.

@@ -1,24 +1,24 @@
 package dev.pileus.model.scriptlet;
 
-import dev.pileus.model.store.UnreadPart.Part;
-import dev.pileus.scriptlet.ClusterData;
-import dev.pileus.starlark.value.RunBudget;
-import tools.jackson.databind.JsonNode;
 import dev.pileus.api.ApiException;
-import java.util.ArrayList;
 import dev.pileus.api.ClusterMember;
-import java.util.Collections;
-import java.util.stream.Collectors;
 import dev.pileus.api.Instance;
-import dev.pileus.model.store.InstanceKey;
-import java.util.List;
-import dev.pileus.model.store.MemberImage;
 import dev.pileus.api.MemberState;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Project;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.scriptlet.ClusterData;
+import dev.pileus.starlark.value.RunBudget;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /// Answers the questions of one run from a cluster image and the moves predicted so far, and notes
 /// what was asked.
@@ -81,7 +81,8 @@ final class ImageClusterData implements ClusterData {
     private List<ClusterMember> sorted(List<ClusterMember> members) {
         var byWeight = new TreeMap<Integer, List<ClusterMember>>();
         members.forEach(one ->
-                byWeight.computeIfAbsent(weight(one.serverName()), _ -> new ArrayList<>()).add(one));
+                byWeight.computeIfAbsent(weight(one.serverName()), _ -> new ArrayList<>())
+                        .add(one));
         var sorted = new ArrayList<ClusterMember>(members.size());
         byWeight.values().forEach(sorted::addAll);
         return sorted;

@@ -1,13 +1,13 @@
 package dev.pileus.model.scriptlet;
 
-import dev.pileus.scriptlet.PlacementRequest;
-import dev.pileus.model.store.ClusterImage;
-import java.util.HashMap;
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceSource;
+import dev.pileus.api.NewInstance;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.scriptlet.PlacementRequest;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import dev.pileus.api.NewInstance;
 import java.util.Objects;
 import java.util.Optional;
 

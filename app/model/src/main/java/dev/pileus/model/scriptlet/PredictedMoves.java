@@ -1,11 +1,11 @@
 package dev.pileus.model.scriptlet;
 
-import org.jspecify.annotations.Nullable;
+import dev.pileus.api.Instance;
 import java.util.ArrayList;
 import java.util.HashMap;
-import dev.pileus.api.Instance;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// The moves that a forecast has assumed so far. Immutable; longer histories share shorter ones.
 public final class PredictedMoves {

@@ -1,7 +1,12 @@
 package dev.pileus.model.scriptlet;
 
-/// How one run of a scriptlet ends. A line is 0 where there is none.
+/// How one run of a scriptlet ends.
 public sealed interface ScriptletResult {
+    /// Returns the line that has decided; 0 if none has.
+    default int line() {
+        return 0;
+    }
+
     /// It has called `set_target`.
     record Chose(String member, int line) implements ScriptletResult {}
 

@@ -1,5 +1,7 @@
 package dev.pileus.model.scriptlet;
 
+import dev.pileus.api.ClusterMember;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.scriptlet.DryRuns;
 import dev.pileus.scriptlet.PlacementRequest;
 import dev.pileus.scriptlet.PlacementScriptlet;
@@ -7,14 +9,12 @@ import dev.pileus.scriptlet.PlacementScriptlet.LogLine;
 import dev.pileus.scriptlet.ScriptletException;
 import dev.pileus.starlark.source.SourcePosition;
 import java.util.ArrayList;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.api.ClusterMember;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /// Runs one scriptlet over one cluster image, for any number of instances, within one allowance of
 /// steps. Asks no server. Not thread-safe.

@@ -1,7 +1,7 @@
 package dev.pileus.model.scriptlet;
 
-import java.util.Locale;
 import dev.pileus.model.text.Phrase;
+import java.util.Locale;
 
 /// Formats what a scriptlet does as phrases.
 public final class ScriptletTexts {

@@ -142,12 +142,6 @@ public final class Capabilities {
         return server.has("clustering_groups");
     }
 
-    /// Returns whether the server has `instances.placement.scriptlet`: Incus, and LXD from 5.11 to
-    /// 6.5.
-    public boolean runsScriptlets() {
-        return server.has("instances_placement_scriptlet") && !hasPlacementGroups();
-    }
-
     /// Returns the functions of Incus 7.0 that a placement scriptlet cannot call on this server.
     public List<String> missingScriptletFunctions() {
         return List.of("get_instances", "get_instances_count", "get_cluster_members", "get_project")

@@ -1,5 +1,6 @@
 package dev.pileus.model.settings;
 
+import dev.pileus.model.placement.ScriptletProblem;
 import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
@@ -46,11 +47,19 @@ final class SettingObstacles {
                         || change.member().equals(image.server().environment().serverName());
         return SettingValues.problem(change.key(), change.after())
                 .or(() -> unavailable(image, change))
+                .or(() -> scriptletProblem(image, change))
                 .map(why -> obstacle(change, why))
                 .or(() ->
                         known && change.conflictsWith(config)
                                 ? Optional.of(conflict(change, config))
                                 : Optional.empty());
+    }
+
+    private static Optional<Phrase> scriptletProblem(ClusterImage image, SettingChange change) {
+        return change.key().equals(ServerKeys.SCRIPTLET)
+                ? ScriptletProblem.of(image.capabilities(), change.after())
+                        .map(ScriptletProblem::text)
+                : Optional.empty();
     }
 
     private static Optional<Phrase> unavailable(ClusterImage image, SettingChange change) {

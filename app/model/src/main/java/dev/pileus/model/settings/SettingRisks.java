@@ -1,6 +1,7 @@
 package dev.pileus.model.settings;
 
 import dev.pileus.api.MemberStatus;
+import dev.pileus.model.placement.ScriptletReview;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.UnreadPart;
@@ -49,6 +50,9 @@ public record SettingRisks(ClusterImage image, List<SettingChange> changes) {
         if (touches(ServerKeys.IMAGE_REPLICAS)) {
             all.addAll(replicas());
         }
+        changes.stream()
+                .filter(change -> change.key().equals(ServerKeys.SCRIPTLET))
+                .forEach(change -> all.addAll(ScriptletReview.cautions(image, change.after())));
         if (touches("cluster.rebalance.")) {
             all.addAll(rebalancing());
         }

@@ -189,7 +189,7 @@ class TargetTest {
     }
 
     @Test
-    void placementScriptletCannotBeForeseen() {
+    void aScriptletThatDoesNotCompileHereCannotBeForeseen() {
         var scene = scene().config("instances.placement.scriptlet", "def …").running("m1", "a");
 
         assertThat(targets(scene))

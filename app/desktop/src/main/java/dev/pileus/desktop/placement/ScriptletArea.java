@@ -1,0 +1,97 @@
+package dev.pileus.desktop.placement;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.regex.Pattern;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import org.fxmisc.richtext.CodeArea;
+import org.fxmisc.richtext.LineNumberFactory;
+import org.fxmisc.richtext.model.StyleSpans;
+import org.fxmisc.richtext.model.StyleSpansBuilder;
+
+/// An editor that colours and indents Starlark.
+final class ScriptletArea extends CodeArea {
+    private static final String INDENT = "    ";
+    private static final List<String> KINDS = List.of("comment", "text", "keyword", "builtin");
+    private static final Pattern TOKENS =
+            Pattern.compile(
+                    "(?<comment>#.*)"
+                            + "|(?<text>\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|'(?:[^'\\\\\\n]++|\\\\.)*+')"
+                            + "|\\b(?<keyword>and|break|continue|def|elif|else|for|if|in|lambda|not"
+                            + "|or|pass|return|None|True|False)\\b"
+                            + "|\\b(?<builtin>set_target|fail|log_(?:info|warn|error)"
+                            + "|get_(?:cluster_member|instance|project)\\w*)\\b");
+
+    /// @param leave moves the focus on after Escape, since Tab indents
+    ScriptletArea(Runnable leave) {
+        getStyleClass().addAll("yaml", "scriptlet");
+        setParagraphGraphicFactory(LineNumberFactory.get(this));
+        textProperty()
+                .addListener((_, _, now) -> {
+                    if (!now.isEmpty()) {
+                        setStyleSpans(0, colours(now));
+                    }
+                });
+        addEventFilter(KeyEvent.KEY_PRESSED, event -> pressed(event, leave));
+    }
+
+    /// Replaces the text, which Undo can take back.
+    void show(String text) {
+        replaceText(text);
+        moveTo(0);
+        showParagraphAtTop(0);
+    }
+
+    /// Gives one line a style class, and takes it from all others.
+    ///
+    /// @param line from 1; 0 for none
+    void mark(int line, String styleClass) {
+        for (int index = 0; index < getParagraphs().size(); index++) {
+            var style = index + 1 == line ? List.of(styleClass) : List.<String>of();
+            if (!List.copyOf(getParagraph(index).getParagraphStyle()).equals(style)) {
+                setParagraphStyle(index, style);
+            }
+        }
+    }
+
+    /// Marks a line and scrolls to it.
+    void reveal(int line, String styleClass) {
+        mark(line, styleClass);
+        if (line > 0 && line <= getParagraphs().size()) {
+            showParagraphInViewport(line - 1);
+        }
+    }
+
+    private void pressed(KeyEvent event, Runnable leave) {
+        if (event.isShortcutDown() || event.isShiftDown() || event.isAltDown()) {
+            return;
+        }
+        if (event.getCode() == KeyCode.ESCAPE) {
+            leave.run();
+        } else if (event.getCode() == KeyCode.TAB) {
+            insertText(getSelection().getStart(), INDENT);
+        } else if (event.getCode() == KeyCode.ENTER) {
+            var before = getText(getCurrentParagraph()).substring(0, getCaretColumn());
+            var indent = before.substring(0, before.length() - before.stripLeading().length());
+            replaceSelection("\n" + indent + (before.stripTrailing().endsWith(":") ? INDENT : ""));
+            requestFollowCaret();
+        } else {
+            return;
+        }
+        event.consume();
+    }
+
+    private static StyleSpans<Collection<String>> colours(String text) {
+        var spans = new StyleSpansBuilder<Collection<String>>();
+        var token = TOKENS.matcher(text);
+        int end = 0;
+        while (token.find()) {
+            var kinds = KINDS.stream().filter(kind -> token.group(kind) != null);
+            spans.add(List.of(), token.start() - end);
+            spans.add(kinds.map("scriptlet-"::concat).toList(), token.group().length());
+            end = token.end();
+        }
+        return spans.add(List.of(), text.length() - end).create();
+    }
+}

@@ -1,0 +1,86 @@
+package dev.pileus.model.placement;
+
+import dev.pileus.model.server.Capabilities;
+import dev.pileus.model.text.Phrase;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/// A scriptlet to start from.
+public enum ScriptletExample {
+    /// Keeps instances with the same `user.service` on different members.
+    APART(
+            """
+            def instance_placement(request, candidate_members):
+                service = request.config.get("user.service")
+                if not service or not candidate_members:
+                    return
+
+                def siblings(member):
+                    there = get_instances(request.project, member.server_name)
+                    return len([i for i in there if i.expanded_config.get("user.service") == service])
+
+                set_target(min(candidate_members, key = siblings).server_name)
+            """),
+
+    /// Takes the failure domain with the fewest instances of the project.
+    DOMAINS(
+            """
+            def instance_placement(request, candidate_members):
+                counts = {}
+                for member in candidate_members:
+                    here = get_instances_count(request.project, member.server_name)
+                    counts[member.failure_domain] = counts.get(member.failure_domain, 0) + here
+
+                if candidate_members:
+                    best = min(candidate_members, key = lambda member: counts[member.failure_domain])
+                    set_target(best.server_name)
+            """),
+
+    /// Takes the member with the most free memory.
+    MEMORY(
+            """
+            def free(member):
+                memory = get_cluster_member_resources(member.server_name).memory
+                return memory.total - memory.used
+
+            def instance_placement(request, candidate_members):
+                if candidate_members:
+                    set_target(max(candidate_members, key = free).server_name)
+            """),
+
+    /// Takes the first candidate that `user.members` names.
+    PREFERRED(
+            """
+            def instance_placement(request, candidate_members):
+                offered = [member.server_name for member in candidate_members]
+                for name in request.config.get("user.members", "").split(","):
+                    if name.strip() in offered:
+                        set_target(name.strip())
+                        return
+                log_info(request.name, " has no preferred member among ", offered)
+            """);
+
+    private final String source;
+
+    ScriptletExample(String source) {
+        this.source = source;
+    }
+
+    /// Returns the examples whose functions a server has.
+    public static List<ScriptletExample> offeredBy(Capabilities server) {
+        return Stream.of(values())
+                .filter(example ->
+                        server.missingScriptletFunctions().stream()
+                                .noneMatch(function -> example.source.contains(function + "(")))
+                .toList();
+    }
+
+    public String source() {
+        return source;
+    }
+
+    public Phrase title() {
+        return Phrase.of("placement.example." + name().toLowerCase(Locale.ROOT));
+    }
+}

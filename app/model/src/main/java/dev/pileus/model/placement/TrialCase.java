@@ -1,0 +1,59 @@
+package dev.pileus.model.placement;
+
+import dev.pileus.api.Instance;
+import dev.pileus.api.MemberStatus;
+import dev.pileus.api.Project;
+import dev.pileus.model.members.InstanceTexts;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.text.Phrase;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// An occasion on which a scriptlet is tried.
+///
+/// @param subject a member or, for a new instance, a project
+public record TrialCase(Kind kind, String subject) {
+    /// What is placed.
+    public enum Kind {
+        EVACUATION,
+        NEW_CONTAINER,
+        NEW_MACHINE,
+        /// Each instance of a member on its own, moved to its cluster group.
+        MOVE
+    }
+
+    /// Returns the cases that a cluster offers; at least one.
+    public static List<TrialCase> all(ClusterImage image) {
+        var occupied =
+                image.instances().stream().map(Instance::location).collect(Collectors.toSet());
+        var members =
+                image.members().stream()
+                        .filter(member -> member.condition() == MemberStatus.ONLINE)
+                        .map(MemberImage::name)
+                        .filter(occupied::contains)
+                        .toList();
+        var projects =
+                Stream.concat(
+                                Stream.of(Project.DEFAULT),
+                                image.definitions().projects().stream().map(Project::name).sorted())
+                        .distinct()
+                        .toList();
+        var cases = new ArrayList<TrialCase>();
+        members.forEach(member -> cases.add(new TrialCase(Kind.EVACUATION, member)));
+        for (var project : projects) {
+            cases.add(new TrialCase(Kind.NEW_CONTAINER, project));
+            if (image.capabilities().runsVirtualMachines()) {
+                cases.add(new TrialCase(Kind.NEW_MACHINE, project));
+            }
+        }
+        members.forEach(member -> cases.add(new TrialCase(Kind.MOVE, member)));
+        return cases;
+    }
+
+    public Phrase title() {
+        return Phrase.of("placement.case." + InstanceTexts.word(kind), subject);
+    }
+}
