@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 
 /// Runs shell commands as root on a member's host, locally or over SSH.
 ///
@@ -78,9 +80,13 @@ public record MemberShell(String host) implements CommandShell {
         }
         try {
             Thread.startVirtualThread(() -> feed(process, input));
-            var output =
-                    new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            // reading a pipe ignores interrupts, so another thread does it
+            var reading = new FutureTask<>(process.getInputStream()::readAllBytes);
+            Thread.ofPlatform().daemon().name("shell-output").start(reading);
+            var output = new String(reading.get(), StandardCharsets.UTF_8);
             return new Result(process.waitFor(), output.strip());
+        } catch (ExecutionException unread) {
+            throw new IOException(unread.getCause());
         } finally {
             process.destroy();
         }

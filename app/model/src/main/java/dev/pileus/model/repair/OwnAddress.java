@@ -1,5 +1,6 @@
 package dev.pileus.model.repair;
 
+import dev.pileus.api.Product;
 import dev.pileus.client.HostAddress;
 import java.util.Optional;
 import java.util.Set;
@@ -11,13 +12,18 @@ import java.util.stream.Collectors;
 /// Hosts need not have `sqlite3`, so the file is searched. A row holds the key directly before the
 /// value, and the byte before the key encodes the value's length. The file may also hold earlier
 /// versions of the row, so only a single distinct result identifies the member.
-final class OwnAddress {
+public final class OwnAddress {
     private static final String KEY = "cluster.https_address";
 
     /// SQLite encodes a text of N bytes as the serial type `2 * N + 13`.
     private static final int EMPTY_TEXT = 13;
 
     private OwnAddress() {}
+
+    /// Returns the command that prints the candidate rows of the database in a state directory.
+    public static String command(String stateDirectory) {
+        return command(new AdminCommands(Product.UNKNOWN, "", stateDirectory, "", ""));
+    }
 
     /// Returns the command that prints the candidate rows, each after `=`. It succeeds even if
     /// there is none.
@@ -31,7 +37,7 @@ final class OwnAddress {
     }
 
     /// Returns the distinct addresses in the output of [#command].
-    static Set<HostAddress> parse(String output) {
+    public static Set<HostAddress> parse(String output) {
         return output.lines()
                 .filter(line -> line.startsWith("=") && line.startsWith(KEY, 2))
                 .map(line -> value(line.substring(1)))

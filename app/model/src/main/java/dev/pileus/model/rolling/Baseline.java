@@ -1,0 +1,42 @@
+package dev.pileus.model.rolling;
+
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Set;
+
+/// What the administrator has seen and accepted, at the start or since. A run pauses for anything
+/// else. Not for display.
+///
+/// @param voters the number of voters that answered at the start
+/// @param accepted one key for each caution, absent member, error under Health and approval
+public record Baseline(int voters, Set<String> accepted) {
+    public static final Baseline NONE = new Baseline(0, Set.of());
+
+    static final String PRODUCTION = "production";
+
+    public Baseline {
+        accepted = Set.copyOf(accepted);
+    }
+
+    static String away(String member) {
+        return "away " + member;
+    }
+
+    static String outOfService(String member) {
+        return "out of service " + member;
+    }
+
+    static String approved(String member) {
+        return "approved " + member;
+    }
+
+    boolean accepts(String key) {
+        return accepted.contains(key);
+    }
+
+    Baseline with(Collection<String> more) {
+        var all = new HashSet<>(accepted);
+        all.addAll(more);
+        return new Baseline(voters, all);
+    }
+}

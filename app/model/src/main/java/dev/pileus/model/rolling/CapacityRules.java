@@ -1,0 +1,180 @@
+package dev.pileus.model.rolling;
+
+import dev.pileus.model.health.Headroom;
+import dev.pileus.model.members.CautionTexts;
+import dev.pileus.model.members.MaintenancePlan;
+import dev.pileus.model.plan.Caution;
+import dev.pileus.model.plan.EvacuationPlan;
+import dev.pileus.model.plan.RestoreMode;
+import dev.pileus.model.plan.UserImpact;
+import dev.pileus.model.request.MemberRequest;
+import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// The gates on evacuating and restoring: that the instances can move, that they fit, and that the
+/// plan warns of nothing new.
+final class CapacityRules {
+    private final Gates gates;
+    private final ClusterImage image;
+
+    CapacityRules(Gates gates) {
+        this.gates = gates;
+        image = gates.survey().image();
+    }
+
+    /// A warning that the administrator can accept.
+    ///
+    /// @param keys under which it is accepted: one for each instance or member that it names
+    /// @param passing whether it may go away by itself
+    record Warning(Remark remark, Set<String> keys, boolean passing) {}
+
+    static MaintenancePlan evacuationPlan(
+            ClusterImage image, String member, RollingRequest request) {
+        return new MemberRequest.Evacuate(member, request.mode())
+                .draft(image, PlanningContext.of(""));
+    }
+
+    static MaintenancePlan restorePlan(ClusterImage image, String member) {
+        return new MemberRequest.Restore(member, RestoreMode.EVERYTHING, "")
+                .draft(image, PlanningContext.of(""));
+    }
+
+    void evacuation(List<String> leaving, List<String> turn) {
+        var problems = new ArrayList<Phrase>();
+        for (var member : leaving) {
+            var plan = evacuationPlan(image, member, gates.request());
+            problems.addAll(problems(plan));
+            warnings(plan, turn).forEach(this::warn);
+        }
+        problems.forEach(problem -> gates.add(Gate.open(Gate.Kind.CAPACITY, problem)));
+        var memory = memory(image, gates.request(), leaving);
+        memory.ifPresent(this::warn);
+        if (problems.isEmpty()) {
+            var key =
+                    memory.isEmpty() && migrates(gates.request())
+                            ? "rollingrun.gate.fits"
+                            : "rollingrun.gate.evacuable";
+            gates.add(Gate.passed(Gate.Kind.CAPACITY, Phrase.of(key, Names.of(leaving))));
+        }
+    }
+
+    void restore(String member) {
+        var plan = restorePlan(image, member);
+        problems(plan).forEach(problem -> gates.add(Gate.open(Gate.Kind.CAPACITY, problem)));
+        warnings(plan, List.of()).forEach(this::warn);
+    }
+
+    private void warn(Warning warning) {
+        if (warning.keys().stream().allMatch(gates.baseline()::accepts)) {
+            return;
+        }
+        var text = warning.remark().sentences();
+        if (warning.passing()) {
+            gates.add(Gate.unknown(Gate.Kind.CAPACITY, text), warning.keys());
+        } else {
+            gates.ask(Phrase.of("rollingrun.gate.unseen", text), warning.keys());
+        }
+    }
+
+    /// Returns why the plan cannot run, or would leave instances behind.
+    static List<Phrase> problems(MaintenancePlan plan) {
+        var problems = new ArrayList<Phrase>();
+        plan.obstacles().forEach(obstacle -> problems.add(obstacle.sentences()));
+        if (plan.plan() instanceof EvacuationPlan evacuation) {
+            var stuck =
+                    evacuation.instances().stream()
+                            .filter(one ->
+                                    one.meanwhile() == UserImpact.LEFT_RUNNING
+                                            || one.meanwhile() == UserImpact.STOPPED_BY_FAILURE)
+                            .map(one -> one.key().title())
+                            .toList();
+            if (!stuck.isEmpty()) {
+                problems.add(
+                        Phrase.of("rollingrun.gate.stuck", evacuation.member(), Names.of(stuck)));
+            }
+        }
+        return problems;
+    }
+
+    /// Leaves out what follows from evacuating several members together, and what other gates
+    /// judge.
+    static List<Warning> warnings(MaintenancePlan plan, List<String> turn) {
+        var warnings = new ArrayList<Warning>();
+        for (var caution : plan.plan().cautions()) {
+            boolean own =
+                    caution instanceof Caution.OthersInMaintenance
+                            || (caution instanceof Caution.OriginElsewhere(_, var origin)
+                                    && turn.contains(origin));
+            if (!own) {
+                boolean passing =
+                        caution instanceof Caution.Uncertain
+                                || caution instanceof Caution.StaleImage;
+                CautionTexts.remark(plan.plan().member(), caution)
+                        .filter(remark -> remark.tone() != Tone.NEUTRAL)
+                        .ifPresent(remark ->
+                                warnings.add(new Warning(remark, keys(caution), passing)));
+            }
+        }
+        return warnings;
+    }
+
+    private static Set<String> keys(Caution caution) {
+        List<InstanceKey> instances =
+                switch (caution) {
+                    case Caution.NoTarget one -> one.instances();
+                    case Caution.Stops one -> one.instances();
+                    case Caution.Starts one -> one.instances();
+                    case Caution.Deleted one -> one.instances();
+                    case Caution.Refused one -> one.instances();
+                    case Caution.OriginElsewhere one -> one.instances();
+                    case Caution.NotPredictable one -> one.instances();
+                    default -> List.of();
+                };
+        var kind = caution.getClass().getSimpleName();
+        return instances.isEmpty()
+                ? Set.of(caution.toString())
+                : instances.stream()
+                        .map(one -> kind + " " + one.title())
+                        .collect(Collectors.toSet());
+    }
+
+    /// Returns a warning unless the instances of these members are known to fit elsewhere.
+    static Optional<Warning> memory(
+            ClusterImage image, RollingRequest request, List<String> leaving) {
+        if (!migrates(request) || image.members().size() == 1) {
+            return Optional.empty();
+        }
+        var room = Headroom.of(image, leaving);
+        if (room.fits()) {
+            return Optional.empty();
+        }
+        var kind = room.getClass().getSimpleName();
+        return Optional.of(
+                new Warning(
+                        new Remark(
+                                Tone.CAUTION,
+                                Phrase.of("rollingrun.caution.memory", Names.of(leaving)),
+                                room.detail()),
+                        leaving.stream()
+                                .map(name -> "memory " + kind + " " + name)
+                                .collect(Collectors.toSet()),
+                        room instanceof Headroom.Unknown));
+    }
+
+    private static boolean migrates(RollingRequest request) {
+        return request.job().evacuates()
+                && switch (request.mode()) {
+                    case AUTOMATIC, MIGRATE, LIVE_MIGRATE, REFRESH_MIGRATE -> true;
+                    case STOP, STATEFUL_STOP, FORCE_STOP -> false;
+                };
+    }
+}

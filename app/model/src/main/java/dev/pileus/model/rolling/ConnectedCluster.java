@@ -1,0 +1,264 @@
+package dev.pileus.model.rolling;
+
+import dev.pileus.api.Project;
+import dev.pileus.api.Server;
+import dev.pileus.client.ClientException;
+import dev.pileus.client.Endpoint;
+import dev.pileus.client.Failure;
+import dev.pileus.client.ServerApi;
+import dev.pileus.client.Timeouts;
+import dev.pileus.model.change.Consent;
+import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.PlanSheet;
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.health.HealthChecks;
+import dev.pileus.model.members.MaintenancePlan;
+import dev.pileus.model.rolling.VersionBoard.Standing;
+import dev.pileus.model.server.Capabilities;
+import dev.pileus.model.store.FreshImage;
+import dev.pileus.model.store.UnreadPart;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/// The cluster behind an open connection.
+final class ConnectedCluster implements ClusterAccess {
+    private static final Duration PROBE = Duration.ofSeconds(5);
+    private static final Timeouts MARKER =
+            new Timeouts(Duration.ofSeconds(3), Duration.ofSeconds(15), Duration.ofSeconds(30));
+    private static final int UNAVAILABLE = 503;
+
+    private final ServerApi api;
+    private final PlanRunner runner;
+    private final RunStore store;
+    private final InstantSource time;
+
+    ConnectedCluster(ClusterConnection connection, RunStore store, InstantSource time) {
+        api = connection.api();
+        runner = PlanRunner.of(connection);
+        this.store = store;
+        this.time = time;
+    }
+
+    @Override
+    public Survey survey() {
+        try {
+            var parts = EnumSet.copyOf(HealthChecks.PARTS);
+            parts.add(UnreadPart.Part.PROFILES);
+            var image = FreshImage.read(api, parts, PROBE, time);
+            return Survey.of(image, HealthChecks.check(api, image, time));
+        } catch (InterruptedException closed) {
+            throw RunContext.cancelled();
+        }
+    }
+
+    /// Over a unix socket the console has no certificate that other members would trust.
+    @Override
+    public Probe probe(String member, String url) {
+        var own =
+                isSocket()
+                        ? Probe.without(Standing.UNKNOWN)
+                        : ask(member, () -> briefly(Endpoint.parse(url)).server().get());
+        if (own.serves() || own.standing() == Standing.WAITING) {
+            return own;
+        }
+        var forwarded = ask(member, () -> briefly(entry()).server().get(member).value());
+        return forwarded.serves() ? forwarded : own;
+    }
+
+    /// Returns an endpoint that serves, since requests without failover never leave a dead one.
+    private Endpoint entry() {
+        if (!isSocket()) {
+            api.within(new Timeouts(PROBE, PROBE, PROBE.multipliedBy(2))).cluster().get();
+        }
+        return api.firstEndpoint();
+    }
+
+    private ServerApi briefly(Endpoint endpoint) {
+        return api.only(endpoint).within(new Timeouts(PROBE, PROBE, PROBE));
+    }
+
+    private static Probe ask(String member, Supplier<Server> request) {
+        try {
+            var server = request.get();
+            var about = server.environment();
+            return about.serverName().equals(member) && !about.serverVersion().isEmpty()
+                    ? new Probe(
+                            Standing.CURRENT,
+                            about.serverVersion(),
+                            about.serverPid(),
+                            Capabilities.of(server).tellsLoad())
+                    : Probe.without(Standing.UNKNOWN);
+        } catch (ClientException failed) {
+            return Probe.without(
+                    switch (failed.failure()) {
+                        case Failure.Refused(var status, _) when status == UNAVAILABLE ->
+                                Standing.WAITING;
+                        case Failure.Unreachable _, Failure.NoAnswer _, Failure.ConnectionLost _ ->
+                                Standing.SILENT;
+                        default -> Standing.UNKNOWN;
+                    });
+        } catch (IllegalArgumentException noAddress) {
+            return Probe.without(Standing.UNKNOWN);
+        }
+    }
+
+    /// A missing figure reads as 0, which must not pass for a fresh boot.
+    @Override
+    public Optional<Duration> uptime(String member) {
+        try {
+            return Optional.of(briefly(entry()).members().state(member).sysinfo().uptime())
+                    .filter(seconds -> seconds > 0)
+                    .map(Duration::ofSeconds);
+        } catch (ClientException unread) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public Optional<RunMarker> marker() {
+        try {
+            var profile = api.within(MARKER).profiles().get(Project.DEFAULT, RunMarker.PROFILE);
+            return Optional.of(RunMarker.of(profile.value()));
+        } catch (ClientException failed) {
+            if (failed.isNotFound()) {
+                return Optional.empty();
+            }
+            throw refused(failed);
+        }
+    }
+
+    @Override
+    public void claim(RunMarker marker, boolean production) {
+        change(production, server -> server.profiles().create(Project.DEFAULT, marker.profile()));
+    }
+
+    @Override
+    public void release(String run, boolean production) {
+        if (marker().filter(marker -> marker.run().equals(run)).isPresent()) {
+            change(
+                    production,
+                    server -> server.profiles().delete(Project.DEFAULT, RunMarker.PROFILE));
+        }
+    }
+
+    private void change(boolean production, Consumer<ServerApi> request) {
+        try {
+            execute(production, server -> request.accept(server.within(MARKER)));
+        } catch (ClientException failed) {
+            throw refused(failed);
+        }
+    }
+
+    @Override
+    public List<Remark> refusals(boolean production) {
+        var nothing = new Work(_ -> {});
+        return runner.refusals(nothing, consent(nothing, production));
+    }
+
+    @Override
+    public <T> T guarded(boolean production, Supplier<T> work) {
+        var result = new ArrayList<T>();
+        execute(production, _ -> result.add(work.get()));
+        return result.getFirst();
+    }
+
+    private void execute(boolean production, Consumer<ServerApi> action) {
+        var work = new Work(action);
+        var outcome = runner.run(work, consent(work, production), new Unshown());
+        if (!outcome.isDone()) {
+            throw new RollingRunner.RefusedException(outcome.remarks());
+        }
+    }
+
+    @Override
+    public Future<Outcome> start(MaintenancePlan plan, boolean production) {
+        var task =
+                new FutureTask<>(() -> runner.run(plan, consent(plan, production), new Unshown()));
+        Thread.ofVirtual().name("rolling-" + plan.plan().member()).start(task);
+        return task;
+    }
+
+    /// The run has compared the cautions with those that the administrator has seen.
+    private static Consent consent(PlannedChange plan, boolean production) {
+        return production ? Consent.to(plan).onProduction() : Consent.to(plan);
+    }
+
+    @Override
+    public boolean isSocket() {
+        return api.firstEndpoint() instanceof Endpoint.Unix;
+    }
+
+    @Override
+    public String dump(String run) {
+        try {
+            var patient = api.within(Timeouts.DEFAULT.patient(Duration.ofMinutes(5)));
+            var dump = patient.internal().sql("global", true);
+            if (dump == null
+                    || !dump.contains("CREATE TABLE")
+                    || !dump.strip().endsWith("COMMIT;")) {
+                throw new RollingRunner.RefusedException(Phrase.of("rollingrun.backup.incomplete"));
+            }
+            return store.saveBackup(run, dump).toString();
+        } catch (ClientException failed) {
+            throw refused(failed);
+        }
+    }
+
+    private static RollingRunner.RefusedException refused(ClientException failure) {
+        return new RollingRunner.RefusedException(ErrorTexts.of(failure));
+    }
+
+    /// One step of a run, which the run's own plan has shown.
+    private record Work(Consumer<ServerApi> action) implements PlannedChange {
+        @Override
+        public PlanSheet sheet(Messages messages) {
+            var title = messages.text("rollingrun.title");
+            return new PlanSheet(
+                    title,
+                    "",
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    "",
+                    "",
+                    List.of(),
+                    "",
+                    new PlanSheet.Approval(title, true, false, ""));
+        }
+
+        @Override
+        public Outcome run(PlanRunner.Permit permit, Progress progress) {
+            action.accept(permit.server());
+            var done = new Remark(Tone.OK, PlanSheet.State.DONE.text());
+            return new Outcome(true, List.of(done), Map.of(), Optional.empty());
+        }
+    }
+
+    private static final class Unshown implements PlannedChange.Progress {
+        @Override
+        public void tell(Phrase what, double share) {
+            // the activity pane shows the server's operation
+        }
+
+        @Override
+        public void tell(Object row, PlanSheet.State state) {
+            // likewise
+        }
+    }
+}

@@ -1,0 +1,154 @@
+package dev.pileus.model.rolling;
+
+import dev.pileus.model.repair.HostCommands;
+import dev.pileus.model.rolling.Hold.Choice;
+import dev.pileus.model.rolling.MemberRun.Step;
+import dev.pileus.model.rolling.MemberRun.StepState;
+import dev.pileus.model.rolling.RunState.Phase;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/// Applies what the administrator decides to a run. Only the state changes; the machine acts on it.
+final class Decisions {
+    private Decisions() {}
+
+    /// Returns the state with which a saved run goes on. A hold that needs an answer stays.
+    static RunState resumed(RunState saved) {
+        return saved.edit(
+                saved.hold().filter(hold -> !hold.isWatching()).isPresent()
+                        ? RunDraft::notWaiting
+                        : RunDraft::proceed);
+    }
+
+    /// Returns false if the run does not ask this any more.
+    static boolean answer(RunContext context, Hold seen, Choice choice) {
+        var run = context.run();
+        if (run.hold().filter(seen::asksTheSame).isEmpty()) {
+            return false;
+        }
+        var accepted = new HashSet<>(seen.accepts());
+        if (choice == Choice.APPROVE && accepted.remove(RunContext.MARKER)) {
+            context.claimMarker(context.production() || accepted.contains(Baseline.PRODUCTION));
+        }
+        var now = context.now();
+        var step = seen.step();
+        var confirmed = Phrase.of("rollingrun.step.confirmed");
+        return context.advance(draft -> {
+            switch (choice) {
+                case RESUME -> {
+                    if (seen.kind() == Hold.Kind.REQUESTED) {
+                        draft.pauseRequested(false);
+                    }
+                }
+                case APPROVE -> draft.accept(accepted);
+                case CONFIRM ->
+                        seen.members()
+                                .forEach(name ->
+                                        draft.step(
+                                                name,
+                                                step,
+                                                state ->
+                                                        state.end(
+                                                                StepState.Status.DONE,
+                                                                now,
+                                                                confirmed)));
+                case RETRY -> {
+                    seen.members().forEach(name -> draft.step(name, step, StepState::again));
+                    if (run.phase() == Phase.ONE_VERSION) {
+                        draft.phase(Phase.UPDATE);
+                    }
+                }
+                case SKIP ->
+                        seen.members()
+                                .forEach(name ->
+                                        skip(draft, run.member(name).orElseThrow(), step, now));
+            }
+        });
+    }
+
+    private static void skip(RunDraft draft, MemberRun member, Step step, Instant now) {
+        var steps = skipped(member, step);
+        var why = Phrase.of("rollingrun.step.skipped");
+        steps.stream()
+                .filter(member::needs)
+                .forEach(one ->
+                        draft.step(
+                                member.name(),
+                                one,
+                                state -> state.end(StepState.Status.SKIPPED, now, why)));
+        draft.note(
+                new Remark(
+                        Tone.CAUTION,
+                        Phrase.of("rollingrun.note.skipped", Names.of(step), member.name())));
+        if (step != Step.EVACUATE && steps.contains(Step.RESTORE)) {
+            draft.accept(
+                    Set.of(Baseline.away(member.name()), Baseline.outOfService(member.name())));
+        }
+    }
+
+    /// A host that may still go down gets no instances back.
+    private static List<Step> skipped(MemberRun member, Step step) {
+        var state = member.state(step);
+        boolean untouched = state.isPending() && state.attempt() == 1;
+        return switch (step) {
+            case EVACUATE ->
+                    untouched
+                            ? List.of(step, Step.REBOOT, Step.COMMAND, Step.RESTORE, Step.SETTLE)
+                            : List.of(step, Step.REBOOT, Step.COMMAND);
+            case REBOOT ->
+                    member.boot().isPresent()
+                            ? List.of(step, Step.RESTORE, Step.SETTLE)
+                            : List.of(step);
+            case COMMAND -> {
+                if (member.step(Step.EVACUATE).isEmpty()) {
+                    yield untouched ? List.of(step, Step.SETTLE) : List.of(step);
+                }
+                yield state.isRunning() ? List.of(step, Step.RESTORE, Step.SETTLE) : List.of(step);
+            }
+            case RESTORE -> List.of(step, Step.SETTLE);
+            case CHECK, BACKUP, DOWNLOAD, UPDATE, SETTLE -> List.of(step);
+        };
+    }
+
+    /// Returns false if the run is not paused.
+    static boolean amend(RunContext context, HostAccess access, HostCommands commands) {
+        var run = context.run();
+        if (run.hold().isEmpty()) {
+            return false;
+        }
+        var before = run.request();
+        var after = before.with(access).with(commands);
+        var obstacles = RequestCheck.obstacles(after, run.members());
+        if (!obstacles.isEmpty()) {
+            throw new RollingRunner.RefusedException(obstacles);
+        }
+        var lost = run.members().stream().filter(one -> losesEvidence(before, after, one)).toList();
+        if (!before.phases().equals(after.phases()) || !lost.isEmpty()) {
+            throw new RollingRunner.RefusedException(
+                    lost.isEmpty()
+                            ? Phrase.of("rollingrun.refused.phases")
+                            : Phrase.of(
+                                    "rollingrun.refused.underway",
+                                    Names.of(Names.ofMembers(lost))));
+        }
+        context.journal()
+                .save(draft -> draft.request(request -> request.with(access).with(commands)));
+        return true;
+    }
+
+    /// Another host or another boot id command would pass for a reboot, or hide a running command.
+    private static boolean losesEvidence(
+            RollingRequest before, RollingRequest after, MemberRun member) {
+        boolean moves =
+                !RequestCheck.place(before, member).equals(RequestCheck.place(after, member));
+        if (member.boot().isPresent() && member.needs(Step.REBOOT)) {
+            return moves || !before.commands().bootId().equals(after.commands().bootId());
+        }
+        return moves && member.steps().values().stream().anyMatch(StepState::isRunning);
+    }
+}

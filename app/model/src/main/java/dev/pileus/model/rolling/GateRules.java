@@ -1,0 +1,320 @@
+package dev.pileus.model.rolling;
+
+import dev.pileus.api.MemberStatus;
+import dev.pileus.api.Operation;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.text.Phrase;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/// The conditions for each step. Nothing is concluded from an image that is not complete.
+final class GateRules {
+    private final Gates gates;
+    private final Survey survey;
+    private final Baseline baseline;
+    private final Set<String> unproven;
+
+    /// @param members of the run; one with an unproven reboot may go down at any time
+    GateRules(Gates gates, List<MemberRun> members) {
+        this.gates = gates;
+        survey = gates.survey();
+        baseline = gates.baseline();
+        unproven = TurnOrder.unproven(members);
+    }
+
+    /// For the steps that take no member out of service.
+    Gates beforePreparation() {
+        return ifReadable(() -> {
+            quorum(List.of());
+            if (gates.request().job().updates()) {
+                allReady();
+            } else {
+                othersBack(List.of());
+            }
+            health();
+        });
+    }
+
+    Gates beforeUpdate() {
+        beforePreparation();
+        return ifReadable(() -> idle(survey.tasks()));
+    }
+
+    /// For members that are about to be evacuated, or to run a command in place.
+    Gates beforeTurn(List<String> turn) {
+        return ifReadable(() -> {
+            answer(turn);
+            quorum(turn);
+            othersBack(turn);
+            var leaving =
+                    turn.stream()
+                            .filter(name -> survey.status(name) != MemberStatus.EVACUATED)
+                            .toList();
+            if (gates.request().job().evacuates() && !leaving.isEmpty()) {
+                new CapacityRules(gates).evacuation(leaving, turn);
+            }
+            health();
+        });
+    }
+
+    /// For the moment before a reboot or a command.
+    ///
+    /// @param acting those of the turn that it is about
+    Gates beforeAction(List<String> acting, List<String> turn) {
+        return ifReadable(() -> {
+            answer(acting);
+            if (gates.request().job().evacuates()) {
+                acting.forEach(this::evacuated);
+                idle(acting.stream().flatMap(name -> survey.operations(name).stream()).toList());
+            }
+            quorum(turn);
+            othersBack(turn);
+            health();
+        });
+    }
+
+    Gates beforeRestore(String member) {
+        return ifReadable(() -> {
+            answer(List.of(member));
+            if (survey.status(member).inMaintenance()) {
+                new CapacityRules(gates).restore(member);
+            }
+        });
+    }
+
+    /// For members that have had their turn.
+    Gates settled(List<MemberRun> turn) {
+        return ifReadable(() -> {
+            answer(Names.ofMembers(turn));
+            instancesBack(turn);
+            votersBack();
+            othersBack(List.of());
+            health();
+        });
+    }
+
+    private Gates ifReadable(Runnable rules) {
+        if (gates.isReadable()) {
+            rules.run();
+        }
+        return gates;
+    }
+
+    private void answer(List<String> members) {
+        var silent = members.stream().filter(name -> !survey.answers(name)).toList();
+        gates.add(
+                silent.isEmpty()
+                        ? Gate.passed(
+                                Gate.Kind.MEMBER,
+                                Phrase.of(
+                                        "rollingrun.gate.answers",
+                                        Names.of(members),
+                                        members.size()))
+                        : Gate.open(Gate.Kind.MEMBER, silent(silent)));
+    }
+
+    static Phrase silent(List<String> members) {
+        return Phrase.of("rollingrun.gate.silent", Names.of(members), members.size());
+    }
+
+    private void evacuated(String member) {
+        var left = survey.notStopped(member).stream().map(InstanceKey::title).toList();
+        if (survey.status(member) != MemberStatus.EVACUATED) {
+            gates.add(
+                    Gate.open(Gate.Kind.MEMBER, Phrase.of("rollingrun.gate.notEvacuated", member)));
+        } else if (!left.isEmpty()) {
+            gates.add(
+                    Gate.open(
+                            Gate.Kind.MEMBER,
+                            Phrase.of("rollingrun.gate.stillRuns", member, Names.of(left))));
+        }
+    }
+
+    private void idle(List<Operation> operations) {
+        operations.stream()
+                .findFirst()
+                .ifPresent(one ->
+                        gates.add(
+                                Gate.open(
+                                        Gate.Kind.MEMBER,
+                                        Phrase.of(
+                                                "rollingrun.gate.busy",
+                                                one.location(),
+                                                one.description()))));
+    }
+
+    /// The only member of a cluster takes the database along, which its plan says.
+    private void quorum(List<String> turn) {
+        if (survey.image().members().size() == 1 && !turn.isEmpty()) {
+            return;
+        }
+        var down = new HashSet<>(unproven);
+        down.addAll(turn);
+        var left = survey.quorumWithout(down);
+        Phrase text;
+        if (turn.isEmpty()) {
+            text = Phrase.of("rollingrun.gate.voters", left.online(), left.voters());
+        } else {
+            var key = left.holds() ? "rollingrun.gate.quorum" : "rollingrun.gate.noQuorum";
+            text = Phrase.of(key, Names.of(turn), left.online(), left.voters());
+        }
+        gates.add(
+                left.holds()
+                        ? Gate.passed(Gate.Kind.QUORUM, text)
+                        : Gate.open(Gate.Kind.QUORUM, text));
+    }
+
+    /// An update leaves the cluster waiting for a member that it misses.
+    private void allReady() {
+        var chosen = Set.copyOf(gates.request().members());
+        var missed = names(one -> !chosen.contains(one.name()));
+        var silent = names(one -> !survey.answers(one));
+        var evacuated = names(one -> one.condition().inMaintenance());
+        var problems = new ArrayList<Phrase>();
+        if (!missed.isEmpty()) {
+            problems.add(Phrase.of("rollingrun.gate.update.some", Names.of(missed)));
+        }
+        if (!silent.isEmpty()) {
+            problems.add(Phrase.of("rollingrun.gate.update.silent", Names.of(silent)));
+        }
+        if (!evacuated.isEmpty()) {
+            problems.add(Phrase.of("rollingrun.gate.update.evacuated", Names.of(evacuated)));
+        }
+        problems.forEach(problem -> gates.add(Gate.open(Gate.Kind.OTHERS_BACK, problem)));
+        if (problems.isEmpty()) {
+            gates.add(
+                    Gate.passed(Gate.Kind.OTHERS_BACK, Phrase.of("rollingrun.gate.update.ready")));
+        }
+    }
+
+    /// A member that was accepted as evacuated is still expected to answer.
+    private void othersBack(List<String> turn) {
+        var away = new LinkedHashMap<String, String>();
+        for (var member : survey.image().members()) {
+            if (!turn.contains(member.name())) {
+                absence(survey, member)
+                        .filter(key -> !baseline.accepts(key))
+                        .ifPresent(key -> away.put(member.name(), key));
+            }
+        }
+        if (away.isEmpty()) {
+            boolean all =
+                    survey.image().members().stream()
+                            .allMatch(one ->
+                                    turn.contains(one.name()) || absence(survey, one).isEmpty());
+            gates.add(
+                    Gate.passed(
+                            Gate.Kind.OTHERS_BACK,
+                            Phrase.of(
+                                    all
+                                            ? "rollingrun.gate.others"
+                                            : "rollingrun.gate.others.known")));
+        } else {
+            var names = Names.of(List.copyOf(away.keySet()));
+            gates.add(
+                    Gate.open(Gate.Kind.OTHERS_BACK, Phrase.of("rollingrun.gate.away", names)),
+                    away.values());
+        }
+    }
+
+    /// Returns the key under which the absence of a member is accepted; empty if it is in service.
+    static Optional<String> absence(Survey survey, MemberImage member) {
+        if (!survey.answers(member)) {
+            return Optional.of(Baseline.away(member.name()));
+        }
+        return member.condition() == MemberStatus.ONLINE
+                ? Optional.empty()
+                : Optional.of(Baseline.outOfService(member.name()));
+    }
+
+    private void instancesBack(List<MemberRun> turn) {
+        var expected =
+                turn.stream()
+                        .flatMap(member -> member.instances().stream())
+                        .flatMap(key -> survey.image().instance(key).stream())
+                        .toList();
+        var stopped =
+                expected.stream()
+                        .filter(one -> !one.isUp())
+                        .map(one -> InstanceKey.of(one).title())
+                        .toList();
+        var unexpected =
+                stopped.stream().filter(title -> !baseline.accepts("stopped " + title)).toList();
+        if (unexpected.isEmpty()) {
+            gates.add(
+                    Gate.passed(
+                            Gate.Kind.INSTANCES_BACK,
+                            Phrase.of(
+                                    "rollingrun.gate.instances",
+                                    expected.size() - stopped.size())));
+        } else {
+            gates.add(
+                    Gate.open(
+                            Gate.Kind.INSTANCES_BACK,
+                            Phrase.of("rollingrun.gate.stopped", Names.of(unexpected))),
+                    unexpected.stream().map(title -> "stopped " + title).toList());
+        }
+    }
+
+    private void votersBack() {
+        var now = survey.quorumWithout(List.of());
+        var key = "voters " + now.online();
+        if (now.online() >= baseline.voters() || baseline.accepts(key)) {
+            gates.add(
+                    Gate.passed(
+                            Gate.Kind.VOTERS_BACK,
+                            Phrase.of("rollingrun.gate.voters", now.online(), now.voters())));
+        } else {
+            gates.add(
+                    Gate.open(
+                            Gate.Kind.VOTERS_BACK,
+                            Phrase.of(
+                                    "rollingrun.gate.fewerVoters",
+                                    now.online(),
+                                    baseline.voters())),
+                    Set.of(key));
+        }
+    }
+
+    private void health() {
+        var errors = unseen(survey.errors());
+        var unchecked = unseen(survey.unchecked());
+        if (!errors.isEmpty()) {
+            gates.add(
+                    Gate.open(
+                            Gate.Kind.HEALTH,
+                            Phrase.of("rollingrun.gate.errors", Names.ofPhrases(errors.values()))),
+                    errors.keySet());
+        }
+        if (!unchecked.isEmpty()) {
+            gates.add(
+                    Gate.unknown(
+                            Gate.Kind.HEALTH,
+                            Phrase.of(
+                                    "rollingrun.gate.unchecked",
+                                    Names.ofPhrases(unchecked.values()))),
+                    unchecked.keySet());
+        }
+        if (errors.isEmpty() && unchecked.isEmpty()) {
+            gates.add(Gate.passed(Gate.Kind.HEALTH, Phrase.of("rollingrun.gate.health")));
+        }
+    }
+
+    private Map<String, Phrase> unseen(Map<String, Phrase> findings) {
+        var unseen = new TreeMap<>(findings);
+        unseen.keySet().removeIf(baseline::accepts);
+        return unseen;
+    }
+
+    private List<String> names(Predicate<MemberImage> which) {
+        return survey.image().members().stream().filter(which).map(MemberImage::name).toList();
+    }
+}

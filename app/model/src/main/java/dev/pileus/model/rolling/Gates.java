@@ -1,0 +1,115 @@
+package dev.pileus.model.rolling;
+
+import dev.pileus.model.rolling.Hold.Choice;
+import dev.pileus.model.rolling.MemberRun.Step;
+import dev.pileus.model.status.DoubtTexts;
+import dev.pileus.model.store.Link;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// The gates of one look at the cluster. The administrator may accept some that are closed, but
+/// never those on the quorum or on instances that a step would break.
+final class Gates {
+    private final Survey survey;
+    private final RollingRequest request;
+    private final Baseline baseline;
+    private final List<Gate> gates = new ArrayList<>();
+    private final Set<String> acceptable = new HashSet<>();
+    private final boolean readable;
+    private boolean firm;
+    private boolean needsAnswer;
+
+    Gates(Survey survey, RollingRequest request, Baseline baseline) {
+        this.survey = survey;
+        this.request = request;
+        this.baseline = baseline;
+        var doubts = survey.doubts();
+        readable = doubts.isEmpty();
+        if (!readable) {
+            var why =
+                    survey.image().link() instanceof Link.Interrupted interrupted
+                            ? Phrase.verbatim(interrupted.reason())
+                            : DoubtTexts.of(doubts);
+            add(Gate.unknown(Gate.Kind.CLUSTER, Phrase.of("rollingrun.gate.unreadable", why)));
+        }
+    }
+
+    Survey survey() {
+        return survey;
+    }
+
+    RollingRequest request() {
+        return request;
+    }
+
+    Baseline baseline() {
+        return baseline;
+    }
+
+    boolean isReadable() {
+        return readable;
+    }
+
+    List<Gate> list() {
+        return List.copyOf(gates);
+    }
+
+    boolean allPassed() {
+        return Gate.allPassed(gates);
+    }
+
+    /// Returns whether waiting would not help.
+    boolean needsAnswer() {
+        return needsAnswer;
+    }
+
+    /// Adds a gate that cannot be accepted while it is closed.
+    void add(Gate gate) {
+        gates.add(gate);
+        firm |= !gate.isPassed();
+    }
+
+    /// Adds a closed gate, which opens if the administrator accepts the keys.
+    void add(Gate gate, Collection<String> keys) {
+        gates.add(gate);
+        acceptable.addAll(keys);
+        firm |= keys.isEmpty();
+    }
+
+    /// Adds a closed gate that pauses the run at once.
+    void ask(Phrase why, Set<String> keys) {
+        add(Gate.open(Gate.Kind.CLUSTER, why), keys);
+        needsAnswer = true;
+    }
+
+    /// Returns the pause for the closed gates.
+    Hold hold(List<String> members, Step step, boolean maySkip) {
+        var remarks =
+                gates.stream()
+                        .filter(gate -> !gate.isPassed())
+                        .map(gate -> new Remark(Tone.CAUTION, gate.text()))
+                        .toList();
+        var choices = new ArrayList<>(List.of(Choice.RESUME));
+        if (!firm) {
+            choices.add(needsAnswer ? 0 : 1, Choice.APPROVE);
+        }
+        if (maySkip && !members.isEmpty()) {
+            choices.add(Choice.SKIP);
+        }
+        return new Hold(
+                needsAnswer && !firm ? Hold.Kind.CAUTION : Hold.Kind.GATE,
+                members,
+                step,
+                remarks,
+                Map.of(),
+                choices,
+                firm ? Set.of() : acceptable);
+    }
+}

@@ -1,0 +1,99 @@
+package dev.pileus.model.rolling;
+
+import dev.pileus.model.rolling.Hold.Choice;
+import dev.pileus.model.rolling.MemberRun.Step;
+import dev.pileus.model.rolling.MemberRun.StepState;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/// Checks that the commands for a member reach its host and no other: once for all at the start,
+/// and again before each command.
+record HostCheck(RunContext context) {
+
+    /// Checks the members that have not been checked yet, and that their boot id can be read.
+    boolean advance() {
+        var run = context.run();
+        var replies =
+                RunContext.forEach(run.needing(Step.CHECK), member -> first(run.request(), member));
+        context.advance(draft ->
+                replies.forEach((member, reply) -> {
+                    if (reply instanceof Hosts.Reply.Fine) {
+                        draft.step(member.name(), Step.CHECK, state -> state.done(context.now()));
+                    }
+                }));
+        var troubles = troubles(replies, _ -> false);
+        boolean skippable =
+                replies.values().stream().noneMatch(Hosts.Reply.Trouble.class::isInstance);
+        return troubles.isEmpty() || hold(troubles, Step.CHECK, skippable);
+    }
+
+    private Hosts.Reply first(RollingRequest request, MemberRun member) {
+        if (request.isByHand(member.name())) {
+            return new Hosts.Reply.Fine("");
+        }
+        var identity = context.hosts().identify(request, member);
+        if (identity instanceof Hosts.Reply.Trouble || !request.job().reboots()) {
+            return identity;
+        }
+        var boot = context.hosts().bootId(request, member);
+        return boot instanceof Hosts.Reply.Fine ? identity : boot;
+    }
+
+    /// Returns whether a step may be sent to these members; otherwise the run pauses.
+    boolean passes(List<MemberRun> members, Step step) {
+        var request = context.run().request();
+        var reached = members.stream().filter(one -> !request.isByHand(one.name())).toList();
+        var replies =
+                RunContext.forEach(reached, member -> context.hosts().identify(request, member));
+        var troubles = troubles(replies, member -> member.is(Step.CHECK, StepState.Status.SKIPPED));
+        return troubles.isEmpty() || hold(troubles, step, step != Step.UPDATE);
+    }
+
+    /// @param waived whether the administrator has accepted that a host does not show whose it is
+    static Map<String, Phrase> troubles(
+            Map<MemberRun, Hosts.Reply> replies, Predicate<MemberRun> waived) {
+        var troubles = new LinkedHashMap<String, Phrase>();
+        replies.forEach((member, reply) -> {
+            if (reply instanceof Hosts.Reply.Trouble(var why)) {
+                troubles.put(member.name(), why);
+            } else if (reply instanceof Hosts.Reply.Unidentified(var why) && !waived.test(member)) {
+                troubles.put(member.name(), why);
+            }
+        });
+        return troubles;
+    }
+
+    List<Remark> test(RollingPlan plan) {
+        var replies = RunContext.forEach(plan.members(), member -> first(plan.request(), member));
+        return remarks(troubles(replies, _ -> false));
+    }
+
+    private static List<Remark> remarks(Map<String, Phrase> troubles) {
+        return troubles.entrySet().stream()
+                .map(one ->
+                        new Remark(
+                                Tone.DANGER,
+                                Phrase.of("rollingrun.host.unusable", one.getKey()),
+                                one.getValue()))
+                .toList();
+    }
+
+    boolean hold(Map<String, Phrase> troubles, Step step, boolean skippable) {
+        var remarks = remarks(troubles);
+        return context.hold(
+                new Hold(
+                        Hold.Kind.FAILED,
+                        List.copyOf(troubles.keySet()),
+                        step,
+                        remarks,
+                        Map.of(),
+                        skippable ? List.of(Choice.RESUME, Choice.SKIP) : List.of(Choice.RESUME),
+                        Set.of()));
+    }
+}

@@ -1,0 +1,183 @@
+package dev.pileus.model.rolling;
+
+import dev.pileus.api.MemberStatus;
+import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.members.MaintenancePlan;
+import dev.pileus.model.rolling.Hold.Choice;
+import dev.pileus.model.rolling.MemberRun.Step;
+import dev.pileus.model.rolling.MemberRun.StepState;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Evacuates and restores the members of a turn, one after the other, and rejoins an operation that
+/// an earlier console has begun.
+final class MaintenanceSteps implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(MaintenanceSteps.class);
+
+    private final RunContext context;
+
+    /// The operation that this console has begun, until its end is recorded.
+    private Optional<Future<Outcome>> own = Optional.empty();
+
+    MaintenanceSteps(RunContext context) {
+        this.context = context;
+    }
+
+    boolean advance(Step step) {
+        var member = context.run().needing(step).getFirst();
+        if (member.is(step, StepState.Status.FAILED)) {
+            return context.hold(
+                    HostSteps.failure(step, List.of(member), List.of(Choice.RETRY, Choice.SKIP)));
+        }
+        if (member.state(step).isPending()) {
+            close();
+            return step == Step.EVACUATE ? evacuate(member) : restore(member);
+        }
+        if (own.isEmpty()) {
+            return rejoin(step, member, Optional.empty());
+        }
+        var operation = own.get();
+        if (!operation.isDone()) {
+            return false;
+        }
+        if (operation.state() != Future.State.SUCCESS) {
+            LOG.error("{} of {} broke off", step, member.name(), operation.exceptionNow());
+            return rejoin(
+                    step,
+                    member,
+                    Optional.of(Phrase.verbatim(operation.exceptionNow().toString())));
+        }
+        var outcome = operation.resultNow();
+        var words =
+                new Phrase.Joined(" ", outcome.remarks().stream().map(Remark::sentences).toList());
+        return outcome.isDone()
+                ? end(step, member, StepState.Status.DONE, outcome.summary())
+                : rejoin(step, member, Optional.of(words));
+    }
+
+    private boolean evacuate(MemberRun member) {
+        var run = context.run();
+        var name = member.name();
+        var turn =
+                run.inTurn().stream()
+                        .filter(one -> one.needs(Step.SETTLE))
+                        .map(MemberRun::name)
+                        .toList();
+        var gates = new GateRules(context.gates(), run.members()).beforeTurn(turn);
+        if (!context.passes(gates, List.of(name), Step.EVACUATE)) {
+            return false;
+        }
+        var survey = gates.survey();
+        if (survey.status(name) != MemberStatus.EVACUATED) {
+            return begin(
+                    Step.EVACUATE,
+                    member,
+                    CapacityRules.evacuationPlan(survey.image(), name, run.request()));
+        }
+        if (member.state(Step.EVACUATE).attempt() > 1) {
+            return context.advance(draft ->
+                    draft.step(
+                            name,
+                            Step.EVACUATE,
+                            state -> state.begun(context.now()).done(context.now())));
+        }
+        var why = Phrase.of("rollingrun.step.evacuatedBefore");
+        return context.advance(draft -> {
+            Stream.of(Step.EVACUATE, Step.RESTORE)
+                    .forEach(step ->
+                            draft.step(
+                                    name,
+                                    step,
+                                    state ->
+                                            state.end(
+                                                    StepState.Status.SKIPPED, context.now(), why)));
+            draft.accept(Set.of(Baseline.outOfService(name)));
+        });
+    }
+
+    private boolean restore(MemberRun member) {
+        var name = member.name();
+        var gates = new GateRules(context.gates(), context.run().members()).beforeRestore(name);
+        if (!context.passes(gates, List.of(name), Step.RESTORE)) {
+            return false;
+        }
+        return gates.survey().status(name).inMaintenance()
+                ? begin(
+                        Step.RESTORE,
+                        member,
+                        CapacityRules.restorePlan(gates.survey().image(), name))
+                : end(Step.RESTORE, member, StepState.Status.DONE, Phrase.verbatim(""));
+    }
+
+    private boolean begin(Step step, MemberRun member, MaintenancePlan plan) {
+        context.advance(
+                draft -> draft.step(member.name(), step, state -> state.begun(context.now())));
+        own = Optional.of(context.cluster().start(plan, context.production()));
+        return true;
+    }
+
+    /// Learns from the cluster what has become of the step.
+    ///
+    /// @param failure what this console has seen of it, which may be only a lost connection
+    private boolean rejoin(Step step, MemberRun member, Optional<Phrase> failure) {
+        var name = member.name();
+        var survey = context.cluster().survey();
+        // the operations of a silent member are missing from the list
+        if (!survey.doubts().isEmpty() || !survey.answers(name)) {
+            return await(
+                    step,
+                    name,
+                    Gate.unknown(Gate.Kind.MEMBER, GateRules.silent(List.of(name))),
+                    context.limits().gate());
+        }
+        if (survey.isUnderway(name)) {
+            close();
+            var text = Phrase.of("rollingrun.gate.running", Names.of(step), name);
+            return await(step, name, Gate.open(Gate.Kind.MEMBER, text), context.limits().command());
+        }
+        if (failure.isPresent()) {
+            return end(step, member, StepState.Status.FAILED, failure.get());
+        }
+        var goal = step == Step.EVACUATE ? MemberStatus.EVACUATED : MemberStatus.ONLINE;
+        if (survey.status(name) == goal) {
+            return end(step, member, StepState.Status.DONE, Phrase.verbatim(""));
+        }
+        // never sent, or failed unseen; the gates decide again
+        return context.advance(draft -> draft.step(name, step, StepState::again));
+    }
+
+    private boolean await(Step step, String name, Gate gate, Duration limit) {
+        var reason =
+                new Remark(
+                        Tone.DANGER,
+                        Phrase.of("rollingrun.hold.unknown", Names.of(step), name),
+                        gate.text());
+        return context.await(
+                List.of(gate),
+                limit,
+                () -> Hold.of(Hold.Kind.OVERDUE, List.of(name), step, reason));
+    }
+
+    private boolean end(Step step, MemberRun member, StepState.Status status, Phrase note) {
+        context.advance(draft ->
+                draft.step(member.name(), step, state -> state.end(status, context.now(), note)));
+        close();
+        return true;
+    }
+
+    /// Ends the wait for the operation, which the server goes on with.
+    @Override
+    public void close() {
+        own.ifPresent(operation -> operation.cancel(true));
+        own = Optional.empty();
+    }
+}

@@ -1,0 +1,34 @@
+package dev.pileus.model.rolling;
+
+import dev.pileus.model.rolling.MemberRun.Step;
+import dev.pileus.model.text.Phrase;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/// Lists names in the texts of a run.
+final class Names {
+    private static final int MOST = 6;
+
+    private Names() {}
+
+    static Phrase of(List<String> names) {
+        return Phrase.firstOf(names, MOST, ", ");
+    }
+
+    static Phrase of(Step step) {
+        return Phrase.of("rollingrun.step." + step.name());
+    }
+
+    static Phrase ofPhrases(Collection<Phrase> texts) {
+        var shown = new ArrayList<>(texts.stream().limit(MOST).toList());
+        if (texts.size() > MOST) {
+            shown.add(Phrase.more(texts.size() - MOST));
+        }
+        return new Phrase.Joined(" · ", shown);
+    }
+
+    static List<String> ofMembers(List<MemberRun> members) {
+        return members.stream().map(MemberRun::name).toList();
+    }
+}

@@ -1,0 +1,110 @@
+package dev.pileus.model.rolling;
+
+import dev.pileus.model.plan.FailureImpact;
+import dev.pileus.model.rolling.HostAccess.Way;
+import dev.pileus.model.rolling.MemberRun.Step;
+import dev.pileus.model.rolling.RollingRequest.Job;
+import dev.pileus.model.rolling.RollingRequest.Pace;
+import dev.pileus.model.rolling.RunState.Phase;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/// What a plan says about the run as a whole.
+///
+/// @param socketMember the member whose unix socket the console uses; empty if it uses none
+record PlanNotes(RollingRequest request, ClusterImage image, String socketMember) {
+
+    List<Remark> cautions(List<RollingPlan.Turn> turns) {
+        var job = request.job();
+        var texts = new ArrayList<Phrase>();
+        int healing = FailureImpact.of(image, List.of()).healing();
+        if (healing > 0 && (job.updates() || job == Job.COMMAND_IN_PLACE)) {
+            texts.add(Phrase.of("rollingrun.caution.healing", Duration.ofSeconds(healing)));
+        }
+        if (job.updates()) {
+            texts.add(Phrase.of("rollingrun.caution.update"));
+            if (!request.phases().contains(Phase.BACKUP)) {
+                texts.add(Phrase.of("rollingrun.caution.noBackup"));
+            }
+        }
+        if (job.reboots()) {
+            reboots(texts);
+        }
+        if (request.members().contains(socketMember)) {
+            texts.add(Phrase.of("rollingrun.caution.socket", socketMember));
+        }
+        if (job.evacuates() && turns.stream().anyMatch(turn -> turn.members().size() > 1)) {
+            texts.add(Phrase.of("rollingrun.caution.together"));
+        }
+        return texts.stream().map(text -> new Remark(Tone.CAUTION, text)).toList();
+    }
+
+    private void reboots(List<Phrase> texts) {
+        if (image.members().size() == 1) {
+            texts.add(Phrase.of("rollingrun.caution.only"));
+        }
+        if (!reached(Way.THIS_COMPUTER).isEmpty()) {
+            texts.add(
+                    Phrase.of(
+                            "rollingrun.caution.thisComputer",
+                            Names.of(reached(Way.THIS_COMPUTER))));
+        }
+        if (!reached(Way.BY_HAND).isEmpty() && !image.tellsLoad()) {
+            texts.add(Phrase.of("rollingrun.caution.noProof"));
+        }
+    }
+
+    List<Remark> notes(List<RollingPlan.Turn> turns, List<MemberRun> members) {
+        var texts = new ArrayList<Phrase>(List.of(backup(members)));
+        int byHand = reached(Way.BY_HAND).size();
+        if (request.job().reboots() && byHand < members.size()) {
+            texts.add(Phrase.of("rollingrun.note.bootId"));
+        }
+        if (request.job().reboots() && byHand > 0 && image.tellsLoad()) {
+            texts.add(Phrase.of("rollingrun.note.uptime"));
+        }
+        turns.stream()
+                .filter(RollingPlan.Turn::split)
+                .map(RollingPlan.Turn::domain)
+                .distinct()
+                .forEach(domain -> texts.add(split(domain)));
+        if (request.pace() == Pace.BY_FAILURE_DOMAIN
+                && turns.stream().anyMatch(turn -> turn.domain().matches("default|"))) {
+            texts.add(Phrase.of("rollingrun.note.noDomain"));
+        }
+        texts.add(Phrase.of("rollingrun.note.marker", RunMarker.PROFILE));
+        return texts.stream().map(text -> new Remark(Tone.NEUTRAL, text)).toList();
+    }
+
+    static Phrase split(String domain) {
+        return Phrase.of("rollingrun.note.split", domain);
+    }
+
+    private Phrase backup(List<MemberRun> members) {
+        var member = members.stream().filter(one -> one.needs(Step.BACKUP)).findFirst();
+        if (member.isEmpty()) {
+            return Phrase.of("rollingrun.note.backup.none");
+        }
+        if (!socketMember.isEmpty()) {
+            return Phrase.of("rollingrun.note.backup.socket");
+        }
+        var name = member.get().name();
+        return request.isByHand(name)
+                ? Phrase.of("rollingrun.note.backup.byHand")
+                : Phrase.of(
+                        "rollingrun.note.backup.host",
+                        name,
+                        Templates.directory(request, member.get()));
+    }
+
+    private List<String> reached(Way way) {
+        return request.members().stream()
+                .filter(name -> request.access().of(name).way() == way)
+                .toList();
+    }
+}

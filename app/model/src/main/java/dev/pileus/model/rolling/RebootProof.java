@@ -1,0 +1,80 @@
+package dev.pileus.model.rolling;
+
+import dev.pileus.model.text.Phrase;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// Finds out whether a host has booted since its reboot was ordered: by its boot id where the
+/// console reaches the host, else by the uptime that the member reports. Thread-safe.
+final class RebootProof {
+    /// Uptimes are whole seconds.
+    private static final Duration ROUNDING = Duration.ofSeconds(1);
+
+    private final RunContext context;
+    private final Set<String> seenAway = ConcurrentHashMap.newKeySet();
+
+    RebootProof(RunContext context) {
+        this.context = context;
+    }
+
+    /// What is known of a reboot.
+    enum State {
+        /// The host has rebooted, and the member serves.
+        BACK,
+        /// The host runs the boot from before the order.
+        SAME_BOOT,
+        /// The daemon has restarted, and the server cannot tell whether the host has.
+        RESTARTED,
+        /// The member or the proof is missing.
+        AWAY
+    }
+
+    record Finding(State state, Phrase text) {}
+
+    /// Reads the proof first, so that the member's answer is one from after the boot.
+    Finding look(MemberRun member) {
+        var name = member.name();
+        var boot = member.boot().orElseThrow();
+        var request = context.run().request();
+        boolean byHand = request.isByHand(name);
+        var reply = byHand ? new Hosts.Reply.Fine("") : context.hosts().bootId(request, member);
+        if (!byHand && reply instanceof Hosts.Reply.Fine(var id)) {
+            return id.equals(boot.id()) ? same(name) : back(member, "rollingrun.proof.bootId");
+        }
+        var asked = context.now();
+        var uptime = context.cluster().uptime(name);
+        if (uptime.isPresent()) {
+            boolean later = asked.minus(uptime.get()).plus(ROUNDING).isAfter(boot.orderedAt());
+            if (later) {
+                return back(member, "rollingrun.proof.uptime");
+            }
+            if (byHand) {
+                return same(name);
+            }
+        }
+        var probe = context.cluster().probe(name, member.url());
+        if (!probe.serves()) {
+            seenAway.add(name);
+            return new Finding(State.AWAY, GateRules.silent(List.of(name)));
+        }
+        if (byHand && !probe.tellsUptime()) {
+            return seenAway.contains(name) || probe.daemon() != boot.daemon()
+                    ? new Finding(State.RESTARTED, Phrase.of("rollingrun.manual.unproven", name))
+                    : same(name);
+        }
+        var why = reply instanceof Hosts.Reply.Trouble(var trouble) ? trouble : Phrase.verbatim("");
+        return new Finding(State.AWAY, Phrase.of("rollingrun.proof.missing", name, why));
+    }
+
+    private static Finding same(String name) {
+        return new Finding(State.SAME_BOOT, Phrase.of("rollingrun.proof.same", name));
+    }
+
+    private Finding back(MemberRun member, String proof) {
+        return context.cluster().probe(member.name(), member.url()).serves()
+                ? new Finding(State.BACK, Phrase.of(proof))
+                : new Finding(State.AWAY, Phrase.of("rollingrun.proof.noDaemon", member.name()));
+    }
+}

@@ -1,0 +1,93 @@
+package dev.pileus.model.rolling;
+
+import dev.pileus.model.rolling.HostAccess.Way;
+import dev.pileus.model.rolling.MemberRun.Step;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Finds what is wrong with the commands and the destinations of a request.
+final class RequestCheck {
+    private RequestCheck() {}
+
+    static List<Remark> obstacles(RollingRequest request, List<MemberRun> members) {
+        var problems = new ArrayList<Phrase>();
+        if (members.isEmpty()) {
+            problems.add(Phrase.of("rollingrun.obstacle.nobody"));
+        }
+        var reached = members.stream().filter(one -> !request.isByHand(one.name())).toList();
+        Stream.of(Step.UPDATE, Step.REBOOT, Step.COMMAND)
+                .filter(step -> request.template(step).isBlank())
+                .filter(step ->
+                        (step == Step.COMMAND ? members : reached)
+                                .stream().anyMatch(one -> one.needs(step)))
+                .forEach(step ->
+                        problems.add(Phrase.of("rollingrun.obstacle.noCommand", Names.of(step))));
+        if (!reached.isEmpty()
+                && request.job().reboots()
+                && request.commands().bootId().isBlank()) {
+            problems.add(Phrase.of("rollingrun.obstacle.noBootId"));
+        }
+        if (!reached.isEmpty() && !request.commands().stateDirectory().strip().startsWith("/")) {
+            problems.add(Phrase.of("rollingrun.obstacle.directory"));
+        }
+        add(
+                problems,
+                "rollingrun.obstacle.destination",
+                reached,
+                one -> hasNoDestination(request, one));
+        add(problems, "rollingrun.obstacle.name", members, one -> !staysText(request, one));
+        reached.stream()
+                .collect(
+                        Collectors.groupingBy(
+                                one -> place(request, one),
+                                LinkedHashMap::new,
+                                Collectors.toList()))
+                .values()
+                .stream()
+                .filter(same -> same.size() > 1)
+                .findFirst()
+                .ifPresent(same -> add(problems, "rollingrun.obstacle.sameHost", same, _ -> true));
+        return problems.stream().map(problem -> new Remark(Tone.DANGER, problem)).toList();
+    }
+
+    /// Returns what tells the daemon of one member from all others.
+    static List<Object> place(RollingRequest request, MemberRun member) {
+        var host = request.access().of(member.name());
+        var destination =
+                host.way() == Way.THIS_COMPUTER
+                        ? ""
+                        : Templates.destination(host, member).orElse(member.name());
+        return List.of(host.way(), destination, Templates.directory(request, member));
+    }
+
+    private static boolean hasNoDestination(RollingRequest request, MemberRun member) {
+        var host = request.access().of(member.name());
+        return host.way() == Way.SSH && Templates.destination(host, member).isEmpty();
+    }
+
+    private static boolean staysText(RollingRequest request, MemberRun member) {
+        return Templates.hasPlainValues(request.commands().stateDirectory(), member)
+                && Stream.concat(
+                                member.steps().keySet().stream().map(request::template),
+                                Stream.of(request.commands().bootId()))
+                        .allMatch(template -> Templates.staysText(template, member));
+    }
+
+    private static void add(
+            List<Phrase> problems,
+            String key,
+            List<MemberRun> members,
+            Predicate<MemberRun> concerned) {
+        var names = members.stream().filter(concerned).map(MemberRun::name).toList();
+        if (!names.isEmpty()) {
+            problems.add(Phrase.of(key, Names.of(names)));
+        }
+    }
+}

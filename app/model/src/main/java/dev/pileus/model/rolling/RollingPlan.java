@@ -1,0 +1,72 @@
+package dev.pileus.model.rolling;
+
+import dev.pileus.model.rolling.MemberRun.Step;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import java.util.List;
+import java.util.Optional;
+
+/// The preview of a run, computed from one image. The run checks everything again from fresh data,
+/// and pauses for a caution that is not among these.
+///
+/// @param turns in the expected order; empty for an update without reboots
+/// @param checks the gates before the first step, as they stand now
+/// @param obstacles why the run cannot start
+/// @param cautions must be shown before the start
+/// @param notes how the database is backed up, how a reboot is proven, which domains are split
+/// @param acknowledgement a statement that must be ticked before the start
+/// @param baseline what starting this plan accepts
+public record RollingPlan(
+        RollingRequest request,
+        List<Turn> turns,
+        List<MemberRun> members,
+        List<Gate> checks,
+        List<Remark> obstacles,
+        List<Remark> cautions,
+        List<Remark> notes,
+        Optional<Phrase> acknowledgement,
+        Baseline baseline) {
+
+    public RollingPlan {
+        turns = List.copyOf(turns);
+        members = List.copyOf(members);
+        checks = List.copyOf(checks);
+        obstacles = List.copyOf(obstacles);
+        cautions = List.copyOf(cautions);
+        notes = List.copyOf(notes);
+    }
+
+    /// Members that are out of service together.
+    ///
+    /// @param domain their failure domain
+    /// @param split whether more members of the domain would go along if quorum and capacity
+    ///   allowed it
+    public record Turn(List<String> members, String domain, boolean split) {
+        public Turn {
+            members = List.copyOf(members);
+        }
+    }
+
+    /// Computes a plan without asking a server. It forecasts one evacuation for each member, so
+    /// call it in the background. [RollingRunner#plan] does the same with fresh data.
+    public static RollingPlan of(RollingRequest request, ClusterImage image) {
+        return new RollingPlanner(request, Survey.of(image)).plan();
+    }
+
+    public boolean canStart() {
+        return obstacles.isEmpty();
+    }
+
+    /// Returns the command of a step with the member's name and address filled in; empty for a step
+    /// that the API carries out.
+    public String command(MemberRun member, Step step) {
+        return Templates.command(request.template(step), member);
+    }
+
+    /// Returns what `ssh` is called with; empty if the member is not reached by ssh, or its name is
+    /// no host name.
+    public Optional<String> destination(MemberRun member) {
+        return Templates.destination(request.access().of(member.name()), member);
+    }
+}

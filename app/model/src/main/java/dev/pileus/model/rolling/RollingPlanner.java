@@ -1,0 +1,229 @@
+package dev.pileus.model.rolling;
+
+import dev.pileus.api.MemberStatus;
+import dev.pileus.model.plan.Quorum;
+import dev.pileus.model.rolling.MemberRun.Step;
+import dev.pileus.model.rolling.MemberRun.StepState;
+import dev.pileus.model.rolling.RunState.Phase;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Computes a [RollingPlan].
+final class RollingPlanner {
+    private final RollingRequest request;
+    private final Survey survey;
+    private final ClusterImage image;
+    private final TurnOrder order;
+    private final Set<Phrase> obstacles = new LinkedHashSet<>();
+    private final Set<Remark> cautions = new LinkedHashSet<>();
+    private final List<Phrase> statements = new ArrayList<>();
+    private final Set<String> accepted = new HashSet<>();
+
+    RollingPlanner(RollingRequest request, Survey survey) {
+        this.request = request;
+        this.survey = survey;
+        image = survey.image();
+        order = new TurnOrder(request, survey, Set.of());
+    }
+
+    RollingPlan plan() {
+        var unusable = unusable();
+        if (unusable.isPresent()) {
+            return new RollingPlan(
+                    request,
+                    List.of(),
+                    members(request.members()),
+                    List.of(),
+                    List.of(new Remark(Tone.DANGER, unusable.get())),
+                    List.of(),
+                    List.of(),
+                    Optional.empty(),
+                    Baseline.NONE);
+        }
+        var members = members(order.sorted(request.members()));
+        var turns =
+                request.job().turnSteps().isEmpty()
+                        ? List.<RollingPlan.Turn>of()
+                        : order.all(request.members());
+        present();
+        turns.forEach(turn -> forecast(turn.members()));
+        var texts = new PlanNotes(request, image, order.socketMember());
+        cautions.addAll(texts.cautions(turns));
+        if (request.job().updates()) {
+            statements.addFirst(Phrase.of("rollingrun.acknowledge.update"));
+        }
+        var baseline = new Baseline(survey.quorumWithout(List.of()).online(), accepted);
+        var checks =
+                new GateRules(new Gates(survey, request, baseline), members)
+                        .beforePreparation()
+                        .list();
+        checks.stream()
+                .filter(gate -> !gate.isPassed())
+                .forEach(gate -> obstacles.add(gate.text()));
+        var all = new ArrayList<Remark>();
+        RunMarker.in(image).ifPresent(marker -> all.add(marker.remark()));
+        obstacles.forEach(obstacle -> all.add(new Remark(Tone.DANGER, obstacle)));
+        all.addAll(RequestCheck.obstacles(request, members));
+        return new RollingPlan(
+                request,
+                turns,
+                members,
+                checks,
+                all,
+                List.copyOf(cautions),
+                texts.notes(turns, members),
+                statements.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(new Phrase.Joined(" ", statements)),
+                baseline);
+    }
+
+    /// Returns why nothing can be planned.
+    private Optional<Phrase> unusable() {
+        if (Quorum.of(image).state() == Quorum.State.STANDALONE) {
+            return Optional.of(Phrase.of("rollingrun.obstacle.standalone"));
+        }
+        if (image.isRestricted()) {
+            return Optional.of(Phrase.of("rollingrun.obstacle.restricted"));
+        }
+        var unknown =
+                request.members().stream().filter(name -> image.member(name).isEmpty()).toList();
+        return new Gates(survey, request, Baseline.NONE)
+                .list().stream()
+                        .map(Gate::text)
+                        .findFirst()
+                        .or(() ->
+                                unknown.isEmpty()
+                                        ? Optional.empty()
+                                        : Optional.of(
+                                                Phrase.of(
+                                                        "rollingrun.obstacle.unknown",
+                                                        Names.of(unknown))));
+    }
+
+    /// The backup is made on the first member that the console reaches.
+    private List<MemberRun> members(List<String> names) {
+        var phases = request.phases();
+        var backsUp = names.stream().min(Comparator.comparing(request::isByHand)).orElse("");
+        var members = new ArrayList<MemberRun>();
+        for (var name : names) {
+            var steps = new HashMap<Step, StepState>();
+            Map.of(
+                            Step.CHECK, !request.isByHand(name),
+                            Step.BACKUP, phases.contains(Phase.BACKUP) && name.equals(backsUp),
+                            Step.DOWNLOAD, phases.contains(Phase.DOWNLOAD),
+                            Step.UPDATE, phases.contains(Phase.UPDATE))
+                    .forEach((step, wanted) -> {
+                        if (wanted) {
+                            steps.put(step, StepState.PENDING);
+                        }
+                    });
+            request.job().turnSteps().forEach(step -> steps.put(step, StepState.PENDING));
+            var url = image.member(name).map(one -> one.member().url()).orElse("");
+            members.add(
+                    new MemberRun(
+                            name, url, order.role(name), "", steps, List.of(), Optional.empty()));
+        }
+        return members;
+    }
+
+    /// Warns of what is wrong already, which the run then tolerates.
+    private void present() {
+        if (!request.job().updates()) {
+            absences();
+        }
+        if (!survey.errors().isEmpty()) {
+            caution(
+                    Phrase.of(
+                            "rollingrun.caution.errors", Names.ofPhrases(survey.errors().values())),
+                    survey.errors().keySet());
+        }
+        if (!survey.unchecked().isEmpty()) {
+            caution(
+                    Phrase.of(
+                            "rollingrun.gate.unchecked",
+                            Names.ofPhrases(survey.unchecked().values())),
+                    survey.unchecked().keySet());
+        }
+    }
+
+    private void absences() {
+        var chosen = Set.copyOf(request.members());
+        var silent = new ArrayList<String>();
+        var evacuated = new ArrayList<String>();
+        var away = new ArrayList<String>();
+        for (var member : image.members()) {
+            var name = member.name();
+            GateRules.absence(survey, member)
+                    .ifPresent(key -> {
+                        accepted.add(key);
+                        if (chosen.contains(name) && !survey.answers(member)) {
+                            silent.add(name);
+                        } else if (chosen.contains(name)
+                                && member.condition() == MemberStatus.EVACUATED) {
+                            evacuated.add(name);
+                        } else {
+                            away.add(name);
+                        }
+                    });
+        }
+        if (!silent.isEmpty()) {
+            obstacles.add(GateRules.silent(silent));
+        }
+        if (!evacuated.isEmpty()) {
+            caution(Phrase.of("rollingrun.caution.evacuated", Names.of(evacuated)), Set.of());
+        }
+        if (!away.isEmpty()) {
+            caution(Phrase.of("rollingrun.caution.away", Names.of(away)), Set.of());
+        }
+    }
+
+    private void forecast(List<String> turn) {
+        var left = survey.quorumWithout(turn);
+        if (!left.holds() && image.members().size() > 1) {
+            obstacles.add(
+                    Phrase.of(
+                            "rollingrun.gate.noQuorum",
+                            Names.of(turn),
+                            left.online(),
+                            left.voters()));
+        }
+        var leaving =
+                turn.stream()
+                        .filter(name ->
+                                survey.answers(name)
+                                        && survey.status(name) != MemberStatus.EVACUATED)
+                        .toList();
+        if (!request.job().evacuates() || leaving.isEmpty()) {
+            return;
+        }
+        for (var member : leaving) {
+            var plan = CapacityRules.evacuationPlan(image, member, request);
+            obstacles.addAll(CapacityRules.problems(plan));
+            CapacityRules.warnings(plan, turn).forEach(this::warn);
+            plan.acknowledgement().ifPresent(statements::add);
+        }
+        CapacityRules.memory(image, request, leaving).ifPresent(this::warn);
+    }
+
+    private void warn(CapacityRules.Warning warning) {
+        cautions.add(warning.remark());
+        accepted.addAll(warning.keys());
+    }
+
+    private void caution(Phrase text, Set<String> keys) {
+        cautions.add(new Remark(Tone.CAUTION, text));
+        accepted.addAll(keys);
+    }
+}

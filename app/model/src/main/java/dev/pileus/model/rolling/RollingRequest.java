@@ -1,0 +1,169 @@
+package dev.pileus.model.rolling;
+
+import dev.pileus.api.Product;
+import dev.pileus.model.plan.EvacuationMode;
+import dev.pileus.model.repair.HostCommands;
+import dev.pileus.model.rolling.HostAccess.Way;
+import dev.pileus.model.rolling.MemberRun.Step;
+import dev.pileus.model.rolling.RunState.Phase;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// What an administrator wants a rolling maintenance to do.
+///
+/// @param members the chosen ones, in any order; an update needs all
+/// @param askBeforeEach whether each member, or each group of members, waits for an approval
+public record RollingRequest(
+        Job job,
+        List<String> members,
+        Pace pace,
+        EvacuationMode mode,
+        boolean askBeforeEach,
+        HostAccess access,
+        HostCommands commands,
+        Limits limits) {
+
+    public RollingRequest {
+        members = members.stream().distinct().toList();
+    }
+
+    /// Returns a request for one member at a time, over ssh as root, with the usual commands.
+    public static RollingRequest of(Job job, List<String> members, Product product) {
+        return new RollingRequest(
+                job,
+                members,
+                Pace.ONE_AT_A_TIME,
+                EvacuationMode.AUTOMATIC,
+                false,
+                HostAccess.ssh(HostAccess.USUAL_DESTINATION),
+                HostCommands.usual(product),
+                Limits.USUAL);
+    }
+
+    /// What is done to the members.
+    public enum Job {
+        REBOOT,
+        /// Updates the daemons of all members together, without evacuating.
+        UPDATE,
+        UPDATE_AND_REBOOT,
+        /// Runs the command on each member while it is evacuated.
+        COMMAND,
+        /// Runs the command on each member while its instances keep running.
+        COMMAND_IN_PLACE;
+
+        public boolean updates() {
+            return this == UPDATE || this == UPDATE_AND_REBOOT;
+        }
+
+        public boolean reboots() {
+            return this == REBOOT || this == UPDATE_AND_REBOOT;
+        }
+
+        public boolean evacuates() {
+            return reboots() || this == COMMAND;
+        }
+
+        /// Returns the steps that each member goes through in its turn.
+        public List<Step> turnSteps() {
+            return switch (this) {
+                case UPDATE -> List.of();
+                case REBOOT, UPDATE_AND_REBOOT ->
+                        List.of(Step.EVACUATE, Step.REBOOT, Step.RESTORE, Step.SETTLE);
+                case COMMAND -> List.of(Step.EVACUATE, Step.COMMAND, Step.RESTORE, Step.SETTLE);
+                case COMMAND_IN_PLACE -> List.of(Step.COMMAND, Step.SETTLE);
+            };
+        }
+    }
+
+    /// How many members have their turn together.
+    public enum Pace {
+        ONE_AT_A_TIME,
+        /// A failure domain, or as much of it as quorum and capacity allow. Members without a
+        /// domain go one at a time.
+        BY_FAILURE_DOMAIN
+    }
+
+    /// How long a run waits before it pauses.
+    ///
+    /// @param gate for the conditions before and after a member's turn
+    /// @param reboot from the reboot command until the member answers again, and from the end of
+    ///   the update until all members serve one version
+    /// @param command for a command on a host
+    /// @param settle how long all must be well after a member's turn
+    /// @param poll the time between two looks
+    public record Limits(
+            Duration gate, Duration reboot, Duration command, Duration settle, Duration poll) {
+        public static final Limits USUAL =
+                new Limits(
+                        Duration.ofMinutes(5),
+                        Duration.ofMinutes(10),
+                        Duration.ofMinutes(30),
+                        Duration.ofSeconds(30),
+                        Duration.ofSeconds(3));
+
+        public Limits {
+            if (settle.isNegative()
+                    || !Stream.of(gate, reboot, command, poll).allMatch(Duration::isPositive)) {
+                throw new IllegalArgumentException("A time limit must be positive");
+            }
+        }
+    }
+
+    public RollingRequest with(Pace other) {
+        return new RollingRequest(
+                job, members, other, mode, askBeforeEach, access, commands, limits);
+    }
+
+    public RollingRequest with(EvacuationMode other) {
+        return new RollingRequest(
+                job, members, pace, other, askBeforeEach, access, commands, limits);
+    }
+
+    public RollingRequest with(HostAccess other) {
+        return new RollingRequest(job, members, pace, mode, askBeforeEach, other, commands, limits);
+    }
+
+    public RollingRequest with(HostCommands other) {
+        return new RollingRequest(job, members, pace, mode, askBeforeEach, access, other, limits);
+    }
+
+    public RollingRequest with(Limits other) {
+        return new RollingRequest(job, members, pace, mode, askBeforeEach, access, commands, other);
+    }
+
+    public RollingRequest asking(boolean beforeEach) {
+        return new RollingRequest(job, members, pace, mode, beforeEach, access, commands, limits);
+    }
+
+    /// Returns the phases that the run goes through, in order.
+    public List<Phase> phases() {
+        return Stream.of(Phase.values()).filter(this::has).toList();
+    }
+
+    private boolean has(Phase phase) {
+        return switch (phase) {
+            case CHECK -> true;
+            case BACKUP -> !commands.backup().isBlank();
+            case DOWNLOAD -> job.updates() && !commands.download().isBlank();
+            case UPDATE, ONE_VERSION -> job.updates();
+            case TURNS -> !job.turnSteps().isEmpty();
+        };
+    }
+
+    /// Returns the command template of a step; empty for a step that the API carries out.
+    String template(Step step) {
+        return switch (step) {
+            case BACKUP -> commands.backup();
+            case DOWNLOAD -> commands.download();
+            case UPDATE -> commands.update();
+            case REBOOT -> commands.reboot();
+            case COMMAND -> commands.command();
+            case CHECK, EVACUATE, RESTORE, SETTLE -> "";
+        };
+    }
+
+    boolean isByHand(String member) {
+        return access.of(member).way() == Way.BY_HAND;
+    }
+}

@@ -1,0 +1,288 @@
+package dev.pileus.model.rolling;
+
+import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.repair.HostCommands;
+import dev.pileus.model.rolling.Hold.Choice;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Subscription;
+import dev.pileus.model.text.Language;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Starts, resumes and steers the rolling maintenance of one cluster. Thread-safe. All methods but
+/// [#state] and [#subscribe] may block on files or the network. Creating it starts nothing.
+public final class RollingRunner implements AutoCloseable {
+    private final RunStore store;
+    private final ClusterAccess cluster;
+    private final RunJournal journal;
+    private final RunContext context;
+    private @Nullable RunDriver driver;
+
+    RollingRunner(
+            RunStore store,
+            ClusterAccess cluster,
+            Hosts hosts,
+            InstantSource time,
+            Supplier<String> holder) {
+        this.store = store;
+        this.cluster = cluster;
+        journal = new RunJournal(store::save);
+        context = new RunContext(journal, cluster, hosts, time, holder);
+    }
+
+    /// Creates the runner of a connection, which must stay open until the runner is closed.
+    ///
+    /// @param directory the console's configuration directory
+    public static RollingRunner of(
+            ClusterConnection connection, Path directory, InstantSource time) {
+        var store = RunStore.of(directory, connection);
+        var cluster = new ConnectedCluster(connection, store, time);
+        return new RollingRunner(store, cluster, new ShellHosts(), time, ShellHosts::thisUser);
+    }
+
+    /// Thrown when the runner does not do what was asked. Nothing has changed then.
+    public static sealed class RefusedException extends RuntimeException
+            permits RunJournal.UnsavedException {
+        private static final long serialVersionUID = 1L;
+
+        private final transient List<Remark> remarks;
+
+        RefusedException(List<Remark> remarks) {
+            super(
+                    remarks.getFirst()
+                            .sentences()
+                            .in(new Messages(Language.ENGLISH, Clock.systemUTC())));
+            this.remarks = List.copyOf(remarks);
+        }
+
+        RefusedException(Phrase why) {
+            this(List.of(new Remark(Tone.DANGER, why)));
+        }
+
+        /// Returns the reasons; at least one.
+        public List<Remark> remarks() {
+            return remarks;
+        }
+    }
+
+    /// Returns the newest state; empty before [#load] or [#start], and if there is no run.
+    public Optional<RunState> state() {
+        return journal.current();
+    }
+
+    /// Delivers the current state, if any, and then every change, in order and on any thread. The
+    /// subscriber must return quickly, and must not call methods that block.
+    public Subscription subscribe(Consumer<RunState> subscriber) {
+        return journal.subscribe(subscriber);
+    }
+
+    /// Reads the saved run, without driving it or asking a server. A run that has not ended is
+    /// `INTERRUPTED` or `ELSEWHERE`.
+    ///
+    /// @throws RefusedException if the file is of a newer version, cannot be read, or was damaged
+    ///   and has now been set aside
+    public synchronized Optional<RunState> load() {
+        if (!isDriving()) {
+            var idle = store.isLocked() ? RunState.Status.ELSEWHERE : RunState.Status.INTERRUPTED;
+            journal.reset(
+                    store.load()
+                            .map(run ->
+                                    run.hasEnded() ? run : run.edit(draft -> draft.status(idle))));
+        }
+        return state();
+    }
+
+    /// Computes the preview of a run from fresh data. Changes nothing. A cluster that cannot be
+    /// read is an obstacle.
+    public RollingPlan plan(RollingRequest request) {
+        return new RollingPlanner(request, cluster.survey()).plan();
+    }
+
+    /// Checks the hosts of a plan as the run does at its start, and changes nothing on them.
+    ///
+    /// @return one remark for each host that cannot be used
+    /// @throws RefusedException if the connection is read-only
+    public List<Remark> testHosts(RollingPlan plan) {
+        return cluster.guarded(true, () -> new HostCheck(context).test(plan));
+    }
+
+    /// Asks every member for its version.
+    public VersionBoard versions(ClusterImage image) {
+        return VersionReader.read(cluster, image);
+    }
+
+    /// Starts a run whose plan the administrator has seen, with its cautions and its
+    /// acknowledgement. Returns once it is saved and holds the cluster's marker.
+    ///
+    /// @param production whether the administrator has confirmed that a production cluster is meant
+    /// @throws RefusedException if the plan has obstacles, a mark of the connection forbids it, or
+    ///   another run has not ended
+    public synchronized void start(RollingPlan plan, boolean production) {
+        if (!plan.canStart()) {
+            throw new RefusedException(plan.obstacles());
+        }
+        var refusals = cluster.refusals(production);
+        if (!refusals.isEmpty()) {
+            throw new RefusedException(refusals);
+        }
+        drive(() -> {
+            if (store.load().filter(run -> !run.hasEnded()).isPresent()) {
+                throw new RefusedException(Phrase.of("rollingrun.refused.unfinished"));
+            }
+            begin(plan, production);
+        });
+    }
+
+    /// Saves the run before its marker exists, so that no marker is left without its run.
+    private void begin(RollingPlan plan, boolean production) {
+        var earlier = cluster.marker();
+        if (earlier.isPresent()) {
+            throw new RefusedException(List.of(earlier.get().remark()));
+        }
+        journal.begin(context.newRun(plan, production));
+        try {
+            context.claimMarker(production);
+        } catch (RefusedException lost) {
+            journal.save(draft -> {
+                draft.status(RunState.Status.STOPPED);
+                lost.remarks().forEach(draft::note);
+            });
+            throw lost;
+        }
+    }
+
+    /// Drives the saved run again without answering a hold, so one that was paused stays so.
+    ///
+    /// @throws RefusedException if there is no run to resume, or another console drives it
+    public synchronized void attach() {
+        if (!isDriving()) {
+            drive(this::adopt);
+        }
+    }
+
+    /// Does what [#attach] does, and answers a hold that offers `RESUME`.
+    public synchronized void resume() {
+        attach();
+        state().flatMap(RunState::hold)
+                .filter(hold -> hold.choices().contains(Choice.RESUME))
+                .ifPresent(hold -> choose(hold, Choice.RESUME));
+    }
+
+    private void adopt() {
+        var saved =
+                store.load()
+                        .filter(run -> !run.hasEnded())
+                        .orElseThrow(
+                                () -> new RefusedException(Phrase.of("rollingrun.refused.none")));
+        journal.begin(Decisions.resumed(saved));
+    }
+
+    /// Answers a hold.
+    ///
+    /// @param seen the hold that the administrator has read
+    /// @return false, without any effect, if the run has gone on or asks something else by now
+    /// @throws IllegalArgumentException if the hold does not offer the choice
+    public synchronized boolean choose(Hold seen, Choice choice) {
+        if (!seen.choices().contains(choice)) {
+            throw new IllegalArgumentException(choice + " is not among " + seen.choices());
+        }
+        return driver != null && driver.betweenSteps(() -> Decisions.answer(context, seen, choice));
+    }
+
+    /// Asks for a pause before the next turn or phase, or takes that back. An update that has begun
+    /// goes on until all members serve one version.
+    public void pause(boolean wanted) {
+        change(draft -> draft.pauseRequested(wanted));
+    }
+
+    /// Sets whether the following turns wait for an approval.
+    public void askBeforeEach(boolean wanted) {
+        change(draft -> draft.request(request -> request.asking(wanted)));
+    }
+
+    /// Replaces the access and the commands, for instance after a failure. A changed way to a host
+    /// is checked before it is used.
+    ///
+    /// @throws RefusedException unless the run is paused, or if they cannot be used
+    public synchronized void amend(HostAccess access, HostCommands commands) {
+        if (driver == null
+                || !driver.betweenSteps(() -> Decisions.amend(context, access, commands))) {
+            throw new RefusedException(Phrase.of("rollingrun.refused.notPaused"));
+        }
+    }
+
+    private synchronized void change(Consumer<RunDraft> change) {
+        if (isDriving()) {
+            journal.save(change);
+        }
+    }
+
+    /// Ends the run for good, also one that is interrupted, and releases the marker. Nothing is
+    /// undone, and what the servers and hosts have begun goes on; see [RunState#leftBehind].
+    ///
+    /// @throws RefusedException if another console drives the run
+    public synchronized void stop() {
+        close();
+        try (var _ = store.lock()) {
+            var saved = store.load().filter(run -> !run.hasEnded());
+            if (saved.isPresent()) {
+                journal.reset(saved);
+                context.end(RunState.Status.STOPPED);
+            }
+        }
+    }
+
+    /// Reads the cluster's marker.
+    ///
+    /// @throws RefusedException if the cluster cannot be read
+    public Optional<RunMarker> marker() {
+        return cluster.marker();
+    }
+
+    /// Removes the marker of a console that is gone, so that a run can start or resume here. If
+    /// that console still runs, it pauses before its next step. Does nothing if another run holds
+    /// the marker by now.
+    ///
+    /// @throws RefusedException if a mark of the connection or the server forbids it
+    public void release(RunMarker seen, boolean production) {
+        cluster.release(seen.run(), production);
+    }
+
+    /// Stops driving the run, which stays saved and can be resumed.
+    @Override
+    public synchronized void close() {
+        if (driver != null) {
+            driver.close();
+            driver = null;
+        }
+    }
+
+    private boolean isDriving() {
+        return driver != null && driver.isAlive();
+    }
+
+    private void drive(Runnable prepare) {
+        if (isDriving() && state().filter(RunState::hasEnded).isEmpty()) {
+            throw new RefusedException(Phrase.of("rollingrun.refused.unfinished"));
+        }
+        close();
+        var lock = store.lock();
+        try {
+            prepare.run();
+        } catch (RuntimeException failure) {
+            lock.close();
+            throw failure;
+        }
+        driver = RunDriver.start(context, lock);
+    }
+}

@@ -1,0 +1,236 @@
+package dev.pileus.model.rolling;
+
+import dev.pileus.model.rolling.Hold.Choice;
+import dev.pileus.model.rolling.MemberRun.Step;
+import dev.pileus.model.rolling.RunState.Phase;
+import dev.pileus.model.rolling.RunState.Waiting;
+import dev.pileus.model.store.Parallel;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/// What the steps of a run share: its state, the cluster, the hosts, and the ways to wait and hold.
+record RunContext(
+        RunJournal journal,
+        ClusterAccess cluster,
+        Hosts hosts,
+        InstantSource time,
+        Supplier<String> holder) {
+    /// The key by which an approval lets the run take a released marker again.
+    static final String MARKER = "marker";
+
+    private static final int AT_ONCE = 16;
+
+    RunState run() {
+        return journal.current().orElseThrow();
+    }
+
+    RollingRequest.Limits limits() {
+        return run().request().limits();
+    }
+
+    Instant now() {
+        return time.instant();
+    }
+
+    boolean production() {
+        return run().baseline().accepts(Baseline.PRODUCTION);
+    }
+
+    RunState newRun(RollingPlan plan, boolean production) {
+        return new RunState(
+                UUID.randomUUID().toString(),
+                plan.request(),
+                now(),
+                RunState.Status.RUNNING,
+                Phase.CHECK,
+                plan.members(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                VersionBoard.EMPTY,
+                List.of(),
+                plan.baseline().with(production ? Set.of(Baseline.PRODUCTION) : Set.of()));
+    }
+
+    /// Saves progress, which ends the wait and the hold.
+    ///
+    /// @return true, the result of a step that has made progress
+    boolean advance(Consumer<RunDraft> change) {
+        journal.save(draft -> {
+            draft.proceed();
+            change.accept(draft);
+        });
+        return true;
+    }
+
+    /// Pauses the run.
+    ///
+    /// @return false, the result of a step that has made no progress
+    boolean hold(Hold hold) {
+        if (run().hold().filter(hold::asksTheSame).isPresent()) {
+            journal.show(draft -> draft.hold(hold));
+        } else {
+            journal.save(draft -> draft.hold(hold));
+        }
+        return false;
+    }
+
+    /// Shows the gates that the run waits for, and pauses it once it has waited for the limit.
+    boolean await(List<Gate> gates, Duration limit, Supplier<Hold> overdue) {
+        var since = run().waiting().map(Waiting::since).orElseGet(this::now);
+        boolean late = !now().isBefore(since.plus(limit));
+        journal.show(draft -> {
+            if (!late) {
+                draft.proceed();
+            }
+            draft.waiting(new Waiting(gates, since, limit));
+        });
+        return late && hold(overdue.get());
+    }
+
+    /// Returns whether the gates let the run go on; otherwise it waits or pauses.
+    boolean passes(Gates gates, List<String> members, Step step) {
+        if (gates.allPassed()) {
+            return true;
+        }
+        return await(
+                gates.list(),
+                gates.needsAnswer() ? Duration.ZERO : limits().gate(),
+                () -> gates.hold(members, step, run().phase() == Phase.TURNS));
+    }
+
+    /// Reads the cluster afresh, and begins the gates with its marker and the connection's marks.
+    /// The marker is read last, so that little time passes until the step.
+    Gates gates() {
+        var survey = cluster.survey();
+        var gates = new Gates(survey, run().request(), run().baseline());
+        if (gates.isReadable()) {
+            requireMarker(gates);
+        }
+        requireMarks(gates);
+        return gates;
+    }
+
+    /// Returns the gates immediately before a reboot or a command on these members.
+    Gates beforeAction(List<MemberRun> members) {
+        var run = run();
+        var turn = run.inTurn().stream().filter(one -> one.needs(Step.SETTLE)).toList();
+        return new GateRules(gates(), run.members())
+                .beforeAction(Names.ofMembers(members), Names.ofMembers(turn));
+    }
+
+    /// Returns the pause for a mark of the connection, where no gates can be evaluated.
+    Hold marksHold(List<Remark> refusals) {
+        var reason = refusals.getFirst();
+        return cluster.refusals(true).isEmpty()
+                ? Hold.of(Hold.Kind.CAUTION, List.of(), Step.CHECK, reason, Choice.APPROVE)
+                        .with(List.of(), Set.of(Baseline.PRODUCTION))
+                : Hold.of(Hold.Kind.FAILED, List.of(), Step.CHECK, reason, Choice.RESUME);
+    }
+
+    private void requireMarks(Gates gates) {
+        var refusals = cluster.refusals(production());
+        if (!refusals.isEmpty()) {
+            var why = refusals.getFirst().sentences();
+            gates.ask(
+                    why, cluster.refusals(true).isEmpty() ? Set.of(Baseline.PRODUCTION) : Set.of());
+        }
+    }
+
+    private void requireMarker(Gates gates) {
+        try {
+            var marker = cluster.marker();
+            if (marker.isEmpty() && run().phase() == Phase.CHECK) {
+                claimMarker(production());
+            } else if (marker.isEmpty()) {
+                gates.ask(Phrase.of("rollingrun.marker.released"), Set.of(MARKER));
+            } else if (!marker.get().run().equals(run().id())) {
+                gates.ask(marker.get().remark().sentences(), Set.of());
+            }
+        } catch (RollingRunner.RefusedException unread) {
+            gates.add(Gate.unknown(Gate.Kind.CLUSTER, unread.remarks().getFirst().sentences()));
+        }
+    }
+
+    /// Creates the marker. A failed request may have created it all the same.
+    void claimMarker(boolean production) {
+        try {
+            cluster.claim(
+                    new RunMarker(run().id(), holder.get(), Optional.of(run().startedAt())),
+                    production);
+        } catch (RollingRunner.RefusedException failed) {
+            var marker = cluster.marker().orElseThrow(() -> failed);
+            if (!marker.run().equals(run().id())) {
+                throw new RollingRunner.RefusedException(List.of(marker.remark()));
+            }
+        }
+    }
+
+    /// Releases the marker and ends the run.
+    void end(RunState.Status status) {
+        var notes = new ArrayList<Remark>();
+        try {
+            cluster.release(run().id(), production());
+        } catch (RollingRunner.RefusedException failed) {
+            notes.add(
+                    new Remark(
+                            Tone.CAUTION,
+                            Phrase.of("rollingrun.marker.left", RunMarker.PROFILE),
+                            failed.remarks().getFirst().sentences()));
+        }
+        journal.save(draft -> {
+            draft.status(status);
+            notes.forEach(draft::note);
+        });
+    }
+
+    /// Shows that the run is no longer driven. The file keeps the last state that was saved.
+    void interrupt(List<Remark> why) {
+        if (!run().hasEnded()) {
+            journal.reset(
+                    Optional.of(
+                            run().edit(draft -> {
+                                draft.status(RunState.Status.INTERRUPTED);
+                                why.forEach(draft::note);
+                            })));
+        }
+    }
+
+    /// Calls a blocking function for several items at a time; the results keep their order.
+    static <T, R> Map<T, R> forEach(Collection<T> items, Function<T, R> work) {
+        var results = new ConcurrentHashMap<T, R>();
+        try {
+            Parallel.forEach(items, AT_ONCE, item -> results.put(item, work.apply(item)));
+        } catch (InterruptedException closed) {
+            throw cancelled();
+        }
+        var ordered = new LinkedHashMap<T, R>();
+        items.forEach(item -> ordered.put(item, Objects.requireNonNull(results.get(item))));
+        return ordered;
+    }
+
+    /// Sets the interrupt flag again, and returns the exception that ends the driver.
+    static RuntimeException cancelled() {
+        Thread.currentThread().interrupt();
+        return new CancellationException();
+    }
+}

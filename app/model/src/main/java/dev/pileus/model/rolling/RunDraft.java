@@ -1,0 +1,131 @@
+package dev.pileus.model.rolling;
+
+import dev.pileus.model.rolling.MemberRun.Step;
+import dev.pileus.model.rolling.MemberRun.StepState;
+import dev.pileus.model.rolling.RunState.Phase;
+import dev.pileus.model.rolling.RunState.Waiting;
+import dev.pileus.model.text.Remark;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/// A [RunState] while it is being changed.
+final class RunDraft {
+    private final RunState before;
+    private final Map<String, MemberRun> members = new LinkedHashMap<>();
+    private final List<Remark> notes;
+    private RollingRequest request;
+    private RunState.Status status;
+    private Phase phase;
+    private List<String> turn;
+    private Optional<Waiting> waiting;
+    private Optional<Hold> hold;
+    private boolean pauseRequested;
+    private VersionBoard versions;
+    private Baseline baseline;
+
+    RunDraft(RunState before) {
+        this.before = before;
+        before.members().forEach(member -> members.put(member.name(), member));
+        notes = new ArrayList<>(before.notes());
+        request = before.request();
+        status = before.status();
+        phase = before.phase();
+        turn = before.turn();
+        waiting = before.waiting();
+        hold = before.hold();
+        pauseRequested = before.pauseRequested();
+        versions = before.versions();
+        baseline = before.baseline();
+    }
+
+    RunState state() {
+        return new RunState(
+                before.id(),
+                request,
+                before.startedAt(),
+                status,
+                phase,
+                List.copyOf(members.values()),
+                turn,
+                waiting,
+                hold,
+                pauseRequested,
+                versions,
+                notes,
+                baseline);
+    }
+
+    void member(String name, UnaryOperator<MemberRun> change) {
+        members.computeIfPresent(name, (_, member) -> change.apply(member));
+    }
+
+    void step(String member, Step step, UnaryOperator<StepState> change) {
+        member(member, one -> one.with(step, change));
+    }
+
+    /// Moves members to the end, in this order.
+    void order(List<String> names) {
+        for (var name : names) {
+            Optional.ofNullable(members.remove(name)).ifPresent(one -> members.put(name, one));
+        }
+    }
+
+    /// Sets a status other than `PAUSED`, which ends the hold and the wait.
+    void status(RunState.Status other) {
+        status = other;
+        hold = Optional.empty();
+        waiting = Optional.empty();
+    }
+
+    /// Ends the hold and the wait, after progress or an answer.
+    void proceed() {
+        status(RunState.Status.RUNNING);
+    }
+
+    void hold(Hold why) {
+        status = RunState.Status.PAUSED;
+        hold = Optional.of(why);
+    }
+
+    void phase(Phase next) {
+        phase = next;
+        proceed();
+    }
+
+    void turn(List<String> names) {
+        turn = names;
+    }
+
+    void waiting(Waiting now) {
+        waiting = Optional.of(now);
+    }
+
+    void notWaiting() {
+        waiting = Optional.empty();
+    }
+
+    void pauseRequested(boolean wanted) {
+        pauseRequested = wanted;
+    }
+
+    void request(UnaryOperator<RollingRequest> change) {
+        request = change.apply(request);
+    }
+
+    void versions(VersionBoard board) {
+        versions = board;
+    }
+
+    void note(Remark note) {
+        notes.add(note);
+    }
+
+    void accept(Collection<String> keys) {
+        baseline = baseline.with(keys);
+    }
+}

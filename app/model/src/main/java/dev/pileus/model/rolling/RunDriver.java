@@ -1,0 +1,116 @@
+package dev.pileus.model.rolling;
+
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The thread that drives a run, and holds its lock until the run ends or the driver is closed.
+final class RunDriver implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(RunDriver.class);
+
+    private final RunContext context;
+    private final RunMachine machine;
+    private final ReentrantLock stepping = new ReentrantLock(true);
+    private final Semaphore answers = new Semaphore(0);
+    private final Thread thread;
+    private volatile boolean driving = true;
+
+    private RunDriver(RunContext context, RunStore.Lock lock) {
+        this.context = context;
+        machine = new RunMachine(context);
+        thread = Thread.ofVirtual().name("rolling").unstarted(() -> run(lock));
+    }
+
+    static RunDriver start(RunContext context, RunStore.Lock lock) {
+        var driver = new RunDriver(context, lock);
+        driver.thread.start();
+        return driver;
+    }
+
+    boolean isAlive() {
+        return driving;
+    }
+
+    /// Applies an answer while no step is being taken; false if the run is not driven any more.
+    boolean betweenSteps(BooleanSupplier answer) {
+        stepping.lock();
+        try {
+            return driving && answer.getAsBoolean();
+        } finally {
+            stepping.unlock();
+            answers.release();
+        }
+    }
+
+    private void run(RunStore.Lock lock) {
+        var why = List.<Remark>of();
+        try {
+            while (!context.run().hasEnded()) {
+                if (!step()
+                        && answers.tryAcquire(
+                                context.limits().poll().toNanos(), TimeUnit.NANOSECONDS)) {
+                    answers.drainPermits();
+                }
+            }
+        } catch (InterruptedException | CancellationException closed) {
+            LOG.debug("The run is no longer driven");
+        } catch (RollingRunner.RefusedException unsaved) {
+            LOG.warn("The run cannot go on: {}", unsaved.getMessage());
+            why = unsaved.remarks();
+        } catch (RuntimeException bug) {
+            LOG.error("The run broke off", bug);
+            why =
+                    List.of(
+                            new Remark(
+                                    Tone.DANGER, Phrase.of("rollingrun.brokeOff", bug.toString())));
+        } finally {
+            leave(lock, why);
+        }
+    }
+
+    private void leave(RunStore.Lock lock, List<Remark> why) {
+        stepping.lock();
+        try {
+            machine.close();
+            lock.close();
+            context.interrupt(why);
+        } finally {
+            driving = false;
+            stepping.unlock();
+        }
+    }
+
+    private boolean step() throws InterruptedException {
+        stepping.lockInterruptibly();
+        try {
+            return machine.step();
+        } finally {
+            stepping.unlock();
+        }
+    }
+
+    /// Returns once no step is being taken any more.
+    @Override
+    public void close() {
+        thread.interrupt();
+        boolean interrupted = false;
+        while (thread.isAlive()) {
+            try {
+                thread.join();
+            } catch (InterruptedException again) {
+                interrupted = true;
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

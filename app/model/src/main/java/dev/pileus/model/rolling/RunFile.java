@@ -1,0 +1,120 @@
+package dev.pileus.model.rolling;
+
+import dev.pileus.model.rolling.MemberRun.Step;
+import dev.pileus.model.text.Language;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import java.time.Clock;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
+
+/// The JSON format of a saved run: `{"version": 1, "run": …}`, with the components of [RunState].
+/// Texts are stored in every language, since a phrase may be a function.
+final class RunFile {
+    private static final int VERSION = 1;
+
+    private static final JsonMapper JSON =
+            JsonMapper.builder()
+                    .enable(MapperFeature.INFER_RECORD_GETTERS_FROM_COMPONENTS_ONLY)
+                    .enable(SerializationFeature.INDENT_OUTPUT)
+                    .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+                    .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
+                    .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+                    .addModule(
+                            new SimpleModule()
+                                    .addSerializer(Phrase.class, new PhraseWriter())
+                                    .addDeserializer(Phrase.class, new PhraseReader()))
+                    .build();
+
+    private RunFile() {}
+
+    /// What a file holds.
+    sealed interface Content {
+        record Run(RunState state) implements Content {}
+
+        record Newer() implements Content {}
+
+        record Damaged() implements Content {}
+    }
+
+    static String write(RunState state) {
+        var document = JSON.createObjectNode().put("version", VERSION).putPOJO("run", state);
+        return JSON.writeValueAsString(document) + "\n";
+    }
+
+    static Content read(byte[] bytes) {
+        try {
+            var document = JSON.readTree(bytes);
+            int version = document.path("version").asInt(0);
+            if (version > VERSION) {
+                return new Content.Newer();
+            }
+            if (version < VERSION || !document.path("run").isObject()) {
+                return new Content.Damaged();
+            }
+            var state = JSON.treeToValue(document.path("run"), RunState.class);
+            return isConsistent(state) ? new Content.Run(state) : new Content.Damaged();
+        } catch (JacksonException damaged) {
+            return new Content.Damaged();
+        }
+    }
+
+    private static boolean isConsistent(RunState run) {
+        var job = run.request().job();
+        return run.id().matches("[0-9a-f-]+")
+                && run.hold().isPresent() == (run.status() == RunState.Status.PAUSED)
+                && run.hold().stream().noneMatch(hold -> hold.remarks().isEmpty())
+                && Set.copyOf(Names.ofMembers(run.members()))
+                        .equals(Set.copyOf(run.request().members()))
+                && run.inTurn().size() == run.turn().size()
+                && run.members().stream()
+                        .map(member -> member.steps().keySet())
+                        .allMatch(steps ->
+                                steps.containsAll(job.turnSteps())
+                                        && steps.contains(Step.UPDATE) == job.updates());
+    }
+
+    private static final class PhraseWriter extends ValueSerializer<Phrase> {
+        private final List<Messages> languages =
+                Stream.of(Language.values())
+                        .map(one -> new Messages(one, Clock.system(ZoneId.systemDefault())))
+                        .toList();
+
+        @Override
+        public void serialize(Phrase phrase, JsonGenerator json, SerializationContext context) {
+            if (phrase instanceof Phrase.Verbatim(var text)) {
+                json.writeString(text);
+                return;
+            }
+            json.writeStartObject();
+            languages.forEach(
+                    one -> json.writeStringProperty(one.language().code(), phrase.in(one)));
+            json.writeEndObject();
+        }
+    }
+
+    private static final class PhraseReader extends ValueDeserializer<Phrase> {
+        @Override
+        public Phrase deserialize(JsonParser parser, DeserializationContext context) {
+            var node = context.readTree(parser);
+            return node.isObject()
+                    ? new Phrase.Told(
+                            messages -> node.path(messages.language().code()).asString(""))
+                    : Phrase.verbatim(node.asString(""));
+        }
+    }
+}

@@ -1,0 +1,214 @@
+package dev.pileus.model.rolling;
+
+import dev.pileus.model.rolling.Hold.Choice;
+import dev.pileus.model.rolling.MemberRun.Step;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/// Takes the next step of a run. It decides from the saved state and from fresh data, and saves the
+/// intent before anything is sent. Not thread-safe.
+final class RunMachine implements AutoCloseable {
+    private final RunContext context;
+    private final HostSteps commands;
+    private final Turns turns;
+
+    RunMachine(RunContext context) {
+        this.context = context;
+        commands = new HostSteps(context);
+        turns = new Turns(context, commands);
+    }
+
+    /// Takes one step, or looks once at what the run waits for.
+    ///
+    /// @return whether the next step can follow at once
+    boolean step() {
+        var run = context.run();
+        if (run.hasEnded() || run.hold().filter(hold -> !hold.isWatching()).isPresent()) {
+            return false;
+        }
+        if (run.pauseRequested() && mayPause(run)) {
+            var reason = new Remark(Tone.NEUTRAL, Phrase.of("rollingrun.hold.requested"));
+            return context.hold(
+                    Hold.of(Hold.Kind.REQUESTED, List.of(), Step.CHECK, reason, Choice.RESUME));
+        }
+        try {
+            return switch (run.phase()) {
+                case CHECK -> check();
+                case BACKUP -> run.needing(Step.BACKUP).isEmpty() ? next() : backUp();
+                case DOWNLOAD ->
+                        run.needing(Step.DOWNLOAD).isEmpty()
+                                ? next()
+                                : commands.advance(Step.DOWNLOAD, this::prepared);
+                case UPDATE -> run.needing(Step.UPDATE).isEmpty() ? next() : update();
+                case ONE_VERSION -> oneVersion();
+                case TURNS ->
+                        (run.turn().isEmpty() && run.completed() == run.members().size())
+                                ? next()
+                                : turns.advance();
+            };
+        } catch (RunJournal.UnsavedException unsaved) {
+            throw unsaved;
+        } catch (RollingRunner.RefusedException refused) {
+            return context.hold(
+                    Hold.of(
+                            Hold.Kind.FAILED,
+                            List.of(),
+                            Step.CHECK,
+                            refused.remarks().getFirst(),
+                            Choice.RESUME));
+        }
+    }
+
+    /// A pause never leaves a member out of service, or the cluster half updated.
+    private static boolean mayPause(RunState run) {
+        return switch (run.phase()) {
+            case CHECK, BACKUP, DOWNLOAD -> true;
+            case UPDATE -> !hasUpdateBegun(run);
+            case ONE_VERSION -> false;
+            case TURNS -> run.turn().isEmpty() && run.completed() < run.members().size();
+        };
+    }
+
+    static boolean hasUpdateBegun(RunState run) {
+        return run.members().stream()
+                .flatMap(member -> member.step(Step.UPDATE).stream())
+                .anyMatch(state -> !state.isPending() || state.attempt() > 1);
+    }
+
+    private boolean next() {
+        return next(_ -> {});
+    }
+
+    private boolean next(Consumer<RunDraft> result) {
+        var run = context.run();
+        var next =
+                run.request().phases().stream()
+                        .filter(phase -> phase.compareTo(run.phase()) > 0)
+                        .findFirst();
+        if (next.isPresent()) {
+            return context.advance(result.andThen(draft -> draft.phase(next.get())));
+        }
+        context.journal().show(result);
+        context.end(RunState.Status.FINISHED);
+        return true;
+    }
+
+    private GateRules rules() {
+        return new GateRules(context.gates(), context.run().members());
+    }
+
+    private Gates prepared() {
+        return rules().beforePreparation();
+    }
+
+    private boolean check() {
+        if (!context.passes(prepared(), List.of(), Step.CHECK)) {
+            return false;
+        }
+        if (!context.run().needing(Step.CHECK).isEmpty()) {
+            return new HostCheck(context).advance();
+        }
+        var board = VersionReader.read(context.cluster(), context.run().members());
+        return next(draft -> {
+            draft.versions(board);
+            board.rows()
+                    .forEach(row ->
+                            draft.member(row.member(), one -> one.withVersion(row.version())));
+        });
+    }
+
+    /// A dump over the socket changes nothing, so it needs no intent.
+    private boolean backUp() {
+        var member = context.run().needing(Step.BACKUP).getFirst();
+        if (!context.cluster().isSocket() || !member.state(Step.BACKUP).isPending()) {
+            return commands.advance(Step.BACKUP, this::prepared);
+        }
+        String file;
+        try {
+            file = context.cluster().dump(context.run().id());
+        } catch (RollingRunner.RefusedException failed) {
+            var reason =
+                    new Remark(
+                            Tone.DANGER,
+                            Phrase.of("rollingrun.backup.failed"),
+                            failed.remarks().getFirst().sentences());
+            return context.hold(
+                    Hold.of(
+                            Hold.Kind.FAILED,
+                            List.of(member.name()),
+                            Step.BACKUP,
+                            reason,
+                            Choice.RESUME,
+                            Choice.SKIP));
+        }
+        return context.advance(draft -> {
+            draft.step(member.name(), Step.BACKUP, state -> state.done(context.now()));
+            draft.note(new Remark(Tone.OK, Phrase.of("rollingrun.backup.here", file)));
+        });
+    }
+
+    /// Once one member is updated the API may be away, and only the other updates bring it back.
+    private boolean update() {
+        if (!hasUpdateBegun(context.run())) {
+            return commands.advance(Step.UPDATE, () -> rules().beforeUpdate());
+        }
+        boolean progress = commands.advanceUngated(Step.UPDATE);
+        if (!progress) {
+            versions();
+        }
+        return progress;
+    }
+
+    private VersionBoard versions() {
+        var board = VersionReader.read(context.cluster(), context.run().members());
+        context.journal().show(draft -> draft.versions(board));
+        return board;
+    }
+
+    private boolean oneVersion() {
+        var board = versions();
+        var version = board.oneVersion();
+        if (version.isPresent()) {
+            boolean same =
+                    context.run().members().stream()
+                            .allMatch(one -> one.versionBefore().equals(version.get()));
+            var note =
+                    same
+                            ? new Remark(
+                                    Tone.CAUTION,
+                                    Phrase.of("rollingrun.version.same", version.get()))
+                            : new Remark(
+                                    Tone.OK, Phrase.of("rollingrun.version.one", version.get()));
+            return next(draft -> draft.note(note));
+        }
+        var details = new ArrayList<Phrase>();
+        for (var standing : VersionBoard.Standing.values()) {
+            var members = board.members(standing);
+            if (!members.isEmpty()) {
+                details.add(Phrase.of("rollingrun.standing." + standing.name(), Names.of(members)));
+            }
+        }
+        var detail = new Phrase.Joined(" ", details);
+        var reason = new Remark(Tone.DANGER, Phrase.of("rollingrun.version.overdue"), detail);
+        var behind = board.members(VersionBoard.Standing.BEHIND);
+        var choices = behind.isEmpty() ? new Choice[0] : new Choice[] {Choice.RETRY};
+        var gate =
+                Gate.open(
+                        Gate.Kind.ONE_VERSION,
+                        new Phrase.Joined(
+                                " ", List.of(Phrase.of("rollingrun.version.waiting"), detail)));
+        return context.await(
+                List.of(gate),
+                context.limits().reboot(),
+                () -> Hold.of(Hold.Kind.OVERDUE, behind, Step.UPDATE, reason, choices));
+    }
+
+    @Override
+    public void close() {
+        turns.close();
+    }
+}

@@ -1,0 +1,216 @@
+package dev.pileus.model.rolling;
+
+import dev.pileus.client.Pause;
+import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.connections.DamagedFiles;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.trust.Fingerprint;
+import dev.pileus.trust.files.AtomicFile;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The newest run of one cluster, in the folder `rolling` of the console's configuration directory.
+/// Failures are [RollingRunner.RefusedException]s.
+final class RunStore {
+    private static final Logger LOG = LoggerFactory.getLogger(RunStore.class);
+
+    /// The locks of this process. Closing any channel to a file would release its lock, so a second
+    /// one must not be opened.
+    private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
+
+    /// Another console holds the lock for a moment when it looks whether the run is driven.
+    private static final int LOCK_ATTEMPTS = 5;
+
+    private final Path folder;
+    private final String cluster;
+    private final Optional<Path> alias;
+
+    /// @param alias a file that is to hold the cluster's key
+    RunStore(Path folder, String cluster, Optional<Path> alias) {
+        this.folder = folder.toAbsolutePath().normalize();
+        this.cluster = cluster;
+        this.alias = alias;
+    }
+
+    /// Finds the run by the cluster's certificate. Members that wait for an update do not tell it,
+    /// so the pin or the connection's address stands in.
+    static RunStore of(Path directory, ClusterConnection connection) {
+        var folder = directory.resolve("rolling");
+        var address = connection.connection().endpoints().getFirst().toString();
+        var name = UUID.nameUUIDFromBytes(address.getBytes(StandardCharsets.UTF_8));
+        var alias = folder.resolve(name + ".cluster");
+        var key =
+                Optional.of(connection.server().environment().certificateFingerprint())
+                        .filter(RunStore::isKey)
+                        .or(() -> connection.connection().pin().map(Fingerprint::hex))
+                        .or(() -> aliased(alias))
+                        .orElse(name.toString());
+        return new RunStore(folder, key, Optional.of(alias));
+    }
+
+    private static boolean isKey(String text) {
+        return text.matches("[0-9a-f]{1,128}");
+    }
+
+    private static Optional<String> aliased(Path alias) {
+        try {
+            return Optional.of(Files.readString(alias)).filter(RunStore::isKey);
+        } catch (IOException none) {
+            return Optional.empty();
+        }
+    }
+
+    Path file() {
+        return folder.resolve(cluster + ".json");
+    }
+
+    Optional<RunState> load() {
+        try {
+            return switch (RunFile.read(Files.readAllBytes(file()))) {
+                case RunFile.Content.Run(var state) -> Optional.of(state);
+                case RunFile.Content.Newer() ->
+                        throw refused(Phrase.of("rollingrun.file.newer", file().toString()));
+                case RunFile.Content.Damaged() ->
+                        throw refused(
+                                Phrase.of(
+                                        "rollingrun.file.damaged",
+                                        DamagedFiles.setAside(file()).toString()));
+            };
+        } catch (NoSuchFileException none) {
+            return Optional.empty();
+        } catch (IOException failed) {
+            throw refused(
+                    Phrase.of(
+                            "rollingrun.file.unreadable",
+                            file().toString(),
+                            ErrorTexts.plain(failed)));
+        }
+    }
+
+    /// Returns once the state is on the disk.
+    void save(RunState state) {
+        write(file(), RunFile.write(state));
+    }
+
+    Path saveBackup(String run, String dump) {
+        var file = folder.resolve("database-" + run + ".sql");
+        write(file, dump);
+        return file;
+    }
+
+    private void write(Path file, String text) {
+        try {
+            AtomicFile.write(file, text);
+            if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+                // makes the rename durable
+                try (var directory = FileChannel.open(folder, StandardOpenOption.READ)) {
+                    directory.force(true);
+                }
+            }
+        } catch (IOException failed) {
+            throw unwritable(file, failed);
+        }
+    }
+
+    /// The right to drive the run, which ends with the process at the latest.
+    interface Lock extends AutoCloseable {
+        @Override
+        void close();
+    }
+
+    /// Takes the lock, and fails if another console on this computer has it.
+    Lock lock() {
+        for (int attempt = 1; ; attempt++) {
+            var lock = tryLock();
+            if (lock.isPresent()) {
+                alias.filter(file -> !aliased(file).equals(Optional.of(cluster)))
+                        .ifPresent(this::remember);
+                return lock.get();
+            }
+            if (attempt == LOCK_ATTEMPTS || !Pause.of(Duration.ofMillis(50))) {
+                throw refused(Phrase.of("rollingrun.refused.locked"));
+            }
+        }
+    }
+
+    private void remember(Path file) {
+        try {
+            AtomicFile.write(file, cluster);
+        } catch (IOException failed) {
+            LOG.warn("Cannot write {}", file, failed);
+        }
+    }
+
+    /// Creates no file if there was never a run.
+    boolean isLocked() {
+        if (Files.notExists(lockFile())) {
+            return false;
+        }
+        var lock = tryLock();
+        lock.ifPresent(Lock::close);
+        return lock.isEmpty();
+    }
+
+    private Path lockFile() {
+        return folder.resolve(cluster + ".lock");
+    }
+
+    private Optional<Lock> tryLock() {
+        var file = lockFile();
+        if (!HELD.add(file)) {
+            return Optional.empty();
+        }
+        FileChannel channel;
+        try {
+            AtomicFile.closeDirectory(file);
+            channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        } catch (IOException failed) {
+            HELD.remove(file);
+            throw unwritable(file, failed);
+        }
+        Lock lock = () -> release(channel, file);
+        try {
+            if (channel.tryLock() != null) {
+                return Optional.of(lock);
+            }
+            lock.close();
+            return Optional.empty();
+        } catch (IOException failed) {
+            lock.close();
+            throw unwritable(file, failed);
+        }
+    }
+
+    private static void release(FileChannel channel, Path file) {
+        try {
+            channel.close();
+        } catch (IOException failed) {
+            LOG.warn("Cannot close {}", file, failed);
+        } finally {
+            HELD.remove(file);
+        }
+    }
+
+    private static RuntimeException unwritable(Path file, IOException failure) {
+        return refused(
+                Phrase.of(
+                        "rollingrun.file.unwritable", file.toString(), ErrorTexts.plain(failure)));
+    }
+
+    private static RuntimeException refused(Phrase why) {
+        return new RollingRunner.RefusedException(why);
+    }
+}

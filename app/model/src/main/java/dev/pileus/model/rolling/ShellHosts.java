@@ -1,0 +1,230 @@
+package dev.pileus.model.rolling;
+
+import dev.pileus.client.HostAddress;
+import dev.pileus.model.repair.CommandShell;
+import dev.pileus.model.repair.MemberShell;
+import dev.pileus.model.repair.OwnAddress;
+import dev.pileus.model.rolling.HostAccess.Way;
+import dev.pileus.model.rolling.MemberRun.Step;
+import dev.pileus.model.text.Phrase;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/// Reaches hosts through a [MemberShell].
+///
+/// A job runs in the background and writes to a folder on its host. Creating that folder is the
+/// permission to start, so a job that is sent twice runs once, and one whose connection breaks goes
+/// on and can be asked for its result.
+final class ShellHosts implements Hosts {
+    /// Marks the script's own lines among banners and warnings.
+    private static final String MARK = "pileus-rolling:";
+
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Pattern STATE =
+            Pattern.compile("^" + MARK + "(absent|running|ended (\\d{1,3}))$", Pattern.MULTILINE);
+
+    private static final String START =
+            """
+            before=$(umask); umask 077
+            mkdir -p "${job%%/*}" || { echo %2$sended 126; exit 0; }
+            if mkdir "$job"; then
+              sync "$job" "${job%%/*}" "${job%%/*/*}" 2> /dev/null || sync
+              : > "$job/output"; umask "$before"
+              nohup sh -c 'sh -c "$1" > "$2/output" 2>&1; echo $? > "$2/status.new" && mv "$2/status.new" "$2/status"' \\
+                sh %1$s "$job" < /dev/null > /dev/null 2>&1 &
+            elif [ ! -d "$job" ]; then echo %2$sended 126; exit 0; fi
+            """;
+
+    private static final String REPORT =
+            """
+            if [ -s "$job/status" ]; then echo "%1$sended $(cat "$job/status")"; tail -n 12 "$job/output" | tail -c 1500
+            elif [ -d "$job" ]; then echo %1$srunning
+            else echo %1$sabsent; fi\
+            """
+                    .formatted(MARK);
+
+    private static final String BACKUP =
+            """
+            umask 077; dump=%s
+            (
+            %s
+            ) > "$dump.new" || exit
+            grep -q 'CREATE TABLE' "$dump.new" && tail -n 3 "$dump.new" | grep -q 'COMMIT;' ||
+              { echo 'The output is not a complete SQL dump'; exit 1; }
+            mv "$dump.new" "$dump" && { sync "$dump" 2> /dev/null || sync; }\
+            """;
+
+    private final Function<String, CommandShell> shells;
+    private final Duration patience;
+
+    ShellHosts() {
+        this(MemberShell::new, PATIENCE);
+    }
+
+    /// @param shells by destination; the empty one is this computer
+    ShellHosts(Function<String, CommandShell> shells, Duration patience) {
+        this.shells = shells;
+        this.patience = patience;
+    }
+
+    /// Returns `user@computer`.
+    static String thisUser() {
+        var user = System.getProperty("user.name", "?");
+        try {
+            return user + "@" + InetAddress.getLocalHost().getHostName();
+        } catch (IOException nameless) {
+            return user;
+        }
+    }
+
+    /// Returns the path of the dump on the member's host.
+    static String backupFile(RunState run, MemberRun member) {
+        return folder(run, member) + "/database.sql";
+    }
+
+    static String jobFolder(HostJob job) {
+        var step = job.step().name().toLowerCase(Locale.ROOT);
+        // members that share a host and a state directory must not share a job
+        int member = job.member().name().hashCode();
+        return "%s/%s-%d-%08x"
+                .formatted(folder(job.run(), job.member()), step, job.attempt(), member);
+    }
+
+    private static String folder(RunState run, MemberRun member) {
+        return Templates.directory(run.request(), member) + "/pileus-rolling/" + run.id();
+    }
+
+    @Override
+    public Reply identify(RollingRequest request, MemberRun member) {
+        var directory = Templates.directory(request, member);
+        var reply = run(request, member, OwnAddress.command(directory));
+        if (!(reply instanceof Reply.Fine(var output))) {
+            return reply;
+        }
+        var found = OwnAddress.parse(output);
+        if (found.isEmpty()) {
+            return new Reply.Unidentified(Phrase.of("rollingrun.host.unidentified", directory));
+        }
+        if (HostAddress.tryParse(member.url()).filter(found::contains).isPresent()) {
+            return new Reply.Fine("");
+        }
+        var addresses = found.stream().map(HostAddress::toString).sorted().toList();
+        return new Reply.Trouble(
+                Phrase.of("rollingrun.host.other", Names.of(addresses), member.url()));
+    }
+
+    /// Reads it twice, since a text that changes by itself would prove a reboot that never was.
+    @Override
+    public Reply bootId(RollingRequest request, MemberRun member) {
+        var command = Templates.quoted(Templates.command(request.commands().bootId(), member));
+        var script =
+                """
+                one=$(sh -c %1$s) && two=$(sh -c %1$s) || exit
+                [ "$one" != "$two" ] || printf '\\n%2$s%%s\\n' "$(printf %%s "$one" | tr '\\n' ' ')"\
+                """
+                        .formatted(command, MARK);
+        var reply = run(request, member, script);
+        if (!(reply instanceof Reply.Fine(var output))) {
+            return reply;
+        }
+        return output.lines()
+                .filter(line -> line.startsWith(MARK))
+                .map(line -> line.substring(MARK.length()).strip())
+                .filter(id -> !id.isEmpty())
+                .findFirst()
+                .<Reply>map(Reply.Fine::new)
+                .orElse(new Reply.Trouble(Phrase.of("rollingrun.host.noBootId")));
+    }
+
+    @Override
+    public JobState start(HostJob job) {
+        var command = Templates.command(job.run().request().template(job.step()), job.member());
+        if (job.step() == Step.BACKUP) {
+            command =
+                    BACKUP.formatted(
+                            Templates.quoted(backupFile(job.run(), job.member())), command);
+        }
+        return report(job, START.formatted(Templates.quoted(command), MARK));
+    }
+
+    @Override
+    public JobState poll(HostJob job) {
+        return report(job, "");
+    }
+
+    private JobState report(HostJob job, String first) {
+        var script = "job=" + Templates.quoted(jobFolder(job)) + "\n" + first + REPORT;
+        return switch (run(job.run().request(), job.member(), script)) {
+            case Reply.Fine(var output) -> parse(output);
+            case Reply.Trouble(var why) -> new JobState.Unreachable(why);
+            case Reply.Unidentified(var why) -> new JobState.Unreachable(why);
+        };
+    }
+
+    private static JobState parse(String output) {
+        var state = STATE.matcher(output);
+        if (!state.find()) {
+            return new JobState.Unreachable(
+                    Phrase.of("rollingrun.host.unexpected", shortened(output)));
+        }
+        if (state.group(2) == null) {
+            return state.group(1).equals("absent") ? new JobState.Absent() : new JobState.Running();
+        }
+        var after = output.substring(state.end());
+        return new JobState.Ended(
+                Integer.parseInt(state.group(2)),
+                shortened(after.isBlank() ? output.substring(0, state.start()) : after));
+    }
+
+    /// Also drops control characters, which a terminal would obey.
+    private static String shortened(String output) {
+        var plain = output.replaceAll("[\\p{Cc}&&[^\\n\\t]]", "").strip();
+        return plain.substring(Math.max(0, plain.length() - 1500));
+    }
+
+    private Reply run(RollingRequest request, MemberRun member, String script) {
+        var host = request.access().of(member.name());
+        var destination =
+                host.way() == Way.THIS_COMPUTER
+                        ? Optional.of("")
+                        : Templates.destination(host, member);
+        if (destination.isEmpty()) {
+            return new Reply.Trouble(Phrase.of("rollingrun.obstacle.destination", member.name()));
+        }
+        var shell = shells.apply(destination.get());
+        var call = new FutureTask<>(() -> shell.run(script, ""));
+        Thread.ofVirtual().name("shell-" + member.name()).start(call);
+        try {
+            return reply(shell, call.get(patience.toMillis(), TimeUnit.MILLISECONDS));
+        } catch (TimeoutException hung) {
+            return new Reply.Trouble(Phrase.of("rollingrun.host.hangs", patience));
+        } catch (ExecutionException failed) {
+            return new Reply.Trouble(
+                    Phrase.of("rollingrun.host.noShell", String.valueOf(failed.getCause())));
+        } catch (InterruptedException closed) {
+            throw RunContext.cancelled();
+        } finally {
+            call.cancel(true);
+        }
+    }
+
+    private static Reply reply(CommandShell shell, MemberShell.Result result) {
+        if (result.isDone()) {
+            return new Reply.Fine(result.output());
+        }
+        var output = shortened(result.output());
+        return new Reply.Trouble(
+                shell.hasNoConnection(result)
+                        ? Phrase.of("rollingrun.host.ssh", shell.host(), output)
+                        : Phrase.of("rollingrun.host.exit", result.exitCode(), output));
+    }
+}

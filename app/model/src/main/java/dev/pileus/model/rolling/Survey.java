@@ -1,0 +1,146 @@
+package dev.pileus.model.rolling;
+
+import dev.pileus.api.Instance;
+import dev.pileus.api.MemberStatus;
+import dev.pileus.api.Operation;
+import dev.pileus.api.StatusCode;
+import dev.pileus.api.UpgradeWait;
+import dev.pileus.model.health.CheckCode;
+import dev.pileus.model.health.HealthChecks;
+import dev.pileus.model.health.HealthReport;
+import dev.pileus.model.health.HealthSurvey;
+import dev.pileus.model.health.Severity;
+import dev.pileus.model.plan.Doubt;
+import dev.pileus.model.plan.Quorum;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.store.Reachability;
+import dev.pileus.model.store.UnreadPart;
+import dev.pileus.model.text.Phrase;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/// One look at a cluster: its image, and what Health says about it.
+///
+/// @param errors the errors under Health, by their key in a [Baseline]
+/// @param unchecked the checks that could find an error but have not run, likewise
+/// @param probed whether each member was sent a request, so that a heartbeat alone does not count
+record Survey(
+        ClusterImage image,
+        Map<String, Phrase> errors,
+        Map<String, Phrase> unchecked,
+        boolean probed) {
+    private static final Set<CheckCode> FIND_ERRORS =
+            Set.of(
+                    CheckCode.MEMBER_OFFLINE,
+                    CheckCode.MEMBER_SILENT,
+                    CheckCode.VERSION_SKEW,
+                    CheckCode.NO_SPARE_VOTE,
+                    CheckCode.CERT_EXPIRY,
+                    CheckCode.CERT_MISSING,
+                    CheckCode.NO_TARGET,
+                    CheckCode.POOL_FULL,
+                    CheckCode.HALF_CREATED);
+
+    /// Judges an image without asking a server.
+    static Survey of(ClusterImage image) {
+        var report = HealthChecks.evaluate(image, HealthSurvey.NONE, image.takenAt());
+        return new Survey(image, errors(report), Map.of(), false);
+    }
+
+    static Survey of(ClusterImage fresh, HealthReport report) {
+        var unchecked = new TreeMap<String, Phrase>();
+        report.unchecked().stream()
+                .filter(one -> FIND_ERRORS.contains(one.code()))
+                .forEach(one ->
+                        unchecked.put(
+                                "unchecked " + one.code(),
+                                Phrase.of(
+                                        "rollingrun.labelled", one.code().title(), one.reason())));
+        return new Survey(fresh, errors(report), unchecked, true);
+    }
+
+    private static Map<String, Phrase> errors(HealthReport report) {
+        var errors = new TreeMap<String, Phrase>();
+        report.findings(Severity.ERROR)
+                .forEach(one ->
+                        errors.put("error " + one.code() + " " + one.subject(), one.headline()));
+        return errors;
+    }
+
+    /// Returns why nothing may be concluded from the image; empty if it is complete and current.
+    List<Doubt> doubts() {
+        var doubts = new ArrayList<>(Doubt.aboutMemberList(image));
+        if (doubts.isEmpty()) {
+            doubts.addAll(Doubt.aboutInstances(image, List.of()));
+            Doubt.about(image, UnreadPart.Part.OPERATIONS).ifPresent(doubts::add);
+        }
+        return doubts;
+    }
+
+    boolean answers(MemberImage member) {
+        boolean replied =
+                member.reachability().probe() == Reachability.Probe.REQUEST
+                        || member.load().isPresent();
+        return member.answers() && (replied || !probed) && !UpgradeWait.isWaiting(member.member());
+    }
+
+    boolean answers(String member) {
+        return image.member(member).filter(this::answers).isPresent();
+    }
+
+    MemberStatus status(String member) {
+        return image.member(member).map(MemberImage::condition).orElse(MemberStatus.UNKNOWN);
+    }
+
+    /// Returns the quorum of the answering voters if these members are down and none is replaced.
+    Quorum quorumWithout(Collection<String> down) {
+        var voters = image.members().stream().filter(one -> one.member().isVoter()).toList();
+        long left =
+                voters.stream().filter(one -> answers(one) && !down.contains(one.name())).count();
+        return Quorum.counted((int) left, voters.size());
+    }
+
+    List<InstanceKey> running(String member) {
+        return image.instancesOn(member).stream()
+                .filter(Instance::isUp)
+                .map(InstanceKey::of)
+                .toList();
+    }
+
+    /// Returns the instances on a member that run, or may.
+    List<InstanceKey> notStopped(String member) {
+        return image.instancesOn(member).stream()
+                .filter(one -> one.statusCode() != StatusCode.STOPPED)
+                .map(InstanceKey::of)
+                .toList();
+    }
+
+    /// Returns the unfinished operations that do work, which tokens and terminals do not.
+    List<Operation> tasks() {
+        return image.operations().stream()
+                .filter(one -> !one.isFinished() && one.operationClass().equals("task"))
+                .toList();
+    }
+
+    /// Returns the unfinished operations on a member, except tokens.
+    List<Operation> operations(String member) {
+        return image.operations().stream()
+                .filter(one -> !one.isFinished() && one.location().equals(member))
+                .filter(one -> !one.operationClass().equals(Operation.CLASS_TOKEN))
+                .toList();
+    }
+
+    /// Returns whether an evacuation or a restore of the member runs. The status does not tell:
+    /// older servers say Evacuated throughout.
+    boolean isUnderway(String member) {
+        return operations(member).stream()
+                .anyMatch(
+                        one -> one.description().matches("(Evacuating|Restoring) cluster member"));
+    }
+}

@@ -1,0 +1,112 @@
+package dev.pileus.model.rolling;
+
+import dev.pileus.client.HostAddress;
+import dev.pileus.model.rolling.HostAccess.Host;
+import dev.pileus.model.rolling.HostAccess.Way;
+import java.util.LinkedHashSet;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Fills a member's name and address into commands and ssh destinations. Both come from the
+/// cluster, so neither may become shell syntax or an option.
+final class Templates {
+    private static final String MEMBER = "{member}";
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{(member|address)}");
+
+    /// Means the same to a shell in any quoting, and is no option.
+    private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_:][A-Za-z0-9_.:-]*");
+
+    /// Programs that would interpret their arguments once more.
+    private static final Pattern INTERPRETER =
+            Pattern.compile(
+                    "(?<![.\\w])(eval|ssh|su|trap|xargs|awk|sed|perl|python3?|(ba|da|z|k)?sh)\\b|\\(\\(");
+
+    private Templates() {}
+
+    /// Returns a command for a POSIX shell. A value that is not plain is passed in a variable.
+    static String command(String template, MemberRun member) {
+        var variables = new LinkedHashSet<String>();
+        var command =
+                PLACEHOLDER
+                        .matcher(template)
+                        .replaceAll(found -> {
+                            var value = value(found.group(), member);
+                            if (isPlain(value)) {
+                                return value;
+                            }
+                            var name = "PILEUS_" + found.group(1).toUpperCase(Locale.ROOT);
+                            variables.add(name + "=" + quoted(value) + "; ");
+                            return Matcher.quoteReplacement(
+                                    reference(name, template.substring(0, found.start())));
+                        });
+        return String.join("", variables) + command;
+    }
+
+    /// Returns the expansion of a variable as one word, within the quotes that are open.
+    private static String reference(String variable, String before) {
+        char open = ' ';
+        boolean escaped = false;
+        for (int index = 0; index < before.length(); index++) {
+            char each = before.charAt(index);
+            if (!escaped && (each == '\'' || each == '"') && (open == ' ' || open == each)) {
+                open = open == ' ' ? each : ' ';
+            }
+            escaped = !escaped && each == '\\' && open != '\'';
+        }
+        return switch (open) {
+            case '"' -> "${" + variable + "}";
+            case '\'' -> "'\"${" + variable + "}\"'";
+            default -> "\"${" + variable + "}\"";
+        };
+    }
+
+    /// Returns false if the command hands a value that is not plain to another interpreter.
+    static boolean staysText(String template, MemberRun member) {
+        return hasPlainValues(template, member) || !INTERPRETER.matcher(template).find();
+    }
+
+    static boolean hasPlainValues(String template, MemberRun member) {
+        return PLACEHOLDER
+                .matcher(template)
+                .results()
+                .allMatch(found -> isPlain(value(found.group(), member)));
+    }
+
+    /// Returns the arguments of `ssh`; empty if they name no host, or a value is no host name.
+    static Optional<String> destination(Host host, MemberRun member) {
+        var template = host.destination().strip();
+        if (host.way() != Way.SSH || !hasPlainValues(template, member)) {
+            return Optional.empty();
+        }
+        var filled = fill(template, member);
+        return filled.matches("(?s)(.*\\s)?[^\\s-]\\S*") ? Optional.of(filled) : Optional.empty();
+    }
+
+    /// Returns the state directory as a path, which is quoted where it is used.
+    static String directory(RollingRequest request, MemberRun member) {
+        return fill(request.commands().stateDirectory().strip(), member);
+    }
+
+    private static String fill(String template, MemberRun member) {
+        return PLACEHOLDER
+                .matcher(template)
+                .replaceAll(found -> Matcher.quoteReplacement(value(found.group(), member)));
+    }
+
+    private static String value(String placeholder, MemberRun member) {
+        return placeholder.equals(MEMBER)
+                ? member.name()
+                : HostAddress.tryParse(member.url()).map(HostAddress::host).orElse("");
+    }
+
+    private static boolean isPlain(String value) {
+        return PLAIN.matcher(value).matches();
+    }
+
+    /// Quotes a text as one word for a POSIX shell.
+    static String quoted(String text) {
+        return "'" + text.replace("'", "'\\''") + "'";
+    }
+}

@@ -1,0 +1,121 @@
+package dev.pileus.model.rolling;
+
+import dev.pileus.model.rolling.HostAccess.Way;
+import dev.pileus.model.rolling.MemberRun.Step;
+import dev.pileus.model.rolling.MemberRun.StepState;
+import dev.pileus.model.rolling.RollingRequest.Pace;
+import dev.pileus.model.store.Link;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// Decides who goes next from the roles as they are now: spares, stand-bys, voters, then the member
+/// that the console depends on, and the leader last.
+record TurnOrder(RollingRequest request, Survey survey, Set<String> unproven) {
+    private static final Set<String> NO_DOMAIN = Set.of("", "default");
+
+    /// Returns the members whose reboot was given up without a proof.
+    static Set<String> unproven(List<MemberRun> members) {
+        return members.stream()
+                .filter(one ->
+                        LeftBehind.mayReboot(one) && one.is(Step.REBOOT, StepState.Status.SKIPPED))
+                .map(MemberRun::name)
+                .collect(Collectors.toSet());
+    }
+
+    /// Returns the members in their order.
+    List<String> sorted(Collection<String> members) {
+        return groups(members).stream().flatMap(List::stream).toList();
+    }
+
+    RollingPlan.Turn next(Collection<String> members) {
+        return first(groups(members).getFirst());
+    }
+
+    /// Returns all turns, if roles and instances stay as they are.
+    List<RollingPlan.Turn> all(Collection<String> members) {
+        var turns = new ArrayList<RollingPlan.Turn>();
+        for (var group : groups(members)) {
+            var left = new ArrayList<>(group);
+            while (!left.isEmpty()) {
+                turns.add(first(left));
+                left.removeAll(turns.getLast().members());
+            }
+        }
+        return turns;
+    }
+
+    private List<List<String>> groups(Collection<String> members) {
+        var order = Comparator.comparingInt(this::rank).thenComparing(Comparator.naturalOrder());
+        var groups = new LinkedHashMap<String, List<String>>();
+        for (var name : members.stream().sorted(order).toList()) {
+            boolean alone =
+                    request.pace() == Pace.ONE_AT_A_TIME || NO_DOMAIN.contains(domain(name));
+            groups.computeIfAbsent(
+                            alone ? "member " + name : "domain " + domain(name),
+                            _ -> new ArrayList<>())
+                    .add(name);
+        }
+        return groups.values().stream().sorted(Comparator.comparing(List::getLast, order)).toList();
+    }
+
+    /// The first member is taken in any case; the gates decide whether it may go.
+    private RollingPlan.Turn first(List<String> group) {
+        var turn = new ArrayList<>(List.of(group.getFirst()));
+        for (var name : group.subList(1, group.size())) {
+            turn.add(name);
+            if (!mayGoTogether(turn)) {
+                turn.removeLast();
+                break;
+            }
+        }
+        return new RollingPlan.Turn(turn, domain(turn.getFirst()), turn.size() < group.size());
+    }
+
+    /// Rebooting the console's own computer would end the commands to the others midway.
+    private boolean mayGoTogether(List<String> turn) {
+        var down = new HashSet<>(unproven);
+        down.addAll(turn);
+        return survey.quorumWithout(down).holds()
+                && turn.stream().noneMatch(this::isThisComputer)
+                && CapacityRules.memory(survey.image(), request, turn).isEmpty();
+    }
+
+    private int rank(String name) {
+        boolean needed = isThisComputer(name) || name.equals(socketMember());
+        return switch (role(name)) {
+            case SPARE -> needed ? 3 : 0;
+            case STAND_BY -> needed ? 3 : 1;
+            case VOTER -> needed ? 3 : 2;
+            case LEADER -> 4;
+        };
+    }
+
+    MemberRun.Role role(String name) {
+        return survey.image()
+                .member(name)
+                .map(one -> MemberRun.Role.of(one.member()))
+                .orElse(MemberRun.Role.SPARE);
+    }
+
+    private boolean isThisComputer(String name) {
+        return request.access().of(name).way() == Way.THIS_COMPUTER;
+    }
+
+    /// Returns the member whose unix socket the console uses; empty for a network connection.
+    String socketMember() {
+        return survey.image().link() instanceof Link.Connected(var endpoint, _)
+                        && endpoint.startsWith("unix:")
+                ? survey.image().server().environment().serverName()
+                : "";
+    }
+
+    private String domain(String name) {
+        return survey.image().member(name).map(one -> one.member().failureDomain()).orElse("");
+    }
+}
