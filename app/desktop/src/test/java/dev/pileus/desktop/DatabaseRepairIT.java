@@ -10,6 +10,7 @@ import dev.pileus.model.connections.IdentityChoice;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.testkit.FreePorts;
 import dev.pileus.testkit.IncusCluster;
+import dev.pileus.testkit.LoopbackSsh;
 import dev.pileus.testkit.OwnCluster;
 import dev.pileus.testkit.PeerMember;
 import dev.pileus.testkit.PileusCluster;

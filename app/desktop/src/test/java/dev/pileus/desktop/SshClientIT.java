@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.repair.MemberShell;
 import dev.pileus.model.repair.SshClient;
+import dev.pileus.testkit.LoopbackSsh;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

@@ -42,6 +42,8 @@ final class DaemonProcess {
     private final List<String> command;
     private final Map<String, String> environment;
     private Optional<Path> otherLauncher = Optional.empty();
+    private Optional<Path> otherProgram = Optional.empty();
+    private List<String> prefix = List.of();
     private @Nullable Process process;
     private @Nullable Instant restartedAt;
 
@@ -76,6 +78,21 @@ final class DaemonProcess {
         otherLauncher = previous ? Optional.of(PreviousRelease.launcher()) : Optional.empty();
     }
 
+    /// Selects the program of the following starts of an Incus or LXD daemon.
+    synchronized void useProgram(Path program) {
+        otherProgram = Optional.of(program);
+    }
+
+    /// Starts the daemon in a time namespace from now on, in which the host has just booted.
+    synchronized void resetUptime() {
+        try {
+            var uptime = Files.readString(Path.of("/proc/uptime")).replaceFirst("(?s)\\..*", "");
+            prefix = List.of("unshare", "--time", "--boottime=-" + uptime);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot read the uptime", e);
+        }
+    }
+
     /// Starts the process unless it is running, without waiting; see [#awaitReady()].
     synchronized void start() {
         if (isRunning()) {
@@ -89,6 +106,8 @@ final class DaemonProcess {
             builder.command().set(0, launcher.toString());
             builder.environment().put("PILEUS_BUILD", PreviousRelease.BUILD);
         });
+        otherProgram.ifPresent(program -> builder.command().set(0, program.toString()));
+        builder.command().addAll(0, prefix);
         restartedAt = process == null ? null : Instant.now();
         try {
             process = builder.start();
@@ -140,7 +159,7 @@ final class DaemonProcess {
         return stateDir.resolve("unix.socket");
     }
 
-    private boolean isReady() {
+    boolean isReady() {
         try {
             return get("/internal/ready").isOk();
         } catch (IOException notListening) {
@@ -175,18 +194,36 @@ final class DaemonProcess {
         return Optional.ofNullable(restartedAt);
     }
 
-    /// Sends a GET request over the Unix socket; the stock client would cost a process per call.
+    /// Replaces an object.
+    ///
+    /// @param body JSON in ASCII
+    /// @throws IOException when the daemon does not answer, or refuses
+    void put(String path, String body) throws IOException {
+        var answer = send("PUT", path, body);
+        if (!answer.isOk()) {
+            throw new IOException(answer.body());
+        }
+    }
+
     private Answer get(String path) throws IOException {
+        return send("GET", path, "");
+    }
+
+    /// Sends a request over the Unix socket; the stock client would cost a process per call.
+    private Answer send(String method, String path, String body) throws IOException {
         try (var channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
             channel.connect(UnixDomainSocketAddress.of(socket()));
-            channel.write(ascii("GET %s HTTP/1.0\r\nHost: unix.socket\r\n\r\n".formatted(path)));
+            channel.write(
+                    ascii(
+                            "%s %s HTTP/1.0\r\nHost: unix.socket\r\nContent-Length: %d\r\n\r\n%s"
+                                    .formatted(method, path, body.length(), body)));
             var answer =
                     new String(
                             Channels.newInputStream(channel).readAllBytes(),
                             StandardCharsets.UTF_8);
             var end = answer.indexOf("\r\n\r\n");
             if (end < 0) {
-                throw new EOFException("%s does not answer to GET %s".formatted(name, path));
+                throw new EOFException("%s does not answer to %s %s".formatted(name, method, path));
             }
             return new Answer(answer.lines().findFirst().orElseThrow(), answer.substring(end + 4));
         }

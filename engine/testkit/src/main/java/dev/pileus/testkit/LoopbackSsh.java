@@ -1,9 +1,8 @@
-package dev.pileus.desktop;
+package dev.pileus.testkit;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.pileus.testkit.Command;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -16,16 +15,18 @@ import java.util.stream.IntStream;
 
 /// A real sshd on this machine that lets one key in. It needs root; tests are skipped where it is
 /// not installed, except in CI.
-final class LoopbackSsh implements AutoCloseable {
+public final class LoopbackSsh implements AutoCloseable {
     private static final Path PROGRAM = Path.of("/usr/sbin/sshd");
 
     private final Path directory;
     private final Process daemon;
 
+    /// Starts the daemon, and waits until it listens.
+    ///
     /// @param directory empty, and for its owner only
     /// @param members each is the computer `127.0.0.1`, `127.0.0.2` and so on: what is typed there
     ///   for the first one happens to that one, by the names of its files
-    LoopbackSsh(Path directory, String... members) throws IOException {
+    public LoopbackSsh(Path directory, String... members) throws IOException {
         assumeTrue(
                 Files.isExecutable(PROGRAM) || "true".equals(System.getenv("CI")),
                 "openssh-server is not installed");
@@ -39,15 +40,20 @@ final class LoopbackSsh implements AutoCloseable {
         Files.writeString(
                 directory.resolve("sshd_config"),
                 """
-                ListenAddress 0.0.0.0:%d
+                ListenAddress %s:%d
                 HostKey %s
                 AuthorizedKeysFile %s
                 PermitRootLogin yes
                 StrictModes no
                 UsePAM no
                 PidFile none
+                MaxStartups 50
                 """
-                                .formatted(port, file("host"), file("authorized"))
+                                .formatted(
+                                        members.length == 0 ? "127.0.0.1" : "0.0.0.0",
+                                        port,
+                                        file("host"),
+                                        file("authorized"))
                         + computers(members));
         Files.writeString(
                 directory.resolve("ssh_config"),
@@ -81,7 +87,7 @@ final class LoopbackSsh implements AutoCloseable {
     }
 
     /// What `ssh` is to be called with.
-    String host() {
+    public String host() {
         return "-F " + file("ssh_config") + " root@127.0.0.1";
     }
 

@@ -1,0 +1,188 @@
+package dev.pileus.testkit;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.awaitility.Awaitility;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The hosts of a real cluster's members, for tests of rolling maintenance. The commands run over a
+/// real sshd and leave an order in a file, on which this class restarts that member's daemon.
+/// Containers keep running, and this machine is never rebooted or updated.
+///
+/// In the templates, `{member}` stands for a member's name.
+public final class MemberHosts implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(MemberHosts.class);
+    private static final long POLL_MILLIS = 100;
+
+    private final RealCluster cluster;
+    private final Path directory;
+    private final LoopbackSsh ssh;
+    private final Set<String> keptAway = ConcurrentHashMap.newKeySet();
+    private final ScheduledExecutorService hosts;
+
+    /// Starts the sshd and the hosts. Close them before the cluster.
+    public MemberHosts(RealCluster cluster) throws IOException {
+        this.cluster = cluster;
+        directory = Files.createTempDirectory(cluster.root(), "hosts");
+        ssh = new LoopbackSsh(Files.createDirectory(directory.resolve("ssh")));
+        hosts = Executors.newScheduledThreadPool(cluster.members().size());
+        for (var member : cluster.members()) {
+            newBootId(member.name());
+            var _ =
+                    hosts.scheduleWithFixedDelay(
+                            () -> serve(member.name()), 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    /// Returns what `ssh` is called with, for every member.
+    public String destination() {
+        return ssh.host();
+    }
+
+    public String stateDirectory() {
+        return cluster.root() + "/{member}";
+    }
+
+    /// Returns the command that prints a dump of the database, with the product's own tool.
+    public String backup() {
+        return switch (cluster) {
+            case IncusCluster _ ->
+                    "INCUS_DIR=%s %s admin sql global .dump"
+                            .formatted(stateDirectory(), cluster.clientProgram());
+            case LxdCluster _ ->
+                    "LXD_DIR=%s %s sql global .dump"
+                            .formatted(stateDirectory(), Programs.find("lxd").orElseThrow());
+            case PileusCluster _ -> {
+                var launcher = Peer.PILEUS.daemonCommand(directory, directory).getFirst();
+                var variables =
+                        Peer.PILEUS.daemonEnvironment(cluster.root(), directory).entrySet().stream()
+                                .map(one -> "%s='%s'".formatted(one.getKey(), one.getValue()))
+                                .collect(Collectors.joining(" "));
+                yield "%s %s engine sql global .dump --state-dir %s"
+                        .formatted(variables, launcher, stateDirectory());
+            }
+        };
+    }
+
+    public String download() {
+        return "echo downloaded for {member}";
+    }
+
+    /// Returns the command that restarts the daemon, as Incus 7 if it was Incus 6. Like the real
+    /// package, it ends only when the daemon is ready.
+    public String update() {
+        return order("update")
+                + "; while [ -e %1$s/{member}.update ] && [ -d %1$s ]; do sleep 0.3; done"
+                        .formatted(directory);
+    }
+
+    /// Returns the command that stops and starts the daemon. It exits as `ssh` does when its
+    /// connection is cut.
+    public String reboot() {
+        return order("reboot") + "; exit 255";
+    }
+
+    /// Returns the command that prints the boot id. It fails while the host is down.
+    public String bootId() {
+        return "cat " + directory + "/{member}.boot";
+    }
+
+    private String order(String kind) {
+        return "echo {member} >> %1$s/%2$ss; touch %1$s/{member}.%2$s".formatted(directory, kind);
+    }
+
+    /// Returns the members in the order of their reboot commands, once for each.
+    public List<String> reboots() {
+        return lines("reboots");
+    }
+
+    /// Returns the members in the order of their update commands, once for each.
+    public List<String> updates() {
+        return lines("updates");
+    }
+
+    /// Keeps a member down after its next reboot, until [#bringBack].
+    public void keepAway(String member) {
+        keptAway.add(member);
+    }
+
+    public void bringBack(String member) {
+        keptAway.remove(member);
+    }
+
+    /// Restarts a daemon as after a reboot by hand: it reports an uptime that begins now. Needs
+    /// time namespaces that apply on `exec`, from Linux 6.2 on.
+    public void rebootWithNewUptime(String member) {
+        cluster.stopDaemon(member);
+        cluster.daemon(member).resetUptime();
+        cluster.startDaemon(member);
+    }
+
+    private void serve(String member) {
+        try {
+            var boot = directory.resolve(member + ".boot");
+            if (Files.deleteIfExists(directory.resolve(member + ".reboot"))) {
+                cluster.stopDaemon(member);
+                Files.deleteIfExists(boot);
+            }
+            if (Files.notExists(boot) && !keptAway.contains(member)) {
+                newBootId(member);
+                cluster.launchDaemon(member);
+            }
+            var update = directory.resolve(member + ".update");
+            if (Files.exists(update)) {
+                update(member);
+                Files.delete(update);
+            }
+        } catch (IOException | RuntimeException failed) {
+            LOG.warn("The host of {} has failed", member, failed);
+        }
+    }
+
+    private void update(String member) {
+        cluster.stopDaemon(member);
+        var daemon = cluster.daemon(member);
+        if (cluster instanceof Incus6Cluster) {
+            daemon.useProgram(Path.of(Peer.INCUS.daemonCommand(directory, directory).getFirst()));
+        }
+        cluster.launchDaemon(member);
+        Awaitility.await("update of " + member)
+                .atMost(Duration.ofMinutes(5))
+                .until(daemon::isReady);
+    }
+
+    private void newBootId(String member) throws IOException {
+        var draft = Files.writeString(directory.resolve(member + ".new"), UUID.randomUUID() + "\n");
+        Files.move(draft, directory.resolve(member + ".boot"), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private List<String> lines(String file) {
+        try {
+            return Files.readAllLines(directory.resolve(file));
+        } catch (NoSuchFileException none) {
+            return List.of();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void close() {
+        hosts.shutdownNow();
+        ssh.close();
+    }
+}
