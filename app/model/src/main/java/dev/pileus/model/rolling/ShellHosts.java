@@ -20,48 +20,11 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /// Reaches hosts through a [MemberShell].
-///
-/// A job runs in the background and writes to a folder on its host. Creating that folder is the
-/// permission to start, so a job that is sent twice runs once, and one whose connection breaks goes
-/// on and can be asked for its result.
 final class ShellHosts implements Hosts {
-    /// Marks the script's own lines among banners and warnings.
-    private static final String MARK = "pileus-rolling:";
-
+    private static final String MARK = HostScripts.MARK;
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Pattern STATE =
             Pattern.compile("^" + MARK + "(absent|running|ended (\\d{1,3}))$", Pattern.MULTILINE);
-
-    private static final String START =
-            """
-            before=$(umask); umask 077
-            mkdir -p "${job%%/*}" || { echo %2$sended 126; exit 0; }
-            if mkdir "$job"; then
-              sync "$job" "${job%%/*}" "${job%%/*/*}" 2> /dev/null || sync
-              : > "$job/output"; umask "$before"
-              nohup sh -c 'sh -c "$1" > "$2/output" 2>&1; echo $? > "$2/status.new" && mv "$2/status.new" "$2/status"' \\
-                sh %1$s "$job" < /dev/null > /dev/null 2>&1 &
-            elif [ ! -d "$job" ]; then echo %2$sended 126; exit 0; fi
-            """;
-
-    private static final String REPORT =
-            """
-            if [ -s "$job/status" ]; then echo "%1$sended $(cat "$job/status")"; tail -n 12 "$job/output" | tail -c 1500
-            elif [ -d "$job" ]; then echo %1$srunning
-            else echo %1$sabsent; fi\
-            """
-                    .formatted(MARK);
-
-    private static final String BACKUP =
-            """
-            umask 077; dump=%s
-            (
-            %s
-            ) > "$dump.new" || exit
-            grep -q 'CREATE TABLE' "$dump.new" && tail -n 3 "$dump.new" | grep -q 'COMMIT;' ||
-              { echo 'The output is not a complete SQL dump'; exit 1; }
-            mv "$dump.new" "$dump" && { sync "$dump" 2> /dev/null || sync; }\
-            """;
 
     private final Function<String, CommandShell> shells;
     private final Duration patience;
@@ -122,16 +85,9 @@ final class ShellHosts implements Hosts {
                 Phrase.of("rollingrun.host.other", Names.of(addresses), member.url()));
     }
 
-    /// Reads it twice, since a text that changes by itself would prove a reboot that never was.
     @Override
     public Reply bootId(RollingRequest request, MemberRun member) {
-        var command = Templates.quoted(Templates.command(request.commands().bootId(), member));
-        var script =
-                """
-                one=$(sh -c %1$s) && two=$(sh -c %1$s) || exit
-                [ "$one" != "$two" ] || printf '\\n%2$s%%s\\n' "$(printf %%s "$one" | tr '\\n' ' ')"\
-                """
-                        .formatted(command, MARK);
+        var script = HostScripts.bootId(Templates.command(request.commands().bootId(), member));
         var reply = run(request, member, script);
         if (!(reply instanceof Reply.Fine(var output))) {
             return reply;
@@ -149,20 +105,17 @@ final class ShellHosts implements Hosts {
     public JobState start(HostJob job) {
         var command = Templates.command(job.run().request().template(job.step()), job.member());
         if (job.step() == Step.BACKUP) {
-            command =
-                    BACKUP.formatted(
-                            Templates.quoted(backupFile(job.run(), job.member())), command);
+            command = HostScripts.backup(backupFile(job.run(), job.member()), command);
         }
-        return report(job, START.formatted(Templates.quoted(command), MARK));
+        return report(job, HostScripts.start(jobFolder(job), command));
     }
 
     @Override
     public JobState poll(HostJob job) {
-        return report(job, "");
+        return report(job, HostScripts.report(jobFolder(job)));
     }
 
-    private JobState report(HostJob job, String first) {
-        var script = "job=" + Templates.quoted(jobFolder(job)) + "\n" + first + REPORT;
+    private JobState report(HostJob job, String script) {
         return switch (run(job.run().request(), job.member(), script)) {
             case Reply.Fine(var output) -> parse(output);
             case Reply.Trouble(var why) -> new JobState.Unreachable(why);

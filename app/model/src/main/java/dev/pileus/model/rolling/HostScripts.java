@@ -1,0 +1,65 @@
+package dev.pileus.model.rolling;
+
+/// The shell scripts around the administrator's commands.
+///
+/// A job runs in the background and writes to a folder on its host. Creating that folder is the
+/// permission to start, so a job that is sent twice runs once, and one whose connection breaks goes
+/// on and can be asked for its result.
+final class HostScripts {
+    /// Marks a script's own lines among banners and warnings.
+    static final String MARK = "pileus-rolling:";
+
+    private HostScripts() {}
+
+    /// Returns the script that starts a job unless its folder exists, and then reports on it.
+    static String start(String folder, String command) {
+        return """
+        job=%1$s
+        before=$(umask); umask 077
+        mkdir -p "${job%%/*}" || { echo %3$sended 126; exit 0; }
+        if mkdir "$job"; then
+          sync "$job" "${job%%/*}" "${job%%/*/*}" "${job%%/*/*/*}" 2> /dev/null || sync
+          touch "$job/output"; umask "$before"
+          nohup sh -c 'sh -c "$1" > "$2/output" 2>&1; echo $? > "$2/status.new" && mv "$2/status.new" "$2/status"' \\
+            sh %2$s "$job" < /dev/null > /dev/null 2>&1 &
+        elif [ ! -d "$job" ]; then echo %3$sended 126; exit 0; fi
+        """
+                        .formatted(Templates.quoted(folder), Templates.quoted(command), MARK)
+                + report(folder);
+    }
+
+    /// Returns the script that prints `absent`, `running`, or `ended CODE` and the output's end.
+    static String report(String folder) {
+        return """
+        job=%1$s
+        if [ -s "$job/status" ]; then echo "%2$sended $(cat "$job/status")"; tail -n 12 "$job/output" | tail -c 1500
+        elif [ -d "$job" ]; then echo %2$srunning
+        else echo %2$sabsent; fi\
+        """
+                .formatted(Templates.quoted(folder), MARK);
+    }
+
+    /// Returns the command that stores the output of another in a file, if it is a complete dump.
+    static String backup(String file, String command) {
+        return """
+        umask 077; dump=%s
+        (
+        %s
+        ) > "$dump.new" || exit
+        grep -q 'CREATE TABLE' "$dump.new" && tail -n 3 "$dump.new" | grep -q 'COMMIT;' ||
+          { echo 'The output is not a complete SQL dump'; exit 1; }
+        mv "$dump.new" "$dump" && { sync "$dump" 2> /dev/null || sync; }\
+        """
+                .formatted(Templates.quoted(file), command);
+    }
+
+    /// Returns the script that prints the boot id if it is the same twice: a text that changes by
+    /// itself would prove a reboot that never was.
+    static String bootId(String command) {
+        return """
+        one=$(sh -c %1$s) && two=$(sh -c %1$s) || exit
+        [ "$one" != "$two" ] || printf '\\n%2$s%%s\\n' "$(printf %%s "$one" | tr '\\n' ' ')"\
+        """
+                .formatted(Templates.quoted(command), MARK);
+    }
+}
