@@ -33,7 +33,7 @@ final class Decisions {
         }
         var accepted = new HashSet<>(seen.accepts());
         if (choice == Choice.APPROVE && accepted.remove(RunContext.MARKER)) {
-            context.claimMarker(context.production() || accepted.contains(Baseline.PRODUCTION));
+            context.claimMarker(context.production() || accepted.contains(RunBaseline.PRODUCTION));
         }
         var now = context.now();
         var step = seen.step();
@@ -87,7 +87,9 @@ final class Decisions {
                         Phrase.of("rollingrun.note.skipped", Names.of(step), member.name())));
         if (step != Step.EVACUATE && steps.contains(Step.RESTORE)) {
             draft.accept(
-                    Set.of(Baseline.away(member.name()), Baseline.outOfService(member.name())));
+                    Set.of(
+                            RunBaseline.away(member.name()),
+                            RunBaseline.outOfService(member.name())));
         }
     }
 

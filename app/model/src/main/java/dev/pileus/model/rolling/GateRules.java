@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 final class GateRules {
     private final Gates gates;
     private final Survey survey;
-    private final Baseline baseline;
+    private final RunBaseline baseline;
     private final Set<String> unproven;
 
     /// @param members of the run; one with an unproven reboot may go down at any time
@@ -228,11 +228,11 @@ final class GateRules {
     /// Returns the key under which the absence of a member is accepted; empty if it is in service.
     static Optional<String> absence(Survey survey, MemberImage member) {
         if (!survey.answers(member)) {
-            return Optional.of(Baseline.away(member.name()));
+            return Optional.of(RunBaseline.away(member.name()));
         }
         return member.condition() == MemberStatus.ONLINE
                 ? Optional.empty()
-                : Optional.of(Baseline.outOfService(member.name()));
+                : Optional.of(RunBaseline.outOfService(member.name()));
     }
 
     private void instancesBack(List<MemberRun> turn) {

@@ -19,14 +19,14 @@ import java.util.Set;
 final class Gates {
     private final Survey survey;
     private final RollingRequest request;
-    private final Baseline baseline;
+    private final RunBaseline baseline;
     private final List<Gate> gates = new ArrayList<>();
     private final Set<String> acceptable = new HashSet<>();
     private final boolean readable;
     private boolean firm;
     private boolean needsAnswer;
 
-    Gates(Survey survey, RollingRequest request, Baseline baseline) {
+    Gates(Survey survey, RollingRequest request, RunBaseline baseline) {
         this.survey = survey;
         this.request = request;
         this.baseline = baseline;
@@ -49,7 +49,7 @@ final class Gates {
         return request;
     }
 
-    Baseline baseline() {
+    RunBaseline baseline() {
         return baseline;
     }
 

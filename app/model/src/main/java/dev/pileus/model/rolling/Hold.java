@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /// @param remarks at least one; the first is the reason
 /// @param commands what to run by hand, by member; empty unless the kind is `MANUAL`
 /// @param choices the most likely one first; may be empty
-/// @param accepts what `APPROVE` adds to the run's [Baseline]; not for display
+/// @param accepts what `APPROVE` adds to the run's [RunBaseline]; not for display
 public record Hold(
         Kind kind,
         List<String> members,

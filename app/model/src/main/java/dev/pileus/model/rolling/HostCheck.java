@@ -23,26 +23,26 @@ record HostCheck(RunContext context) {
                 RunContext.forEach(run.needing(Step.CHECK), member -> first(run.request(), member));
         context.advance(draft ->
                 replies.forEach((member, reply) -> {
-                    if (reply instanceof Hosts.Reply.Fine) {
+                    if (reply instanceof HostRunner.Reply.Fine) {
                         draft.step(member.name(), Step.CHECK, state -> state.done(context.now()));
                     }
                 }));
         var troubles = troubles(replies, _ -> false);
         boolean skippable =
-                replies.values().stream().noneMatch(Hosts.Reply.Trouble.class::isInstance);
+                replies.values().stream().noneMatch(HostRunner.Reply.Trouble.class::isInstance);
         return troubles.isEmpty() || hold(troubles, Step.CHECK, skippable);
     }
 
-    private Hosts.Reply first(RollingRequest request, MemberRun member) {
+    private HostRunner.Reply first(RollingRequest request, MemberRun member) {
         if (request.isByHand(member.name())) {
-            return new Hosts.Reply.Fine("");
+            return new HostRunner.Reply.Fine("");
         }
         var identity = context.hosts().identify(request, member);
-        if (identity instanceof Hosts.Reply.Trouble || !request.job().reboots()) {
+        if (identity instanceof HostRunner.Reply.Trouble || !request.job().reboots()) {
             return identity;
         }
         var boot = context.hosts().bootId(request, member);
-        return boot instanceof Hosts.Reply.Fine ? identity : boot;
+        return boot instanceof HostRunner.Reply.Fine ? identity : boot;
     }
 
     /// Returns whether a step may be sent to these members; otherwise the run pauses.
@@ -57,12 +57,13 @@ record HostCheck(RunContext context) {
 
     /// @param waived whether the administrator has accepted that a host does not show whose it is
     static Map<String, Phrase> troubles(
-            Map<MemberRun, Hosts.Reply> replies, Predicate<MemberRun> waived) {
+            Map<MemberRun, HostRunner.Reply> replies, Predicate<MemberRun> waived) {
         var troubles = new LinkedHashMap<String, Phrase>();
         replies.forEach((member, reply) -> {
-            if (reply instanceof Hosts.Reply.Trouble(var why)) {
+            if (reply instanceof HostRunner.Reply.Trouble(var why)) {
                 troubles.put(member.name(), why);
-            } else if (reply instanceof Hosts.Reply.Unidentified(var why) && !waived.test(member)) {
+            } else if (reply instanceof HostRunner.Reply.Unidentified(var why)
+                    && !waived.test(member)) {
                 troubles.put(member.name(), why);
             }
         });

@@ -66,7 +66,7 @@ final class HostSteps {
     }
 
     /// Starts the command on the hosts that the console reaches. The intent must be saved.
-    static Map<MemberRun, Hosts.JobState> send(
+    static Map<MemberRun, HostRunner.JobState> send(
             RunContext context, Step step, List<MemberRun> members) {
         var run = context.run();
         return context.cluster()
@@ -77,7 +77,9 @@ final class HostSteps {
                                         reached(run, members),
                                         one ->
                                                 context.hosts()
-                                                        .start(new Hosts.HostJob(run, one, step))));
+                                                        .start(
+                                                                new HostRunner.HostJob(
+                                                                        run, one, step))));
     }
 
     private static List<MemberRun> reached(RunState run, List<MemberRun> members) {
@@ -94,7 +96,7 @@ final class HostSteps {
         var states =
                 RunContext.forEach(
                         reached(run, running),
-                        one -> context.hosts().poll(new Hosts.HostJob(run, one, step)));
+                        one -> context.hosts().poll(new HostRunner.HostJob(run, one, step)));
         if (record(step, states)) {
             return true;
         }
@@ -157,23 +159,24 @@ final class HostSteps {
     }
 
     /// Saves what the hosts have reported, and returns whether anything is new.
-    private boolean record(Step step, Map<MemberRun, Hosts.JobState> states) {
+    private boolean record(Step step, Map<MemberRun, HostRunner.JobState> states) {
         var changes = new ArrayList<Consumer<RunDraft>>();
         states.forEach((member, state) -> change(step, member, state).ifPresent(changes::add));
         return !changes.isEmpty()
                 && context.advance(draft -> changes.forEach(change -> change.accept(draft)));
     }
 
-    private Optional<Consumer<RunDraft>> change(Step step, MemberRun member, Hosts.JobState state) {
+    private Optional<Consumer<RunDraft>> change(
+            Step step, MemberRun member, HostRunner.JobState state) {
         var name = member.name();
         boolean acknowledged = member.state(step).acknowledged();
         return switch (state) {
-            case Hosts.JobState.Unreachable _ -> Optional.empty();
-            case Hosts.JobState.Running() ->
+            case HostRunner.JobState.Unreachable _ -> Optional.empty();
+            case HostRunner.JobState.Running() ->
                     acknowledged
                             ? Optional.empty()
                             : Optional.of(draft -> draft.step(name, step, StepState::acknowledge));
-            case Hosts.JobState.Absent() ->
+            case HostRunner.JobState.Absent() ->
                     Optional.of(draft ->
                             draft.step(
                                     name,
@@ -181,13 +184,13 @@ final class HostSteps {
                                     acknowledged
                                             ? failing(Phrase.of("rollingrun.host.lost"))
                                             : StepState::withdrawn));
-            case Hosts.JobState.Ended(var code, var output) when code != 0 ->
+            case HostRunner.JobState.Ended(var code, var output) when code != 0 ->
                     Optional.of(draft ->
                             draft.step(
                                     name,
                                     step,
                                     failing(Phrase.of("rollingrun.host.exit", code, output))));
-            case Hosts.JobState.Ended(_, var output) ->
+            case HostRunner.JobState.Ended(_, var output) ->
                     Optional.of(draft -> {
                         draft.step(
                                 name,
@@ -212,12 +215,12 @@ final class HostSteps {
         return state -> state.end(StepState.Status.FAILED, context.now(), why);
     }
 
-    private boolean await(Step step, Map<MemberRun, Hosts.JobState> states) {
+    private boolean await(Step step, Map<MemberRun, HostRunner.JobState> states) {
         var gates = new ArrayList<Gate>();
         var lost = new ArrayList<String>();
         var running = new ArrayList<String>();
         states.forEach((member, state) -> {
-            if (state instanceof Hosts.JobState.Unreachable(var why)) {
+            if (state instanceof HostRunner.JobState.Unreachable(var why)) {
                 lost.add(member.name());
                 gates.add(
                         Gate.unknown(

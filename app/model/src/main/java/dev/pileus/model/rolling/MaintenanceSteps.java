@@ -100,7 +100,7 @@ final class MaintenanceSteps implements AutoCloseable {
                                     state ->
                                             state.end(
                                                     StepState.Status.SKIPPED, context.now(), why)));
-            draft.accept(Set.of(Baseline.outOfService(name)));
+            draft.accept(Set.of(RunBaseline.outOfService(name)));
         });
     }
 

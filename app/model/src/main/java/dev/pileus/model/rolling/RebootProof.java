@@ -39,8 +39,9 @@ final class RebootProof {
         var boot = member.boot().orElseThrow();
         var request = context.run().request();
         boolean byHand = request.isByHand(name);
-        var reply = byHand ? new Hosts.Reply.Fine("") : context.hosts().bootId(request, member);
-        if (!byHand && reply instanceof Hosts.Reply.Fine(var id)) {
+        var reply =
+                byHand ? new HostRunner.Reply.Fine("") : context.hosts().bootId(request, member);
+        if (!byHand && reply instanceof HostRunner.Reply.Fine(var id)) {
             return id.equals(boot.id()) ? same(name) : back(member, "rollingrun.proof.bootId");
         }
         var asked = context.now();
@@ -64,7 +65,10 @@ final class RebootProof {
                     ? new Finding(State.RESTARTED, Phrase.of("rollingrun.manual.unproven", name))
                     : same(name);
         }
-        var why = reply instanceof Hosts.Reply.Trouble(var trouble) ? trouble : Phrase.verbatim("");
+        var why =
+                reply instanceof HostRunner.Reply.Trouble(var trouble)
+                        ? trouble
+                        : Phrase.verbatim("");
         return new Finding(State.AWAY, Phrase.of("rollingrun.proof.missing", name, why));
     }
 

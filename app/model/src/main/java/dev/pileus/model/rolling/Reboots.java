@@ -51,11 +51,11 @@ final class Reboots {
         }
         var request = context.run().request();
         var replies =
-                RunContext.<MemberRun, Hosts.Reply>forEach(
+                RunContext.<MemberRun, HostRunner.Reply>forEach(
                         members,
                         one ->
                                 request.isByHand(one.name())
-                                        ? new Hosts.Reply.Fine("")
+                                        ? new HostRunner.Reply.Fine("")
                                         : context.hosts().bootId(request, one));
         var troubles = HostCheck.troubles(replies, _ -> false);
         if (!troubles.isEmpty()) {
@@ -64,7 +64,7 @@ final class Reboots {
         var boots = new LinkedHashMap<MemberRun, MemberRun.Boot>();
         for (var entry : replies.entrySet()) {
             var member = entry.getKey();
-            var id = entry.getValue() instanceof Hosts.Reply.Fine(var text) ? text : "";
+            var id = entry.getValue() instanceof HostRunner.Reply.Fine(var text) ? text : "";
             if (member.boot().filter(earlier -> !earlier.id().equals(id)).isPresent()) {
                 // an earlier order has taken effect after all
                 return context.advance(draft ->
@@ -92,8 +92,8 @@ final class Reboots {
         var states = HostSteps.send(context, Step.REBOOT, List.copyOf(boots.keySet()));
         context.advance(draft ->
                 states.forEach((member, state) -> {
-                    if (!(state instanceof Hosts.JobState.Unreachable
-                            || state instanceof Hosts.JobState.Absent)) {
+                    if (!(state instanceof HostRunner.JobState.Unreachable
+                            || state instanceof HostRunner.JobState.Absent)) {
                         draft.step(member.name(), Step.REBOOT, StepState::acknowledge);
                     }
                 }));
@@ -152,10 +152,11 @@ final class Reboots {
                 || run.request().isByHand(member.name())) {
             return Optional.empty();
         }
-        return switch (context.hosts().poll(new Hosts.HostJob(run, member, Step.REBOOT))) {
-            case Hosts.JobState.Absent() when !member.state(Step.REBOOT).acknowledged() ->
+        return switch (context.hosts().poll(new HostRunner.HostJob(run, member, Step.REBOOT))) {
+            case HostRunner.JobState.Absent() when !member.state(Step.REBOOT).acknowledged() ->
                     Optional.of(StepState::withdrawn);
-            case Hosts.JobState.Ended(var code, var output) when code > 0 && code < SIGNALLED ->
+            case HostRunner.JobState.Ended(var code, var output)
+                    when code > 0 && code < SIGNALLED ->
                     Optional.of(state ->
                             state.end(
                                     StepState.Status.FAILED,

@@ -26,7 +26,7 @@ public record RollingPlan(
         List<Remark> cautions,
         List<Remark> notes,
         Optional<Phrase> acknowledgement,
-        Baseline baseline) {
+        RunBaseline baseline) {
 
     public RollingPlan {
         turns = List.copyOf(turns);

@@ -49,7 +49,7 @@ final class RollingPlanner {
                     List.of(),
                     List.of(),
                     Optional.empty(),
-                    Baseline.NONE);
+                    RunBaseline.NONE);
         }
         var members = members(order.sorted(request.members()));
         var turns =
@@ -63,7 +63,7 @@ final class RollingPlanner {
         if (request.job().updates()) {
             statements.addFirst(Phrase.of("rollingrun.acknowledge.update"));
         }
-        var baseline = new Baseline(survey.quorumWithout(List.of()).online(), accepted);
+        var baseline = new RunBaseline(survey.quorumWithout(List.of()).online(), accepted);
         var checks =
                 new GateRules(new Gates(survey, request, baseline), members)
                         .beforePreparation()
@@ -99,7 +99,7 @@ final class RollingPlanner {
         }
         var unknown =
                 request.members().stream().filter(name -> image.member(name).isEmpty()).toList();
-        return new Gates(survey, request, Baseline.NONE)
+        return new Gates(survey, request, RunBaseline.NONE)
                 .list().stream()
                         .map(Gate::text)
                         .findFirst()

@@ -31,7 +31,7 @@ public final class RollingRunner implements AutoCloseable {
     RollingRunner(
             RunStore store,
             ClusterAccess cluster,
-            Hosts hosts,
+            HostRunner hosts,
             InstantSource time,
             Supplier<String> holder) {
         this.store = store;
@@ -46,7 +46,7 @@ public final class RollingRunner implements AutoCloseable {
     public static RollingRunner of(
             ClusterConnection connection, Path directory, InstantSource time) {
         var store = RunStore.of(directory, connection);
-        var cluster = new ConnectedCluster(connection, store, time);
+        var cluster = new ApiClusterAccess(connection, store, time);
         return new RollingRunner(store, cluster, new ShellHosts(), time, ShellHosts::thisUser);
     }
 

@@ -30,7 +30,7 @@ import java.util.function.Supplier;
 record RunContext(
         RunJournal journal,
         ClusterAccess cluster,
-        Hosts hosts,
+        HostRunner hosts,
         InstantSource time,
         Supplier<String> holder) {
     /// The key by which an approval lets the run take a released marker again.
@@ -51,7 +51,7 @@ record RunContext(
     }
 
     boolean production() {
-        return run().baseline().accepts(Baseline.PRODUCTION);
+        return run().baseline().accepts(RunBaseline.PRODUCTION);
     }
 
     RunState newRun(RollingPlan plan, boolean production) {
@@ -68,7 +68,7 @@ record RunContext(
                 false,
                 VersionBoard.EMPTY,
                 List.of(),
-                plan.baseline().with(production ? Set.of(Baseline.PRODUCTION) : Set.of()));
+                plan.baseline().with(production ? Set.of(RunBaseline.PRODUCTION) : Set.of()));
     }
 
     /// Saves progress, which ends the wait and the hold.
@@ -143,7 +143,7 @@ record RunContext(
         var reason = refusals.getFirst();
         return cluster.refusals(true).isEmpty()
                 ? Hold.of(Hold.Kind.CAUTION, List.of(), Step.CHECK, reason, Choice.APPROVE)
-                        .with(List.of(), Set.of(Baseline.PRODUCTION))
+                        .with(List.of(), Set.of(RunBaseline.PRODUCTION))
                 : Hold.of(Hold.Kind.FAILED, List.of(), Step.CHECK, reason, Choice.RESUME);
     }
 
@@ -152,7 +152,8 @@ record RunContext(
         if (!refusals.isEmpty()) {
             var why = refusals.getFirst().sentences();
             gates.ask(
-                    why, cluster.refusals(true).isEmpty() ? Set.of(Baseline.PRODUCTION) : Set.of());
+                    why,
+                    cluster.refusals(true).isEmpty() ? Set.of(RunBaseline.PRODUCTION) : Set.of());
         }
     }
 

@@ -26,7 +26,7 @@ final class RunDraft {
     private Optional<Hold> hold;
     private boolean pauseRequested;
     private VersionBoard versions;
-    private Baseline baseline;
+    private RunBaseline baseline;
 
     RunDraft(RunState before) {
         this.before = before;

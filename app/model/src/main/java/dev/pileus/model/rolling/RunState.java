@@ -34,7 +34,7 @@ public record RunState(
         boolean pauseRequested,
         VersionBoard versions,
         List<Remark> notes,
-        Baseline baseline) {
+        RunBaseline baseline) {
 
     public RunState {
         members = List.copyOf(members);

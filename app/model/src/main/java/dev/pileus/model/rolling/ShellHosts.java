@@ -20,7 +20,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /// Reaches hosts through a [MemberShell].
-final class ShellHosts implements Hosts {
+final class ShellHosts implements HostRunner {
     private static final String MARK = HostScripts.MARK;
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Pattern STATE =

@@ -27,7 +27,7 @@ import java.util.TreeMap;
 
 /// One look at a cluster: its image, and what Health says about it.
 ///
-/// @param errors the errors under Health, by their key in a [Baseline]
+/// @param errors the errors under Health, by their key in a [RunBaseline]
 /// @param unchecked the checks that could find an error but have not run, likewise
 /// @param probed whether each member was sent a request, so that a heartbeat alone does not count
 record Survey(

@@ -77,7 +77,7 @@ final class Turns implements AutoCloseable {
         if (context.run().pauseRequested()) {
             return true;
         }
-        var approvals = names.stream().map(Baseline::approved).collect(Collectors.toSet());
+        var approvals = names.stream().map(RunBaseline::approved).collect(Collectors.toSet());
         if (context.run().request().askBeforeEach()
                 && !approvals.stream().allMatch(run.baseline()::accepts)) {
             var reason =

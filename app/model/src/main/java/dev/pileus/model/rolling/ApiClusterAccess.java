@@ -37,7 +37,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// The cluster behind an open connection.
-final class ConnectedCluster implements ClusterAccess {
+final class ApiClusterAccess implements ClusterAccess {
     private static final Duration PROBE = Duration.ofSeconds(5);
     private static final Timeouts MARKER =
             new Timeouts(Duration.ofSeconds(3), Duration.ofSeconds(15), Duration.ofSeconds(30));
@@ -48,7 +48,7 @@ final class ConnectedCluster implements ClusterAccess {
     private final RunStore store;
     private final InstantSource time;
 
-    ConnectedCluster(ClusterConnection connection, RunStore store, InstantSource time) {
+    ApiClusterAccess(ClusterConnection connection, RunStore store, InstantSource time) {
         api = connection.api();
         runner = PlanRunner.of(connection);
         this.store = store;

@@ -4,7 +4,7 @@ import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.text.Phrase;
 
 /// What a run does on the members' hosts. Every call blocks for a limited time.
-interface Hosts {
+interface HostRunner {
 
     /// One attempt of a step on one host.
     record HostJob(RunState run, MemberRun member, Step step) {

@@ -9,12 +9,12 @@ import java.util.Set;
 ///
 /// @param voters the number of voters that answered at the start
 /// @param accepted one key for each caution, absent member, error under Health and approval
-public record Baseline(int voters, Set<String> accepted) {
-    public static final Baseline NONE = new Baseline(0, Set.of());
+public record RunBaseline(int voters, Set<String> accepted) {
+    public static final RunBaseline NONE = new RunBaseline(0, Set.of());
 
     static final String PRODUCTION = "production";
 
-    public Baseline {
+    public RunBaseline {
         accepted = Set.copyOf(accepted);
     }
 
@@ -34,9 +34,9 @@ public record Baseline(int voters, Set<String> accepted) {
         return accepted.contains(key);
     }
 
-    Baseline with(Collection<String> more) {
+    RunBaseline with(Collection<String> more) {
         var all = new HashSet<>(accepted);
         all.addAll(more);
-        return new Baseline(voters, all);
+        return new RunBaseline(voters, all);
     }
 }

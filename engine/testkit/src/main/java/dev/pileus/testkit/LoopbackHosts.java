@@ -24,8 +24,8 @@ import org.slf4j.LoggerFactory;
 /// Containers keep running, and this machine is never rebooted or updated.
 ///
 /// In the templates, `{member}` stands for a member's name.
-public final class MemberHosts implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(MemberHosts.class);
+public final class LoopbackHosts implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(LoopbackHosts.class);
     private static final long POLL_MILLIS = 100;
 
     private final RealCluster cluster;
@@ -35,7 +35,7 @@ public final class MemberHosts implements AutoCloseable {
     private final ScheduledExecutorService hosts;
 
     /// Starts the sshd and the hosts. Close them before the cluster.
-    public MemberHosts(RealCluster cluster) throws IOException {
+    public LoopbackHosts(RealCluster cluster) throws IOException {
         this.cluster = cluster;
         directory = Files.createTempDirectory(cluster.root(), "hosts");
         ssh = new LoopbackSsh(Files.createDirectory(directory.resolve("ssh")));
