@@ -92,9 +92,16 @@ final class Console {
                 new OpenCluster(
                         shell, cluster, activity, inspector, tasks, services, connection, remote);
         current = Optional.of(opened);
+        if (options.shot().isEmpty() && options.dump().isEmpty()) {
+            opened.record();
+        }
         // Saved at once, so that a console that is killed can find a live member on its next start.
         opened.onAddresses(() -> connections.remember(connection, entry));
         return opened;
+    }
+
+    Optional<OpenCluster> current() {
+        return current;
     }
 
     /// Closes the connection; the window then shows the welcome page.

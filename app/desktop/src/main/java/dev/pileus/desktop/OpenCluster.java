@@ -14,6 +14,7 @@ import dev.pileus.desktop.definitions.DefinitionTabs;
 import dev.pileus.desktop.figures.FigureTabs;
 import dev.pileus.desktop.formation.FormationActions;
 import dev.pileus.desktop.groups.GroupActions;
+import dev.pileus.desktop.history.ClusterHistory;
 import dev.pileus.desktop.inspector.Inspector;
 import dev.pileus.desktop.instances.InstanceActions;
 import dev.pileus.desktop.instances.InstanceWindow;
@@ -35,7 +36,9 @@ import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.warnings.WarningActions;
 import dev.pileus.desktop.wizards.connect.ConnectServices;
 import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.history.ClusterRecording;
 import dev.pileus.model.history.History;
+import dev.pileus.model.history.HistoryFolder;
 import dev.pileus.model.operations.OperationBoard;
 import dev.pileus.model.store.Intervals;
 import dev.pileus.model.store.Link;
@@ -60,6 +63,8 @@ final class OpenCluster implements AutoCloseable {
     private final PlanService plans;
     private final MapView map;
     private final Tasks tasks;
+    private final ClusterHistory recorded;
+    private final ClusterRecording recording;
     private final Lifetime lifetime = new Lifetime();
 
     /// Takes ownership of the connection, which is closed with this object.
@@ -82,6 +87,9 @@ final class OpenCluster implements AutoCloseable {
         live = connection.live(Intervals.standard().withHeadStart(HEAD_START), services.time());
         var operations = OperationBoard.of(live, services.time());
         var history = History.of(live, services.time(), REMEMBERED);
+        var folder = new HistoryFolder(services.book().directory());
+        recording = new ClusterRecording(folder, connection, live, services.time());
+        recorded = new ClusterHistory(shell, tasks, lifetime);
         var api = connection.api();
         plans =
                 new PlanService(
@@ -149,6 +157,16 @@ final class OpenCluster implements AutoCloseable {
                         FxThread.later(live::readRest);
                     }
                 });
+    }
+
+    /// Records the cluster's history from the time that all of it has been read.
+    void record() {
+        recorded.startWhenRead(recording, shown.image());
+    }
+
+    /// Returns the recording, which [#close] ends in the background.
+    ClusterRecording recording() {
+        return recording;
     }
 
     MapView map() {

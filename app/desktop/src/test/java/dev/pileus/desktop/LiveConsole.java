@@ -31,6 +31,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -341,9 +342,13 @@ final class LiveConsole extends TestWindow {
 
     @Override
     public void close() {
+        var open = FxThread.ask(console::current);
         Desktop.act(() -> {
             console.leave();
             stage().close();
         });
+        // nothing may write into the settings while they are deleted
+        open.ifPresent(cluster -> cluster.recording().close());
+        Optional.ofNullable(opened).ifPresent(cluster -> cluster.recording().close());
     }
 }

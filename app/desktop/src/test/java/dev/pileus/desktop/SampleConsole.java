@@ -116,6 +116,8 @@ public final class SampleConsole extends TestWindow {
     @Override
     public void close() {
         Desktop.act(stage()::close);
+        // nothing may write into the settings while they are deleted
+        FxThread.ask(console::current).ifPresent(cluster -> cluster.recording().close());
     }
 
     private static ConnectServices services(Path directory) {

@@ -39,6 +39,11 @@ public final class ConnectionBook {
         return book;
     }
 
+    /// Returns the console's configuration directory, which holds this book.
+    public Path directory() {
+        return file.file.resolveSibling("");
+    }
+
     /// Returns where a damaged file was moved, if one was found since loading. The user must be
     /// warned that its connections are missing.
     public synchronized Optional<Path> setAside() {

@@ -1,0 +1,200 @@
+package dev.pileus.desktop.history;
+
+import dev.pileus.desktop.FxThread;
+import dev.pileus.desktop.LatestTask;
+import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.Tasks;
+import dev.pileus.desktop.shell.Notice;
+import dev.pileus.desktop.shell.Shell;
+import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.history.ClusterRecording;
+import dev.pileus.model.history.HistoryFault;
+import dev.pileus.model.history.HistoryRecorder;
+import dev.pileus.model.history.HistoryRecorder.State;
+import dev.pileus.model.history.HistoryRecorder.Status;
+import dev.pileus.model.history.HistoryStore;
+import dev.pileus.model.history.HistoryTrack;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Tone;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import javafx.beans.property.LongProperty;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleLongProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.value.ObservableValue;
+
+/// The history of the open cluster as the window sees it. It reports the recorder's faults, each
+/// once. FX thread only.
+public final class ClusterHistory {
+    private final Shell shell;
+    private final Tasks tasks;
+    private final Lifetime lifetime;
+    private final List<Supplier<HistoryTrack>> tracks = new ArrayList<>();
+    private final ObjectProperty<Optional<HistoryStore>> store =
+            new SimpleObjectProperty<>(Optional.empty());
+    private final ObjectProperty<State> state =
+            new SimpleObjectProperty<>(
+                    new State(Status.WAITING, Optional.empty(), Optional.empty()));
+    private final LongProperty revision = new SimpleLongProperty();
+    private Optional<HistoryRecorder> recorder = Optional.empty();
+    private Optional<Consumer<Instant>> map = Optional.empty();
+    private Optional<Notice> faultNotice = Optional.empty();
+    private Optional<HistoryFault.Kind> told = Optional.empty();
+
+    /// @param lifetime of the connection
+    public ClusterHistory(Shell shell, Tasks tasks, Lifetime lifetime) {
+        this.shell = shell;
+        this.tasks = tasks;
+        this.lifetime = lifetime;
+        lifetime.atEnd(() -> faultNotice.ifPresent(shell.notices()::remove));
+    }
+
+    /// Adds a track to the recorder; call it before the cluster is read.
+    ///
+    /// @param track called once, in the background
+    public void addTrack(Supplier<HistoryTrack> track) {
+        tracks.add(track);
+    }
+
+    /// Sets how the map is shown as it was at a moment. Without it, entries do not offer that.
+    public void showMomentsWith(Consumer<Instant> show) {
+        map = Optional.of(show);
+    }
+
+    /// Returns the store; empty until the cluster has been read, and in a run that records nothing.
+    public ObservableValue<Optional<HistoryStore>> store() {
+        return store;
+    }
+
+    /// Returns a number that grows whenever the file has changed, heartbeats included.
+    public ObservableValue<Number> revision() {
+        return revision;
+    }
+
+    public ObservableValue<State> state() {
+        return state;
+    }
+
+    /// Starts a recording in the background once the whole cluster has been shown.
+    public void startWhenRead(ClusterRecording recording, ObservableValue<ClusterImage> images) {
+        lifetime.atEnd(() -> inBackground("end the history", recording::close));
+        var waiting = lifetime.child();
+        waiting.follow(
+                images,
+                image -> {
+                    if (ClusterRecording.canStart(image)) {
+                        waiting.close();
+                        var all = List.copyOf(tracks);
+                        tasks.<Optional<HistoryRecorder>>start(
+                                "start the history",
+                                lifetime,
+                                () -> recording.start(all),
+                                started -> started.ifPresent(this::follow),
+                                this::report);
+                    }
+                });
+    }
+
+    /// Shows what a recorder writes, until the connection ends.
+    public void follow(HistoryRecorder running) {
+        recorder = Optional.of(running);
+        var queued = new AtomicBoolean();
+        var changes =
+                running.subscribe(() -> {
+                    if (!queued.getAndSet(true)) {
+                        FxThread.later(() -> {
+                            queued.set(false);
+                            changed(running.state());
+                        });
+                    }
+                });
+        lifetime.atEnd(changes::close);
+        store.set(Optional.of(running.store()));
+        changed(running.state());
+    }
+
+    /// A read of the store.
+    @FunctionalInterface
+    interface Read<T> {
+        T from(HistoryStore store) throws HistoryFault;
+    }
+
+    /// Returns a trigger that reads in the background, one read at a time, once there is a store.
+    <T> Consumer<Read<T>> reader(Lifetime owner, Consumer<T> found, Consumer<Phrase> failed) {
+        var latest =
+                new LatestTask<Supplier<Runnable>, Runnable>(
+                        tasks,
+                        "read the history",
+                        owner,
+                        Supplier::get,
+                        Runnable::run,
+                        failure -> failed.accept(words(failure)));
+        return read ->
+                store.get()
+                        .ifPresent(present ->
+                                latest.take(() -> {
+                                    try {
+                                        T result = read.from(present);
+                                        return () -> found.accept(result);
+                                    } catch (HistoryFault fault) {
+                                        return () -> failed.accept(fault.text());
+                                    }
+                                }));
+    }
+
+    Shell shell() {
+        return shell;
+    }
+
+    Tasks tasks() {
+        return tasks;
+    }
+
+    Optional<HistoryRecorder> recorder() {
+        return recorder;
+    }
+
+    Optional<Consumer<Instant>> map() {
+        return map;
+    }
+
+    /// Runs work on the file that the end of the connection must not interrupt.
+    void inBackground(String name, Tasks.Work work) {
+        tasks.start(name, new Lifetime(), work, this::report);
+    }
+
+    void report(Throwable failure) {
+        shell.tell(Notice.of(Tone.DANGER, words(failure)));
+    }
+
+    private static Phrase words(Throwable failure) {
+        return failure instanceof HistoryFault fault ? fault.text() : ErrorTexts.of(failure);
+    }
+
+    private void changed(State now) {
+        if (lifetime.hasEnded()) {
+            return;
+        }
+        var before = state.get();
+        state.set(now);
+        now.setAside()
+                .filter(_ -> !now.setAside().equals(before.setAside()))
+                .map(copy -> Phrase.of("history.setAside", copy.toString()))
+                .ifPresent(text -> shell.notices().add(Notice.of(Tone.CAUTION, text)));
+        var kind = now.fault().map(HistoryFault::kind);
+        if (!kind.equals(told)) {
+            told = kind;
+            faultNotice.ifPresent(shell.notices()::remove);
+            faultNotice = now.fault().map(fault -> Notice.of(Tone.CAUTION, fault.text()));
+            faultNotice.ifPresent(shell.notices()::add);
+        }
+        revision.set(revision.get() + 1);
+    }
+}

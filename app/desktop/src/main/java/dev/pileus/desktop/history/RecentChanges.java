@@ -1,0 +1,120 @@
+package dev.pileus.desktop.history;
+
+import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.shell.Content;
+import dev.pileus.desktop.shell.View;
+import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.model.history.EntryTexts;
+import dev.pileus.model.history.HistoryQuery;
+import dev.pileus.model.history.HistoryRecorder.Status;
+import dev.pileus.model.history.RecordedEntry;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import java.util.List;
+import java.util.Objects;
+import javafx.geometry.HPos;
+import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.layout.ColumnConstraints;
+import javafx.scene.layout.GridPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+
+/// The newest entries of the history under a heading, with a link to the History view. Reads only
+/// while it is in a scene.
+public final class RecentChanges implements Content {
+    private static final int SHOWN = 4;
+
+    private final ClusterHistory history;
+
+    public RecentChanges(ClusterHistory history) {
+        this.history = history;
+    }
+
+    static String styleSheet() {
+        var sheet = RecentChanges.class.getResource("/css/history.css");
+        return Objects.requireNonNull(sheet).toExternalForm();
+    }
+
+    @Override
+    public Node open(Messages messages, Lifetime lifetime) {
+        var rows = new GridPane(16, 12);
+        var sentences = new ColumnConstraints(0, 0, Double.MAX_VALUE);
+        sentences.setHgrow(Priority.ALWAYS);
+        var authors = new ColumnConstraints(0, Region.USE_COMPUTED_SIZE, 180);
+        authors.setHalignment(HPos.RIGHT);
+        rows.getColumnConstraints().setAll(new ColumnConstraints(), sentences, authors);
+        var root = new VBox(10, heading(messages), rows);
+        root.setId("recent-changes");
+        root.getStylesheets().add(styleSheet());
+        say(rows, messages.text("history.loading"));
+        var reader =
+                history.<List<RecordedEntry>>reader(
+                        lifetime,
+                        entries -> show(rows, entries, messages),
+                        fault -> say(rows, messages.text(fault)));
+        Runnable read =
+                () -> {
+                    if (root.getScene() != null) {
+                        reader.accept(store -> store.find(HistoryQuery.ALL, SHOWN));
+                    }
+                };
+        lifetime.follow(history.revision(), _ -> read.run());
+        lifetime.follow(root.sceneProperty(), _ -> read.run());
+        return root;
+    }
+
+    private Node heading(Messages messages) {
+        var title = label(messages.text("history.recent"), "history-heading");
+        title.setMaxWidth(Double.MAX_VALUE);
+        HBox.setHgrow(title, Priority.ALWAYS);
+        var link = new Button(messages.text("history.title"));
+        link.setId("recent-history");
+        link.getStyleClass().addAll("link", "history-link");
+        link.setOnAction(_ -> history.shell().views().show(View.Place.HISTORY));
+        var heading = new HBox(title, link);
+        heading.setAlignment(Pos.CENTER_LEFT);
+        return heading;
+    }
+
+    private void show(GridPane rows, List<RecordedEntry> entries, Messages messages) {
+        rows.getChildren().clear();
+        var state = history.state().getValue();
+        if (state.status() == Status.OFF) {
+            say(rows, messages.text("history.off"));
+        } else if (state.fault().isPresent()) {
+            say(rows, messages.text(state.fault().get().text()));
+        } else if (entries.isEmpty()) {
+            say(rows, messages.text("history.empty"));
+        }
+        for (var entry : entries) {
+            var time = label(messages.text(new Phrase.Moment(entry.at())), "history-quiet");
+            time.setMinWidth(Region.USE_PREF_SIZE);
+            var gap = entry.content() instanceof RecordedEntry.Gap;
+            var sentence =
+                    label(
+                            messages.text(EntryTexts.sentence(entry)).replace('\n', ' '),
+                            gap ? "quiet-text" : "history-sentence");
+            ToneStyle.paint(sentence, entry.tone());
+            var author = label(messages.text(EntryTexts.author(entry)), "history-quiet");
+            rows.addRow(rows.getRowCount(), time, sentence, author);
+        }
+    }
+
+    private static void say(GridPane rows, String text) {
+        var label = label(text, "quiet-text");
+        label.setWrapText(true);
+        rows.getChildren().clear();
+        rows.add(label, 0, 0, 3, 1);
+    }
+
+    static Label label(String text, String style) {
+        var label = new Label(text);
+        label.getStyleClass().add(style);
+        return label;
+    }
+}

@@ -1,0 +1,91 @@
+package dev.pileus.model.history;
+
+import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.LiveCluster;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// The recording of one open connection: finds the cluster's file, runs its recorder, and keeps the
+/// cluster's names in the [HistoryFolder] current. All methods block. Thread-safe.
+public final class ClusterRecording implements AutoCloseable {
+    private final HistoryFolder folder;
+    private final ClusterConnection connection;
+    private final LiveCluster cluster;
+    private final InstantSource time;
+
+    /// Ends the period also when the process ends without closing the cluster.
+    private final Thread atExit = Thread.ofPlatform().name("history-exit").unstarted(this::stop);
+
+    private @Nullable HistoryRecorder recorder;
+    private volatile List<String> names = List.of();
+    private boolean closed;
+
+    /// Starts nothing yet.
+    public ClusterRecording(
+            HistoryFolder folder,
+            ClusterConnection connection,
+            LiveCluster cluster,
+            InstantSource time) {
+        this.folder = folder;
+        this.connection = connection;
+        this.cluster = cluster;
+        this.time = time;
+    }
+
+    /// Returns whether enough of a cluster was read to start.
+    public static boolean canStart(ClusterImage image) {
+        return image.isRead() && image.pending().isEmpty();
+    }
+
+    /// Starts the recorder, once [#canStart] holds.
+    ///
+    /// @return empty if this is closed already
+    public synchronized Optional<HistoryRecorder> start(List<Supplier<HistoryTrack>> tracks) {
+        if (closed) {
+            return Optional.empty();
+        }
+        var store = folder.of(cluster.image());
+        var started =
+                new HistoryRecorder(
+                        store,
+                        tracks.stream().map(Supplier::get).toList(),
+                        time,
+                        HistoryRecorder.SIZE_LIMIT);
+        recorder = started;
+        started.subscribe(() -> keepNames(started));
+        started.start(cluster);
+        Runtime.getRuntime().addShutdownHook(atExit);
+        return Optional.of(started);
+    }
+
+    /// Writes the rest; nothing is written after it returns.
+    @Override
+    public void close() {
+        stop();
+        try {
+            Runtime.getRuntime().removeShutdownHook(atExit);
+        } catch (IllegalStateException exiting) {
+            // the hook runs, and finds nothing left to do
+        }
+    }
+
+    private synchronized void stop() {
+        closed = true;
+        if (recorder != null) {
+            recorder.close();
+        }
+    }
+
+    private void keepNames(HistoryRecorder running) {
+        var image = cluster.image();
+        var now = HistoryFolder.names(image);
+        if (!now.equals(names) && running.state().status() != HistoryRecorder.Status.FAILING) {
+            names = now;
+            folder.remember(running.store(), image, connection.connection());
+        }
+    }
+}
