@@ -15,6 +15,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 public enum Screens {
     ACTIVITY_PANE,
     CONNECT_SAVED,
+    HEALTH_VIEW,
     INSPECTOR_INSTANCE,
     INSPECTOR_MEMBER,
     INSPECTOR_NOTHING,

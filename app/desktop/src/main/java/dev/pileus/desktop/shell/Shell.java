@@ -47,6 +47,7 @@ public final class Shell {
     private final ObjectProperty<Optional<Pill>> mark = empty();
     private final ObjectProperty<Optional<Pill>> quorum = empty();
     private final ObjectProperty<Optional<Pill>> certificate = empty();
+    private final ObjectProperty<Optional<Pill>> health = empty();
     private final ObjectProperty<Optional<Content>> inspector = empty();
     private final ObjectProperty<Optional<Content>> activity = empty();
     private final ObjectProperty<Optional<Content>> welcome =
@@ -135,6 +136,11 @@ public final class Shell {
     /// unknown.
     public ObjectProperty<Optional<Pill>> certificate() {
         return certificate;
+    }
+
+    /// Returns the label with the worst finding of the health checks; empty until they have run.
+    public ObjectProperty<Optional<Pill>> health() {
+        return health;
     }
 
     /// Returns the names of the members that do not answer, whatever their status.

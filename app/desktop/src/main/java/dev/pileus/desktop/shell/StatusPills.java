@@ -3,6 +3,7 @@ package dev.pileus.desktop.shell;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Tone;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +19,13 @@ final class StatusPills {
     private static final double WIDE_LETTER = 11;
     private static final double PADDING = 28;
 
+    /// The widths in pixels between which the elastic label shows its full text, cut if need be.
+    private static final double LEAST_ELASTIC = 170;
+
+    private static final double MOST_ELASTIC = 340;
+
     private final Messages messages;
+    private Optional<Map.Entry<Labeled, Pill>> elastic = Optional.empty();
     private final Map<Labeled, Pill> pills = new LinkedHashMap<>();
 
     StatusPills(Messages messages) {
@@ -32,18 +39,43 @@ final class StatusPills {
         pill.ifPresent(present -> pills.put(label, present));
     }
 
-    /// Returns the width in pixels of all labels with their full texts.
+    /// Adds the label that takes the room which the others leave. Only for an error does it claim
+    /// more than its brief text needs.
+    void addElastic(Labeled label, Optional<Pill> pill) {
+        add(label, pill);
+        pills.remove(label);
+        elastic = pill.map(present -> Map.entry(label, present));
+    }
+
+    /// Returns the width in pixels that all labels want.
     double fullWidth() {
-        return pills.values().stream().mapToDouble(pill -> width(pill.text())).sum();
+        return pills.values().stream().mapToDouble(pill -> width(pill.text())).sum() + claimed();
+    }
+
+    private double claimed() {
+        return elastic.map(Map.Entry::getValue)
+                .map(pill -> pill.tone() == Tone.DANGER ? Math.min(MOST_ELASTIC, width(pill.text())) : width(pill.brief()))
+                .orElse(0.0);
     }
 
     /// @param room the available width in pixels
     void show(double room) {
-        double excess = fullWidth() - room;
+        double left = room - fullWidth() + claimed();
+        double least = elastic.map(entry -> width(entry.getValue().brief())).orElse(0.0);
         for (var entry : pills.entrySet()) {
             var pill = entry.getValue();
-            show(entry.getKey(), pill, excess > 0);
-            excess -= width(pill.text()) - width(pill.brief());
+            boolean brief = left < least;
+            show(entry.getKey(), pill, brief);
+            left += brief ? width(pill.text()) - width(pill.brief()) : 0;
+        }
+        if (elastic.isPresent()) {
+            var label = elastic.get().getKey();
+            var pill = elastic.get().getValue();
+            boolean brief = left < Math.min(LEAST_ELASTIC, width(pill.text()));
+            show(label, pill, brief);
+            label.setContentDisplay(ContentDisplay.LEFT);
+            label.setMaxWidth(brief ? Labeled.USE_COMPUTED_SIZE : Math.min(MOST_ELASTIC, left + PADDING));
+            label.getTooltip().setText(messages.text(pill.text()) + "\n" + messages.text(pill.hint()));
         }
     }
 

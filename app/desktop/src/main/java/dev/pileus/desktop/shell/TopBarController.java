@@ -70,6 +70,7 @@ final class TopBarController {
     @FXML private Label wait;
     @FXML private MenuButton project;
     @FXML private Label mark;
+    @FXML private Button health;
     @FXML private Button silent;
     @FXML private Button quorum;
     @FXML private Button certificate;
@@ -92,6 +93,7 @@ final class TopBarController {
         lifetime.follow(shell.projects().chosen(), this::showProject);
         lifetime.follow(shell.mark(), this::showMark);
         lifetime.follow(shell.quorum(), _ -> makeRoom());
+        lifetime.follow(shell.health(), _ -> makeRoom());
         lifetime.follow(shell.certificate(), _ -> makeRoom());
         lifetime.follow(shell.silentMembers(), _ -> makeRoom());
         lifetime.follow(bar.widthProperty(), _ -> makeRoom());
@@ -146,6 +148,7 @@ final class TopBarController {
     /// Shows the status labels. As room runs out, hides the details and then shortens the labels.
     private void makeRoom() {
         var pills = new StatusPills(messages);
+        pills.addElastic(health, shell.health().get());
         pills.add(quorum, shell.quorum().get());
         pills.add(certificate, shell.certificate().get());
         pills.add(silent, silentPill());
@@ -162,7 +165,7 @@ final class TopBarController {
         boolean whole = bar.getWidth() >= ROOM_FOR_PICKERS;
         picker.setMinWidth(whole ? NARROW_PICKER_WIDTH : LEAST_PICKER_WIDTH);
         project.setMinWidth(whole ? PROJECT_WIDTH : NARROW_PROJECT_WIDTH);
-        pills.show(room);
+        pills.show(detailed ? room - DETAILS_WIDTH : room);
     }
 
     private Optional<Pill> silentPill() {
@@ -186,6 +189,11 @@ final class TopBarController {
         shell.views().show(View.Place.MEMBERS);
         Entity.of(shell.silentMembers().get().stream().<Entity>map(Entity.Member::new).toList())
                 .ifPresent(shell.selection()::select);
+    }
+
+    @FXML
+    void showHealth() {
+        shell.views().show(View.Place.HEALTH);
     }
 
     @FXML

@@ -141,7 +141,7 @@ final class CheckRun {
     }
 
     private boolean hasFailed(String member) {
-        return image.member(member).filter(one -> one.reachability().hasFailed()).isPresent();
+        return Surveyor.hasFailed(image, member);
     }
 
     /// Records a gap for one member.

@@ -35,9 +35,8 @@ public record HealthSurvey(Map<String, MemberFacts> members, Map<InstanceKey, In
         if (!(image.link() instanceof Link.Connected) || !image.isRead()) {
             return NONE;
         }
-        var surveyor = new Surveyor(api, image, timeout, time);
-        var members = surveyor.members(subjects(image));
-        return new HealthSurvey(members, surveyor.backups(image.instances(), members));
+        var surveyor = new Surveyor(api, timeout, time);
+        return new HealthSurvey(surveyor.members(image, subjects(image)), surveyor.backups(image, image.instances()));
     }
 
     Optional<MemberFacts> member(String name) {

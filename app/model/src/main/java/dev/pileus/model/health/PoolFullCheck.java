@@ -49,7 +49,7 @@ final class PoolFullCheck implements HealthCheck {
     /// Prefers the figures of the image, which are newer than the survey and are those on the map.
     private static Optional<PoolUsage> usage(CheckRun run, String name, String pool) {
         var member = run.image().member(name);
-        if (member.filter(one -> one.reachability().hasFailed()).isPresent()) {
+        if (Surveyor.hasFailed(run.image(), name)) {
             return Optional.empty();
         }
         var load = member.flatMap(MemberImage::load);

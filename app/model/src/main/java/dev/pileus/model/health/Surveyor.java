@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 
 /// Sends the requests of a [HealthSurvey]. A member that fails the first gets no other, so a hung
 /// one costs one timeout.
-final class Surveyor {
+final class Surveyor implements RollingSurvey.Source {
     /// Beyond this many instances their backups are not asked for one by one.
     static final int MOST_INSTANCES = 500;
 
@@ -45,33 +45,38 @@ final class Surveyor {
             JOIN projects ON projects.id = instances.project_id\
             """;
 
-    private final ServerApi api;
-    private final ClusterImage image;
+    private final ServerApi cluster;
+    private final Duration timeout;
     private final InstantSource time;
-    private final boolean hasMachines;
 
-    Surveyor(ServerApi api, ClusterImage image, Duration timeout, InstantSource time) {
-        this.api = api.only(api.firstEndpoint()).within(new Timeouts(timeout, timeout, timeout));
-        this.image = image;
+    Surveyor(ServerApi cluster, Duration timeout, InstantSource time) {
+        this.cluster = cluster;
+        this.timeout = timeout;
         this.time = time;
-        this.hasMachines = image.instances().stream().anyMatch(Instance::isVirtualMachine);
+    }
+
+    /// Returns a client without failover, since a timeout is the target member's fault.
+    private ServerApi api() {
+        return cluster.only(cluster.firstEndpoint()).within(new Timeouts(timeout, timeout, timeout));
     }
 
     /// Returns the facts of those members that are not known to be silent.
-    Map<String, MemberFacts> members(Collection<String> names) throws InterruptedException {
+    @Override
+    public Map<String, MemberFacts> members(ClusterImage image, Collection<String> names) throws InterruptedException {
         var facts = new ConcurrentHashMap<String, MemberFacts>();
-        var asked = names.stream().filter(name -> !hasFailed(name)).toList();
-        Parallel.forEach(asked, AT_ONCE, name -> facts.put(name, member(name)));
+        boolean hasMachines = image.instances().stream().anyMatch(Instance::isVirtualMachine);
+        var asked = names.stream().filter(name -> !hasFailed(image, name)).toList();
+        Parallel.forEach(asked, AT_ONCE, name -> facts.put(name, member(image, name, hasMachines)));
         return facts;
     }
 
-    private boolean hasFailed(String member) {
+    static boolean hasFailed(ClusterImage image, String member) {
         return image.member(member).filter(one -> one.reachability().hasFailed()).isPresent();
     }
 
-    private MemberFacts member(String name) {
+    private MemberFacts member(ClusterImage image, String name, boolean hasMachines) {
         var asked = time.instant();
-        var dated = attempt(() -> api.server().getDated(name));
+        var dated = attempt(() -> api().server().getDated(name));
         var answered = time.instant();
         // some servers ignore the target of a restricted client
         var environment =
@@ -85,10 +90,10 @@ final class Surveyor {
                         .map(Server.ServerEnvironment::serverVersion)
                         .filter(one -> !one.isEmpty()),
                 environment.flatMap(one -> drivers(one.driver(), one.driverVersion())),
-                hasMachines ? vendor(name) : Optional.empty(),
+                hasMachines ? vendor(image, name) : Optional.empty(),
                 dated.flatMap(ServerCalls.Dated::date)
                         .map(date -> MemberFacts.ClockOffset.of(asked, date, answered)),
-                pools(name));
+                pools(image, name));
     }
 
     /// Pairs `lxc | qemu` with `6.0.4 | 10.0.2`.
@@ -105,11 +110,11 @@ final class Surveyor {
         return Optional.of(drivers);
     }
 
-    private Optional<String> vendor(String member) {
-        return report(member)
+    private Optional<String> vendor(ClusterImage image, String member) {
+        return report(image, member)
                 .resources()
                 .map(MemberReport.PackedJson::unpack)
-                .or(() -> attempt(() -> api.server().resourcesAsJson(member)))
+                .or(() -> attempt(() -> api().server().resourcesAsJson(member)))
                 .map(resources ->
                         resources
                                 .at("/cpu/sockets")
@@ -121,7 +126,7 @@ final class Surveyor {
     }
 
     /// Returns what the image has already, which needs no request.
-    private MemberReport report(String member) {
+    private static MemberReport report(ClusterImage image, String member) {
         return image.member(member)
                 .flatMap(MemberImage::load)
                 .map(MemberLoad::report)
@@ -129,17 +134,17 @@ final class Surveyor {
     }
 
     /// Asks for each pool by itself where the member's state is missing: one broken pool fails it.
-    private Map<String, PoolUsage> pools(String member) {
+    private Map<String, PoolUsage> pools(ClusterImage image, String member) {
         var pools = new HashMap<String, PoolUsage>();
         if (!member.isEmpty() && image.tellsLoad()) {
-            report(member)
+            report(image, member)
                     .state()
-                    .or(() -> attempt(() -> api.members().state(member)))
+                    .or(() -> attempt(() -> api().members().state(member)))
                     .ifPresent(state -> pools.putAll(state.storagePools()));
         }
         for (var pool : image.definitions().pools()) {
             if (pool.status().equals(StoragePool.CREATED) && !pools.containsKey(pool.name())) {
-                attempt(() -> api.storagePools().usage(member, pool.name()))
+                attempt(() -> api().storagePools().usage(member, pool.name()))
                         .ifPresent(usage -> pools.put(pool.name(), usage));
             }
         }
@@ -148,10 +153,8 @@ final class Surveyor {
 
     /// Counts the backups of instances. No list has them, so each instance costs a request; for too
     /// many it queries the database, which not every server allows.
-    ///
-    /// @param members the facts of the members, of which only those that answered are asked
-    Map<InstanceKey, Integer> backups(List<Instance> instances, Map<String, MemberFacts> members)
-            throws InterruptedException {
+    @Override
+ public Map<InstanceKey, Integer> backups(ClusterImage image, List<Instance> instances) throws InterruptedException {
         if (image.members().size() < 2 || !image.capabilities().storesBackups()) {
             return Map.of();
         }
@@ -163,7 +166,7 @@ final class Surveyor {
         var asked =
                 instances.stream()
                         .filter(one ->
-                                members.containsKey(one.location()) && !hasFailed(one.location()))
+                                !hasFailed(image, one.location()))
                         .toList();
         Parallel.forEach(
                 asked,
@@ -173,7 +176,7 @@ final class Surveyor {
                         if (!hung.contains(one.location())) {
                             counts.put(
                                     InstanceKey.of(one),
-                                    api.instances().listBackups(one.project(), one.name()).size());
+                                    api().instances().listBackups(one.project(), one.name()).size());
                         }
                     } catch (ClientException failed) {
                         if (failed.isOutcomeUnknown()) {
@@ -188,7 +191,7 @@ final class Surveyor {
 
     private Map<InstanceKey, Integer> backupsInDatabase(List<Instance> instances) {
         var counts = new HashMap<InstanceKey, Integer>();
-        attempt(() -> api.internal().select("global", BACKUPS))
+        attempt(() -> api().internal().select("global", BACKUPS))
                 .ifPresent(rows -> {
                     instances.forEach(one -> counts.put(InstanceKey.of(one), 0));
                     rows.stream()

@@ -61,7 +61,8 @@ public final class StockCommand {
         return words.stream().filter(word -> word.isArgument() == ofArguments).map(Word::text);
     }
 
-    private static String quoted(String word) {
+    /// Quotes a word for a POSIX shell, if it needs that.
+    public static String quoted(String word) {
         return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 }

@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 /// Runs a job on its own virtual thread: at start, at every interval and on request. Runs never
 /// overlap and start at least a minimum gap apart. Any number of requests during a run or a gap
 /// cause one more run, which begins after the last request.
-final class Repeater implements AutoCloseable {
+public final class Repeater implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Repeater.class);
 
     private final ReentrantLock lock = new ReentrantLock();
@@ -24,7 +24,7 @@ final class Repeater implements AutoCloseable {
     private boolean asked;
     private long first;
 
-    Repeater(String name, Duration interval, Duration gap, Runnable job) {
+    public Repeater(String name, Duration interval, Duration gap, Runnable job) {
         this(name, () -> interval, gap, job);
     }
 
@@ -36,7 +36,7 @@ final class Repeater implements AutoCloseable {
         this.thread = Thread.ofVirtual().name("live-" + name).unstarted(this::repeat);
     }
 
-    void start() {
+    public void start() {
         start(Duration.ZERO);
     }
 
@@ -47,7 +47,7 @@ final class Repeater implements AutoCloseable {
     }
 
     /// Requests a run. Returns at once.
-    void ask() {
+    public void ask() {
         lock.lock();
         try {
             asked = true;

@@ -1,0 +1,121 @@
+package dev.pileus.desktop.health;
+
+import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.model.health.DomainCapacity;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Tone;
+import java.util.Comparator;
+import java.util.List;
+import java.util.OptionalDouble;
+import java.util.stream.Stream;
+import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.control.ProgressBar;
+import javafx.scene.control.Tooltip;
+import javafx.scene.layout.ColumnConstraints;
+import javafx.scene.layout.GridPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+
+/// Shows how full each failure domain is, and what its loss would mean. Of many domains it shows
+/// the worst first, page by page.
+final class CapacityTable {
+    private static final int PAGE = 12;
+    private static final double BUSY = 0.9;
+    private static final List<Tone> WORST_FIRST = List.of(Tone.DANGER, Tone.CAUTION, Tone.NEUTRAL, Tone.OK);
+
+    /// The share of the width that each column takes, in percent.
+    private static final List<Integer> COLUMNS = List.of(18, 26, 26, 30);
+
+    private final Messages messages;
+    private final HealthRows rows;
+    private List<DomainCapacity> domains = List.of();
+    private int shown = PAGE;
+
+    CapacityTable(Messages messages, VBox box) {
+        this.messages = messages;
+        this.rows = new HealthRows(box);
+        box.setSpacing(9);
+    }
+
+    void show(List<DomainCapacity> newest) {
+        domains =
+                newest.size() <= PAGE
+                        ? newest
+                        : newest.stream().sorted(Comparator.comparing(one -> WORST_FIRST.indexOf(one.ifItFails().tone()))).toList();
+        draw();
+    }
+
+    private void draw() {
+        if (!domains.isEmpty()) {
+            rows.add(COLUMNS, () ->
+                    line(Stream.of("capacity", "memory", "cpu", "fails")
+                            .map(key -> HealthRows.label(messages.text("health.heading." + key), "health-heading"))
+                            .toArray(Node[]::new)));
+        }
+        domains.stream().limit(shown).forEach(this::add);
+        int left = domains.size() - shown;
+        if (left > 0) {
+            var text = messages.text("health.more", Math.min(PAGE, left), left);
+            rows.add(text, () -> HealthRows.link(text, "health-page-on", () -> {
+                shown += PAGE;
+                draw();
+            }));
+        }
+        rows.commit();
+    }
+
+    private void add(DomainCapacity domain) {
+        var memory = messages.text(Phrase.of("health.capacity.memory", new Phrase.Bytes(domain.memoryUsed()), new Phrase.Bytes(domain.memoryTotal())));
+        var cpu = messages.text("health.capacity.cpu", domain.processorShare().orElse(-1));
+        var outcome = domain.ifItFails();
+        rows.add(List.of(domain.domain(), memory, cpu, outcome), () -> {
+            var name = HealthRows.label(domain.domain(), "health-name");
+            name.setWrapText(false);
+            return line(name, bar(domain.memoryShare(), memory), bar(domain.processorShare(), cpu), outcome(domain));
+        });
+    }
+
+    /// Writes the reason out where the outcome is unknown; otherwise it is the tooltip.
+    private Node outcome(DomainCapacity domain) {
+        var outcome = domain.ifItFails();
+        var detail = messages.text(outcome.detail());
+        var label = HealthRows.label(messages.text(outcome.headline()), "health-outcome");
+        ToneStyle.paint(label, outcome.tone());
+        label.setAccessibleHelp(detail);
+        label.setTooltip(new Tooltip(detail));
+        return outcome.tone() == Tone.NEUTRAL ? new VBox(label, HealthRows.label(detail, "health-code")) : label;
+    }
+
+    private Node bar(OptionalDouble share, String text) {
+        if (share.isEmpty()) {
+            return HealthRows.label(messages.text("health.capacity.untold"), "health-detail");
+        }
+        var bar = new ProgressBar(share.getAsDouble());
+        ToneStyle.paint(bar, share.getAsDouble() > BUSY ? Tone.DANGER : Tone.ACCENT);
+        bar.setMaxWidth(Double.MAX_VALUE);
+        bar.setPrefHeight(8);
+        bar.setMinHeight(8);
+        bar.setAccessibleText(text);
+        bar.setTooltip(new Tooltip(text));
+        HBox.setHgrow(bar, Priority.ALWAYS);
+        var percent = HealthRows.label(messages.quantities().share(share.getAsDouble()), "health-code");
+        percent.setMinWidth(34);
+        var cell = new HBox(8, bar, percent);
+        cell.setAlignment(Pos.CENTER_LEFT);
+        return cell;
+    }
+
+    private static Node line(Node... cells) {
+        var line = new GridPane(14, 0);
+        for (int percent : COLUMNS) {
+            var column = new ColumnConstraints();
+            column.setPercentWidth(percent);
+            line.getColumnConstraints().add(column);
+        }
+        line.addRow(0, cells);
+        return line;
+    }
+}

@@ -1,0 +1,98 @@
+package dev.pileus.desktop.health;
+
+import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.shell.Content;
+import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.model.health.CheckCode;
+import dev.pileus.model.health.HealthReport;
+import dev.pileus.model.health.HealthWatch;
+import dev.pileus.model.health.Severity;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Tone;
+import java.util.List;
+import java.util.Optional;
+import javafx.fxml.FXML;
+import javafx.scene.control.Label;
+import javafx.scene.layout.VBox;
+
+/// Controls the Health view: the summary, and the sections below it.
+final class HealthController {
+    private final HealthView view;
+    private final Content recentChanges;
+    private final Messages messages;
+    private final Lifetime lifetime;
+
+    @FXML private VBox banner;
+    @FXML private Label headline;
+    @FXML private Label tally;
+    @FXML private Label notice;
+    @FXML private VBox findings;
+    @FXML private VBox unchecked;
+    @FXML private VBox capacity;
+    @FXML private VBox muted;
+    @FXML private VBox passed;
+    @FXML private VBox recent;
+
+    HealthController(HealthView view, Content recentChanges, Messages messages, Lifetime lifetime) {
+        this.view = view;
+        this.recentChanges = recentChanges;
+        this.messages = messages;
+        this.lifetime = lifetime;
+    }
+
+    @FXML
+    void initialize() {
+        var findingList = new FindingList(view, messages, findings, muted);
+        var checkList = new SkippedList(messages, unchecked, passed);
+        var table = new CapacityTable(messages, capacity);
+        recent.getChildren().add(recentChanges.open(messages, lifetime));
+        lifetime.follow(view.state(), state -> {
+            summarize(state);
+            var checked = state instanceof HealthWatch.State.Checked one ? Optional.of(one) : Optional.<HealthWatch.State.Checked>empty();
+            var report = checked.map(HealthWatch.State.Checked::report);
+            findingList.show(report);
+            checkList.show(checked.filter(HealthWatch.State.Checked::settled).map(HealthWatch.State.Checked::report));
+            table.show(report.map(HealthReport::capacity).orElse(List.of()));
+            var trouble = checked.flatMap(HealthWatch.State.Checked::notice);
+            notice.setText(trouble.map(messages::text).orElse(""));
+            HealthRows.showIf(notice, trouble.isPresent());
+        });
+    }
+
+    private void summarize(HealthWatch.State state) {
+        switch (state) {
+            case HealthWatch.State.Broken(var reason) -> summarize(Tone.DANGER, Phrase.of("health.failed"), reason);
+            case HealthWatch.State.Checked(var report, var settled, _)
+            when settled || report.count(Severity.ERROR) + report.count(Severity.WARNING) > 0 ->
+                    summarize(HealthView.tone(report), headline(report), settled ? report.tally() : Phrase.of("health.loading"));
+            case HealthWatch.State.Checked _, HealthWatch.State.Waiting _ ->
+                    summarize(Tone.NEUTRAL, Phrase.of("health.loading"), Phrase.of("health.loading.detail"));
+        }
+    }
+
+    /// Adds the state of the database, which decides whether anything may be stopped.
+    private static Phrase headline(HealthReport report) {
+        return report.findings().stream()
+                .filter(one -> one.code() == CheckCode.NO_SPARE_VOTE)
+                .findFirst()
+                .map(one -> Phrase.of("health.banner", report.headline(), one.headline()))
+                .orElse(report.headline());
+    }
+
+    private void summarize(Tone tone, Phrase first, Phrase second) {
+        ToneStyle.paint(banner, tone);
+        headline.setText(messages.text(first));
+        tally.setText(messages.text(second));
+    }
+
+    @FXML
+    void checkAgain() {
+        view.commands().checkAgain();
+    }
+
+    @FXML
+    void copyCommand() {
+        view.copyCommand();
+    }
+}

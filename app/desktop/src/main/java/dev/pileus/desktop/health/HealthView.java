@@ -1,0 +1,182 @@
+package dev.pileus.desktop.health;
+
+import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.Screens;
+import dev.pileus.desktop.actions.Action;
+import dev.pileus.desktop.cluster.EntitySource;
+import dev.pileus.desktop.shell.Content;
+import dev.pileus.desktop.shell.CountBadge;
+import dev.pileus.desktop.shell.Notice;
+import dev.pileus.desktop.shell.Pill;
+import dev.pileus.desktop.shell.Shell;
+import dev.pileus.desktop.shell.View;
+import dev.pileus.model.health.Finding;
+import dev.pileus.model.health.HealthReport;
+import dev.pileus.model.health.HealthWatch;
+import dev.pileus.model.health.Remedy;
+import dev.pileus.model.health.Severity;
+import dev.pileus.model.request.ChangeRequest;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Tone;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.value.ObservableValue;
+import javafx.scene.input.Clipboard;
+import javafx.scene.input.DataFormat;
+import org.kordamp.ikonli.Ikon;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignR;
+
+/// Presents the health of the open cluster: as a view, as a badge in the navigation and as a label
+/// in the top bar. FX thread only.
+final class HealthView {
+    private final Shell shell;
+    private final Commands commands;
+    private final Content recent;
+    private final ObjectProperty<HealthWatch.State> state = new SimpleObjectProperty<>(new HealthWatch.State.Waiting());
+
+    /// What the view can ask of the cluster.
+    interface Commands {
+        void checkAgain();
+
+        /// Returns the command line that runs the same checks.
+        String command();
+
+        void propose(ChangeRequest request);
+
+        void mute(List<Finding> findings, Duration duration);
+
+        void unmute(List<Finding> findings);
+    }
+
+    HealthView(Shell shell, Commands commands, Content recent) {
+        this.shell = shell;
+        this.commands = commands;
+        this.recent = recent;
+    }
+
+    void add(Lifetime lifetime) {
+        shell.views()
+                .add(
+                        new View(
+                                View.Place.HEALTH,
+                                MaterialDesignH.HEART_PULSE,
+                                Phrase.of("health.view"),
+                                state.map(HealthView::badge),
+                                (messages, shown) ->
+                                        Screens.HEALTH_VIEW.open(messages, new HealthController(this, recent, messages, shown))),
+                        lifetime);
+        offer("health.again.action", MaterialDesignR.REFRESH, lifetime, () -> {
+            shell.views().show(View.Place.HEALTH);
+            commands.checkAgain();
+        });
+        offer("health.copy.action", MaterialDesignC.CONTENT_COPY, lifetime, this::copyCommand);
+        lifetime.follow(state, now -> shell.health().set(pill(now)));
+        lifetime.atEnd(() -> shell.health().set(Optional.empty()));
+    }
+
+    private void offer(String key, Ikon icon, Lifetime lifetime, Runnable run) {
+        var action = Action.of(key, Phrase.of(key), icon, Entity.Console.class::isInstance, _ -> run.run());
+        shell.actions().add(action.in(Action.Section.NONE), lifetime);
+    }
+
+    void show(HealthWatch.State now) {
+        state.set(now);
+    }
+
+    ObservableValue<HealthWatch.State> state() {
+        return state;
+    }
+
+    Commands commands() {
+        return commands;
+    }
+
+    void copyCommand() {
+        var command = commands.command();
+        Clipboard.getSystemClipboard().setContent(Map.of(DataFormat.PLAIN_TEXT, command));
+        shell.tell(Notice.of(Tone.OK, Phrase.of("health.copied", command)));
+    }
+
+    void take(Remedy.Step step) {
+        switch (step) {
+            case Remedy.Step.Propose(var request) -> commands.propose(request);
+            case Remedy.Step.Show(var entity) -> EntitySource.show(entity, shell);
+            case Remedy.Step.Open(var page) -> shell.views().show(place(page));
+        }
+    }
+
+    private static View.Place place(Remedy.Page page) {
+        return switch (page) {
+            case MAP -> View.Place.MAP;
+            case MEMBERS -> View.Place.MEMBERS;
+            case CERTIFICATES -> View.Place.CERTIFICATES;
+            case WARNINGS -> View.Place.WARNINGS;
+            case SETTINGS -> View.Place.SETTINGS;
+            case ROLLING -> View.Place.ROLLING;
+        };
+    }
+
+    static Tone tone(HealthReport report) {
+        return switch (report.verdict()) {
+            case ERRORS -> Tone.DANGER;
+            case WARNINGS -> Tone.CAUTION;
+            case UNCHECKED -> Tone.NEUTRAL;
+            case FINE -> report.muted().isEmpty() ? Tone.OK : Tone.NEUTRAL;
+        };
+    }
+
+    private static int serious(HealthReport report) {
+        return report.count(Severity.ERROR) + report.count(Severity.WARNING);
+    }
+
+    /// Shows no 0 while checks could not run, since that would claim that there is nothing.
+    private static CountBadge badge(HealthWatch.State state) {
+        return switch (state) {
+            case HealthWatch.State.Waiting() -> CountBadge.LOADING;
+            case HealthWatch.State.Broken _ -> CountBadge.NONE;
+            case HealthWatch.State.Checked(var report, var settled, _) ->
+                    report.verdict() == HealthReport.Verdict.UNCHECKED
+                            ? settled ? CountBadge.NONE : CountBadge.LOADING
+                            : CountBadge.attention(serious(report), tone(report));
+        };
+    }
+
+    private static Optional<Pill> pill(HealthWatch.State state) {
+        return switch (state) {
+            case HealthWatch.State.Waiting() -> Optional.empty();
+            case HealthWatch.State.Broken(var reason) -> Optional.of(unchecked(reason));
+            case HealthWatch.State.Checked(var report, var settled, _) ->
+                    settled || serious(report) > 0 ? Optional.of(pill(report)) : Optional.empty();
+        };
+    }
+
+    private static Pill pill(HealthReport report) {
+        var hint = Phrase.of("health.pill.hint", report.headline(), report.tally());
+        return switch (report.verdict()) {
+            case ERRORS, WARNINGS ->
+                    new Pill(
+                            tone(report),
+                            report.groups().getFirst().headline(),
+                            Phrase.verbatim(String.valueOf(serious(report))),
+                            hint);
+            case UNCHECKED -> unchecked(hint);
+            case FINE ->
+                    new Pill(
+                            tone(report),
+                            Phrase.of(report.muted().isEmpty() ? "health.pill.fine" : "health.pill.muted", report.muted().size()),
+                            Phrase.verbatim("0"),
+                            hint);
+        };
+    }
+
+    private static Pill unchecked(Phrase hint) {
+        return new Pill(Tone.NEUTRAL, Phrase.of("health.pill.unchecked"), Phrase.verbatim("?"), hint);
+    }
+}

@@ -1,0 +1,122 @@
+package dev.pileus.desktop.health;
+
+import dev.pileus.desktop.FxThread;
+import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.desktop.shell.Content;
+import dev.pileus.desktop.shell.Notice;
+import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.health.Finding;
+import dev.pileus.model.health.HealthWatch;
+import dev.pileus.model.health.MuteBook;
+import dev.pileus.model.plan.StockCommand;
+import dev.pileus.model.request.ChangeRequest;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Link;
+import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.text.Tone;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// Connects the Health view to an open cluster. The checks start after the map, when the other
+/// parts begin to arrive or the cluster cannot be read.
+public final class HealthWiring implements HealthView.Commands {
+    private final ClusterContext context;
+    private final Supplier<MuteBook> book;
+    private final InstantSource time;
+    private final Runnable refresh;
+    private final HealthView view;
+    private Optional<Started> started = Optional.empty();
+
+    private record Started(HealthWatch watch, MuteBook mutes) {}
+
+    /// Creates the wiring without starting anything.
+    ///
+    /// @param book called once, when the checks start
+    /// @param refresh reads the cluster again
+    /// @param recent the list of recent changes
+    public HealthWiring(
+            ClusterContext context, Supplier<MuteBook> book, InstantSource time, Runnable refresh, Content recent) {
+        this.context = context;
+        this.book = book;
+        this.time = time;
+        this.refresh = refresh;
+        this.view = new HealthView(context.shell(), this, recent);
+    }
+
+    /// Adds the view, its label in the top bar and its actions until the connection ends.
+    public void offer() {
+        view.add(context.lifetime());
+        context.lifetime().follow(context.cluster().image(), this::show);
+    }
+
+    private void show(ClusterImage image) {
+        if (started.isPresent()) {
+            started.get().watch().show(image);
+        } else if (image.link() instanceof Link.Interrupted
+                || (image.link() instanceof Link.Connected && !image.pending().contains(Part.WARNINGS))) {
+            var mutes = book.get();
+            var watch = HealthWatch.start(context.server(), image, mutes, time, state -> FxThread.later(() -> show(state)));
+            context.lifetime().atEnd(watch::close);
+            started = Optional.of(new Started(watch, mutes));
+        }
+    }
+
+    private void show(HealthWatch.State state) {
+        if (!context.lifetime().hasEnded()) {
+            view.show(state);
+        }
+    }
+
+    @Override
+    public void checkAgain() {
+        refresh.run();
+        started.ifPresent(one -> one.watch().surveyAgain());
+    }
+
+    @Override
+    public String command() {
+        return "pileus check --connect " + StockCommand.quoted(context.connection().connection().endpoints().getFirst().toString());
+    }
+
+    @Override
+    public void propose(ChangeRequest request) {
+        context.plans().propose(request);
+    }
+
+    @Override
+    public void mute(List<Finding> findings, Duration duration) {
+        var now = time.instant();
+        change(mutes -> mutes.mute(findings, now, now.plus(duration)));
+    }
+
+    @Override
+    public void unmute(List<Finding> findings) {
+        change(mutes -> mutes.unmute(findings));
+    }
+
+    private interface MuteChange {
+        void applyTo(MuteBook mutes) throws IOException;
+    }
+
+    private void change(MuteChange change) {
+        started.ifPresent(one ->
+                context.tasks()
+                        .start(
+                                "save mutes",
+                                context.lifetime(),
+                                () -> {
+                                    change.applyTo(one.mutes());
+                                    one.watch().evaluateAgain();
+                                },
+                                failure ->
+                                        context.shell().tell(Notice.of(
+                                                Tone.DANGER,
+                                                failure instanceof IOException unsaved
+                                                        ? one.mutes().explain(unsaved)
+                                                        : ErrorTexts.of(failure)))));
+    }
+}

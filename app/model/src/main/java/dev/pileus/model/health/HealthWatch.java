@@ -1,0 +1,140 @@
+package dev.pileus.model.health;
+
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Link;
+import dev.pileus.model.store.Repeater;
+import dev.pileus.model.text.Phrase;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Checks a live cluster on threads of its own, after every change and at most once a second.
+/// Thread-safe.
+public final class HealthWatch implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(HealthWatch.class);
+    private static final Duration GAP = Duration.ofSeconds(1);
+
+    /// Mutes and certificates expire without a change of the image.
+    private static final Duration INTERVAL = Duration.ofSeconds(30);
+
+    /// With [RollingSurvey#PER_ROUND], limits a large cluster's survey to twenty members a second.
+    private static final Duration ROUNDS = Duration.ofSeconds(5);
+
+    private final RollingSurvey rolling;
+    private final MuteBook mutes;
+    private final InstantSource time;
+    private final Consumer<State> listener;
+    private final Repeater evaluation = new Repeater("health", INTERVAL, GAP, this::evaluate);
+    private final Repeater surveying = new Repeater("health-survey", ROUNDS, GAP, this::survey);
+    private final AtomicBoolean outdated = new AtomicBoolean();
+    private volatile ClusterImage image;
+    private volatile HealthSurvey survey = HealthSurvey.NONE;
+    private volatile boolean surveyed;
+    
+
+    /// What the watch knows.
+    public sealed interface State {
+        /// Nothing has been checked yet.
+        record Waiting() implements State {}
+
+        /// A result.
+        ///
+        /// @param settled false while first reads are under way, which leave checks unchecked
+        /// @param notice what is wrong with the file of mutes
+        record Checked(HealthReport report, boolean settled, Optional<Phrase> notice) implements State {}
+
+        /// A check has thrown an exception, so there is no result.
+        record Broken(Phrase reason) implements State {}
+    }
+
+    private HealthWatch(
+            RollingSurvey.Source source, ClusterImage first, MuteBook mutes, InstantSource time, Consumer<State> listener) {
+        this.rolling = new RollingSurvey(source);
+        this.image = first;
+        this.mutes = mutes;
+        this.time = time;
+        this.listener = listener;
+    }
+
+    /// Begins to check, and returns at once.
+    ///
+    /// @param listener called on one thread
+    public static HealthWatch start(
+            ServerApi api, ClusterImage first, MuteBook mutes, InstantSource time, Consumer<State> listener) {
+        var watch = new HealthWatch(new Surveyor(api, HealthChecks.MEMBER_TIMEOUT, time), first, mutes, time, listener);
+        watch.surveying.start();
+        watch.evaluation.start();
+        return watch;
+    }
+
+    /// Takes the newest image. Returns at once.
+    public void show(ClusterImage newest) {
+        var before = image;
+        image = newest;
+        evaluation.ask();
+        boolean grown = newest.instances().size() > before.instances().size();
+        if ((grown && newest.instances().size() <= RollingSurvey.PER_ROUND) || !newest.pending().equals(before.pending())) {
+            surveying.ask();
+        }
+    }
+
+    /// Asks all members again soon.
+    public void surveyAgain() {
+        outdated.set(true);
+        surveying.ask();
+    }
+
+    /// Evaluates again soon, such as after a change of the mutes.
+    public void evaluateAgain() {
+        evaluation.ask();
+    }
+
+    @Override
+    public void close() {
+        surveying.close();
+        evaluation.close();
+    }
+
+    private void survey() {
+        var now = image;
+        if (!(now.link() instanceof Link.Connected) || !now.isRead() || isPending(now)) {
+            return;
+        }
+        if (outdated.getAndSet(false)) {
+            rolling.outdate();
+        }
+        try {
+            boolean more = rolling.round(now, time.instant());
+ survey = rolling.survey();
+ if (!more) { surveyed = true; }
+            evaluation.ask();
+        } catch (InterruptedException closed) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static boolean isPending(ClusterImage image) {
+        return image.pending().stream().anyMatch(HealthChecks.PARTS::contains);
+    }
+
+    private void evaluate() {
+        var now = image;
+        boolean settled =
+                now.link() instanceof Link.Interrupted || (!isPending(now) && (surveyed || !now.isRead()));
+        State state;
+        try {
+            var report = mutes.apply(HealthChecks.evaluate(now, survey, time.instant()));
+            state = new State.Checked(report, settled, mutes.notice());
+        } catch (RuntimeException failure) {
+            LOG.error("The health checks failed", failure);
+            state = new State.Broken(ErrorTexts.of(failure));
+        }
+        listener.accept(state);
+    }
+}
