@@ -15,17 +15,17 @@ import dev.pileus.model.store.Link;
 import dev.pileus.model.store.UnreadPart.Part;
 import dev.pileus.model.text.Tone;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /// Connects the Health view to an open cluster. The checks start after the map, when the other
 /// parts begin to arrive or the cluster cannot be read.
 public final class HealthWiring implements HealthView.Commands {
     private final ClusterContext context;
-    private final Supplier<MuteBook> book;
+    private final Path configuration;
     private final InstantSource time;
     private final Runnable refresh;
     private final HealthView view;
@@ -35,13 +35,13 @@ public final class HealthWiring implements HealthView.Commands {
 
     /// Creates the wiring without starting anything.
     ///
-    /// @param book called once, when the checks start
+    /// @param configuration the console's configuration directory
     /// @param refresh reads the cluster again
     /// @param recent the list of recent changes
     public HealthWiring(
-            ClusterContext context, Supplier<MuteBook> book, InstantSource time, Runnable refresh, Content recent) {
+            ClusterContext context, Path configuration, InstantSource time, Runnable refresh, Content recent) {
         this.context = context;
-        this.book = book;
+        this.configuration = configuration;
         this.time = time;
         this.refresh = refresh;
         this.view = new HealthView(context.shell(), this, recent);
@@ -58,7 +58,7 @@ public final class HealthWiring implements HealthView.Commands {
             started.get().watch().show(image);
         } else if (image.link() instanceof Link.Interrupted
                 || (image.link() instanceof Link.Connected && !image.pending().contains(Part.WARNINGS))) {
-            var mutes = book.get();
+            var mutes = MuteBook.of(configuration, context.connection());
             var watch = HealthWatch.start(context.server(), image, mutes, time, state -> FxThread.later(() -> show(state)));
             context.lifetime().atEnd(watch::close);
             started = Optional.of(new Started(watch, mutes));

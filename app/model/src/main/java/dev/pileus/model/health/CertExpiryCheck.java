@@ -6,6 +6,7 @@ import dev.pileus.trust.PemCertificates;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -62,7 +63,7 @@ final class CertExpiryCheck implements HealthCheck {
             Severity near,
             Remedy remedy) {
         var end = certificate.getNotAfter().toInstant();
-        var lifetime = Duration.between(certificate.getNotBefore().toInstant(), end);
+        
         var left = Duration.between(run.now(), end);
         if (left.compareTo(NOTICE) >= 0) {
             return;
@@ -72,7 +73,7 @@ final class CertExpiryCheck implements HealthCheck {
                         .filter(days -> left.compareTo(Duration.ofDays(days)) < 0)
                         .count();
         run.found(
-                left.compareTo(lifetime.dividedBy(LAST_PART)) < 0 ? near : Severity.NOTE,
+                isNear(certificate.getNotBefore().toInstant(), end, run.now()) ? near : Severity.NOTE,
                 subject,
                 passed,
                 left.isNegative()
@@ -80,6 +81,10 @@ final class CertExpiryCheck implements HealthCheck {
                         : Phrase.of("health.expiry", name, left),
                 Phrase.of("health.expiry.evidence", new Phrase.FullMoment(end)),
                 remedy);
+    }
+
+    static boolean isNear(Instant start, Instant end, Instant now) {
+        return now.isAfter(end.minus(Duration.between(start, end).dividedBy(LAST_PART)));
     }
 
     private static Optional<X509Certificate> parse(String pem) {

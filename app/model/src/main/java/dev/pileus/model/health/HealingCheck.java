@@ -1,11 +1,14 @@
 package dev.pileus.model.health;
 
+import dev.pileus.model.request.SettingsRequest;
 import dev.pileus.model.store.UnreadPart.Part;
 import dev.pileus.model.text.Phrase;
 
 /// Finds cluster healing that has nothing to move, and notes that healing fences no member.
 final class HealingCheck implements HealthCheck {
-    @Override
+    private static final String KEY = "cluster.healing_threshold";
+
+@Override
     public void run(CheckRun run) {
         if (!run.hasCluster()) {
             return;
@@ -15,7 +18,7 @@ final class HealingCheck implements HealthCheck {
             run.doesNotApply(Phrase.of("health.exempt.noHealing"));
             return;
         }
-        var threshold = run.setting("cluster.healing_threshold");
+        var threshold = run.setting(KEY);
         if (!run.hasAdministrator() || threshold.matches("0*") || !run.has(Part.POOLS)) {
             return;
         }
@@ -28,9 +31,6 @@ final class HealingCheck implements HealthCheck {
                 Phrase.of(
                         shared ? "health.healing.fencing.evidence" : "health.healing.evidence",
                         threshold),
-                Remedy.open(
-                        Phrase.of(
-                                shared ? "health.healing.fencing.advice" : "health.healing.advice"),
-                        Remedy.Page.SETTINGS));
+                shared ? Remedy.open(Phrase.of("health.healing.fencing.advice"), Remedy.Page.SETTINGS) : Remedy.propose(Phrase.of("health.healing.advice"), Phrase.of("health.fix"), SettingsRequest.of(run.image(), KEY, "")));
     }
 }

@@ -1,20 +1,23 @@
 package dev.pileus.model.health;
 
 import dev.pileus.api.Flags;
+import dev.pileus.model.request.SettingsRequest;
 import dev.pileus.model.text.Phrase;
 
 /// Finds metrics that need no certificate.
 final class MetricsOpenCheck implements HealthCheck {
-    @Override
+    private static final String KEY = "core.metrics_authentication";
+
+@Override
     public void run(CheckRun run) {
-        var value = run.setting("core.metrics_authentication");
+        var value = run.setting(KEY);
         if (run.has() && run.hasAdministrator() && !value.isEmpty() && !Flags.isOn(value)) {
             run.found(
                     Severity.WARNING,
                     Finding.CLUSTER,
                     Phrase.of("health.metrics"),
                     Phrase.of("health.metrics.evidence", value),
-                    Remedy.open(Phrase.of("health.metrics.advice"), Remedy.Page.SETTINGS));
+                    Remedy.propose(Phrase.of("health.metrics.advice"), Phrase.of("health.fix"), SettingsRequest.of(run.image(), KEY, "")));
         }
     }
 }

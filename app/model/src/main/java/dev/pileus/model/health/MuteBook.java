@@ -1,8 +1,11 @@
 package dev.pileus.model.health;
 
 import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.trust.Fingerprint;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -11,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,9 +29,16 @@ public final class MuteBook {
         this.file = new MuteFile(file);
     }
 
-    /// Returns the book in a cluster's folder, which need not exist. Reads nothing yet.
-    public static MuteBook in(Path clusterFolder) {
-        return new MuteBook(clusterFolder.resolve("mutes.json"));
+    /// Returns the book of a cluster, which is known by its certificate. Reads nothing yet.
+    ///
+    /// @param configuration the console's configuration directory, which need not exist
+    public static MuteBook of(Path configuration, ClusterConnection cluster) {
+        var told = cluster.server().environment().certificateFingerprint();
+        var saved = cluster.connection();
+        var name = told.isEmpty() ? saved.pin().map(Fingerprint::hex).orElse(saved.endpoints().getFirst().toString()) : told;
+        // the server's text must not become a path
+        var id = UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
+        return new MuteBook(configuration.resolve("mutes").resolve(id + ".json"));
     }
 
     /// Moves the muted findings of a report to [HealthReport#muted], and forgets the mutes that

@@ -1,0 +1,81 @@
+package dev.pileus.model.health;
+
+import static dev.pileus.model.health.HealthScene.NOW;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.api.Instance;
+import dev.pileus.model.plan.Software;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class RollingSurveyTest {
+    private final HealthScene cluster =
+            new HealthScene(Software.INCUS_NEWEST, IntStream.range(0, 250).mapToObj(index -> "m" + index).toArray(String[]::new));
+    private final List<String> asked = new ArrayList<>();
+    private final RollingSurvey survey =
+            new RollingSurvey(new RollingSurvey.Source() {
+                @Override
+                public Map<String, MemberFacts> members(ClusterImage image, Collection<String> names) {
+                    asked.addAll(names);
+                    return names.stream().collect(Collectors.toMap(name -> name, cluster.facts::get));
+                }
+
+                @Override
+                public Map<InstanceKey, Integer> backups(ClusterImage image, List<Instance> instances) {
+                    instances.forEach(one -> asked.add(one.name()));
+                    return instances.stream().collect(Collectors.toMap(InstanceKey::of, _ -> 0));
+                }
+            });
+
+    private List<String> round(Instant at) throws InterruptedException {
+        asked.clear();
+        survey.round(cluster.image(), at);
+        return List.copyOf(asked);
+    }
+
+    private void askAll() throws InterruptedException {
+        assertThat(List.of(round(NOW).size(), round(NOW).size(), round(NOW).size())).containsExactly(100, 100, 50);
+    }
+
+    @Test
+    void asksEachMemberOnceUntilItsAnswerIsOld() throws InterruptedException {
+        askAll();
+
+        assertThat(survey.survey().members()).hasSize(250);
+        assertThat(round(NOW.plus(RollingSurvey.AGE).minusSeconds(1))).isEmpty();
+        assertThat(round(NOW.plus(RollingSurvey.AGE))).hasSize(100);
+    }
+
+    @Test
+    void asksAtOnceForWhatHasChanged() throws InterruptedException {
+        askAll();
+        cluster.scene.status("Blocked", "m7").running("m1", "new");
+
+        assertThat(round(NOW)).containsExactly("m7", "new");
+    }
+
+    @Test
+    void asksAgainSoonAfterAFailure() throws InterruptedException {
+        cluster.facts.put("m9", MemberFacts.NONE);
+        askAll();
+
+        assertThat(round(NOW.plus(RollingSurvey.RETRY))).containsExactly("m9");
+    }
+
+    @Test
+    void keepsItsAnswersWhileItAsksEverybodyAgain() throws InterruptedException {
+        askAll();
+        survey.outdate();
+
+        assertThat(round(NOW)).hasSize(100);
+        assertThat(survey.survey().members()).hasSize(250);
+    }
+}

@@ -1,0 +1,47 @@
+package dev.pileus.model.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.model.store.UnreadPart.Part;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.EnumSet;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class FreshImageTest {
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    private final FakeSource source = new FakeSource();
+
+    private ClusterImage read() throws InterruptedException {
+        return FreshImage.read(source, () -> source, EnumSet.allOf(Part.class), TIMEOUT, InstantSource.system());
+    }
+
+    @Test
+    void readsEveryPartAndEveryMember() throws InterruptedException {
+        source.members = IntStream.range(0, 1000).mapToObj(index -> Images.member("m" + index)).toList();
+
+        var image = read();
+
+        assertThat(image.pending()).isEmpty();
+        assertThat(image.unread()).isEmpty();
+        assertThat(image.members()).hasSize(1000).allMatch(one -> one.answers() && one.load().isPresent());
+        assertThat(source.count("members")).isOne();
+    }
+
+    @Test
+    void aPartThatFailsCostsNoOther() throws InterruptedException {
+        source.broken.put("warnings", new Trouble.Refused(500, "broken"));
+
+        assertThat(read().unread()).containsExactly(new UnreadPart(Part.WARNINGS, "broken"));
+    }
+
+    @Test
+    void readsNothingElseWithoutTheMembers() throws InterruptedException {
+        source.broken.put("members", new Trouble.NoLeader("no leader"));
+
+        assertThat(read().link()).isInstanceOf(Link.Interrupted.class);
+        assertThat(source.count("instances")).isZero();
+    }
+}
