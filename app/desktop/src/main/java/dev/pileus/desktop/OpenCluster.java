@@ -13,10 +13,10 @@ import dev.pileus.desktop.definitions.DefinitionActions;
 import dev.pileus.desktop.definitions.DefinitionTabs;
 import dev.pileus.desktop.figures.FigureTabs;
 import dev.pileus.desktop.formation.FormationActions;
-import javafx.scene.layout.Region;
-import dev.pileus.desktop.health.HealthWiring;
 import dev.pileus.desktop.groups.GroupActions;
+import dev.pileus.desktop.health.HealthWiring;
 import dev.pileus.desktop.history.ClusterHistory;
+import dev.pileus.desktop.history.RecentChanges;
 import dev.pileus.desktop.inspector.Inspector;
 import dev.pileus.desktop.instances.InstanceActions;
 import dev.pileus.desktop.instances.InstanceWindow;
@@ -136,7 +136,13 @@ final class OpenCluster implements AutoCloseable {
         map.offerRaft(lifetime);
         new FormationActions(context, services).offer();
         new GroupActions(context).offer();
-        new HealthWiring(context, services.book().directory(), services.time(), live::refresh, (_, _) -> new Region()).offer();
+        new HealthWiring(
+                        context,
+                        services.book().directory(),
+                        services.time(),
+                        live::refresh,
+                        new RecentChanges(recorded))
+                .offer();
         ScriptletEditor.addTo(new ClusterSettingsView(context), context).offer();
         new WarningActions(context).offer();
         var instanceWindow = new InstanceWindow(context);

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
 import javafx.geometry.Pos;
+import javafx.geometry.VPos;
 import javafx.scene.Node;
 import javafx.scene.control.ProgressBar;
 import javafx.scene.control.Tooltip;
@@ -24,7 +25,8 @@ import javafx.scene.layout.VBox;
 final class CapacityTable {
     private static final int PAGE = 12;
     private static final double BUSY = 0.9;
-    private static final List<Tone> WORST_FIRST = List.of(Tone.DANGER, Tone.CAUTION, Tone.NEUTRAL, Tone.OK);
+    private static final List<Tone> WORST_FIRST =
+            List.of(Tone.DANGER, Tone.CAUTION, Tone.NEUTRAL, Tone.OK);
 
     /// The share of the width that each column takes, in percent.
     private static final List<Integer> COLUMNS = List.of(18, 26, 26, 30);
@@ -44,38 +46,65 @@ final class CapacityTable {
         domains =
                 newest.size() <= PAGE
                         ? newest
-                        : newest.stream().sorted(Comparator.comparing(one -> WORST_FIRST.indexOf(one.ifItFails().tone()))).toList();
+                        : newest.stream()
+                                .sorted(
+                                        Comparator.comparingInt(
+                                                one -> WORST_FIRST.indexOf(one.ifItFails().tone())))
+                                .toList();
         draw();
     }
 
     private void draw() {
         if (!domains.isEmpty()) {
-            rows.add(COLUMNS, () ->
-                    line(Stream.of("capacity", "memory", "cpu", "fails")
-                            .map(key -> HealthRows.label(messages.text("health.heading." + key), "health-heading"))
-                            .toArray(Node[]::new)));
+            rows.add(
+                    COLUMNS,
+                    () ->
+                            line(
+                                    Stream.of("capacity", "memory", "cpu", "fails")
+                                            .map(key ->
+                                                    HealthRows.label(
+                                                            messages.text("health.heading." + key),
+                                                            "health-heading"))
+                                            .toArray(Node[]::new)));
         }
         domains.stream().limit(shown).forEach(this::add);
         int left = domains.size() - shown;
         if (left > 0) {
             var text = messages.text("health.more", Math.min(PAGE, left), left);
-            rows.add(text, () -> HealthRows.link(text, "health-page-on", () -> {
-                shown += PAGE;
-                draw();
-            }));
+            rows.add(
+                    text,
+                    () ->
+                            HealthRows.link(
+                                    text,
+                                    "health-page-on",
+                                    () -> {
+                                        shown += PAGE;
+                                        draw();
+                                    }));
         }
         rows.commit();
     }
 
     private void add(DomainCapacity domain) {
-        var memory = messages.text(Phrase.of("health.capacity.memory", new Phrase.Bytes(domain.memoryUsed()), new Phrase.Bytes(domain.memoryTotal())));
+        var memory =
+                messages.text(
+                        Phrase.of(
+                                "health.capacity.memory",
+                                new Phrase.Bytes(domain.memoryUsed()),
+                                new Phrase.Bytes(domain.memoryTotal())));
         var cpu = messages.text("health.capacity.cpu", domain.processorShare().orElse(-1));
         var outcome = domain.ifItFails();
-        rows.add(List.of(domain.domain(), memory, cpu, outcome), () -> {
-            var name = HealthRows.label(domain.domain(), "health-name");
-            name.setWrapText(false);
-            return line(name, bar(domain.memoryShare(), memory), bar(domain.processorShare(), cpu), outcome(domain));
-        });
+        rows.add(
+                List.of(domain.domain(), memory, cpu, outcome),
+                () -> {
+                    var name = HealthRows.label(domain.domain(), "health-name");
+                    name.setWrapText(false);
+                    return line(
+                            name,
+                            bar(domain.memoryShare(), memory),
+                            bar(domain.processorShare(), cpu),
+                            outcome(domain));
+                });
     }
 
     /// Writes the reason out where the outcome is unknown; otherwise it is the tooltip.
@@ -86,7 +115,9 @@ final class CapacityTable {
         ToneStyle.paint(label, outcome.tone());
         label.setAccessibleHelp(detail);
         label.setTooltip(new Tooltip(detail));
-        return outcome.tone() == Tone.NEUTRAL ? new VBox(label, HealthRows.label(detail, "health-code")) : label;
+        return outcome.tone() == Tone.NEUTRAL
+                ? new VBox(label, HealthRows.label(detail, "health-code"))
+                : label;
     }
 
     private Node bar(OptionalDouble share, String text) {
@@ -101,7 +132,8 @@ final class CapacityTable {
         bar.setAccessibleText(text);
         bar.setTooltip(new Tooltip(text));
         HBox.setHgrow(bar, Priority.ALWAYS);
-        var percent = HealthRows.label(messages.quantities().share(share.getAsDouble()), "health-code");
+        var percent =
+                HealthRows.label(messages.quantities().share(share.getAsDouble()), "health-code");
         percent.setMinWidth(34);
         var cell = new HBox(8, bar, percent);
         cell.setAlignment(Pos.CENTER_LEFT);
@@ -116,6 +148,11 @@ final class CapacityTable {
             line.getColumnConstraints().add(column);
         }
         line.addRow(0, cells);
+        Stream.of(cells)
+                .forEach(cell -> {
+                    GridPane.setValignment(cell, VPos.TOP);
+                    GridPane.setFillHeight(cell, false);
+                });
         return line;
     }
 }

@@ -93,33 +93,55 @@ final class FindingList {
     private void add(HealthRows rows, FindingGroup group, Map<Finding, Instant> ends) {
         var kind = new Kind(group.first().code(), group.first().severity(), !ends.isEmpty());
         var advice = group.first().remedy().advice();
- // advice that is the same for all findings is given once
- boolean common = group.findings().stream().allMatch(one -> one.remedy().advice().equals(advice));
- addRow(rows, kind, group, note(group, ends, common), false);
+        // advice that is the same for all findings is given once
+        boolean common =
+                group.findings().stream().allMatch(one -> one.remedy().advice().equals(advice));
+        addRow(rows, kind, group, note(group, ends, common), false);
         int shown = group.isSingle() ? 0 : unfolded.getOrDefault(kind, 0);
-        group.findings().stream().limit(shown).map(one -> new FindingGroup(List.of(one))).forEach(one -> addRow(rows, kind, one, note(one, ends, !common), true));
+        group.findings().stream()
+                .limit(shown)
+                .map(one -> new FindingGroup(List.of(one)))
+                .forEach(one -> addRow(rows, kind, one, note(one, ends, !common), true));
         int left = group.findings().size() - shown;
         if (shown > 0 && left > 0) {
             var text = messages.text("health.more", Math.min(PAGE, left), left);
-            rows.add(List.of(kind, text), () -> {
-                var more = new HBox(HealthRows.link(text, "health-page-on", () -> unfold(kind, unfolded.getOrDefault(kind, 0) + PAGE)));
-                more.getStyleClass().add("health-more");
-                return more;
-            });
+            rows.add(
+                    List.of(kind, text),
+                    () -> {
+                        var more =
+                                new HBox(
+                                        HealthRows.link(
+                                                text,
+                                                "health-page-on",
+                                                () ->
+                                                        unfold(
+                                                                kind,
+                                                                unfolded.getOrDefault(kind, 0)
+                                                                        + PAGE)));
+                        more.getStyleClass().add("health-more");
+                        return more;
+                    });
         }
     }
 
-    private void addRow(HealthRows rows, Kind kind, FindingGroup group, Phrase note, boolean nested) {
- var remedy = group.first().remedy();
- var texts = Stream.of(group.headline(), group.evidence(), note).map(messages::text).toList();
-        var subjects = group.findings().stream().map(one -> one.subject() + " " + one.magnitude()).toList();
-        rows.add(new Key(kind, texts, remedy.step(), subjects), () -> {
-            var row = row(kind, group, texts);
-            if (nested) {
-                row.getStyleClass().add("nested");
-            }
-            return row;
-        });
+    private void addRow(
+            HealthRows rows, Kind kind, FindingGroup group, Phrase note, boolean nested) {
+        var remedy = group.first().remedy();
+        var texts =
+                Stream.of(group.headline(), group.evidence(), note).map(messages::text).toList();
+        var subjects =
+                group.findings().stream()
+                        .map(one -> one.subject() + " " + one.magnitude())
+                        .toList();
+        rows.add(
+                new Key(kind, texts, remedy.step(), subjects),
+                () -> {
+                    var row = row(kind, group, texts);
+                    if (nested) {
+                        row.getStyleClass().add("nested");
+                    }
+                    return row;
+                });
     }
 
     /// Returns the last line of a row: when its mute ends, or else the advice if it is wanted.
@@ -127,7 +149,9 @@ final class FindingList {
         if (ends.isEmpty()) {
             return advises ? group.first().remedy().advice() : Phrase.verbatim("");
         }
-        return Phrase.of("health.muted.until", Collections.min(group.findings().stream().map(ends::get).toList()));
+        return Phrase.of(
+                "health.muted.until",
+                Collections.min(group.findings().stream().map(ends::get).toList()));
     }
 
     private HBox row(Kind kind, FindingGroup group, List<String> texts) {
@@ -137,7 +161,11 @@ final class FindingList {
         if (!texts.get(2).isEmpty()) {
             lines.add(HealthRows.label(texts.get(2), "health-advice"));
         }
-        var code = new HBox(6, HealthRows.label(kind.code() + "  ·", "health-code"), muteLink(kind, group, texts.get(0)));
+        var code =
+                new HBox(
+                        6,
+                        HealthRows.label(kind.code() + "  ·", "health-code"),
+                        muteLink(kind, group, texts.get(0)));
         code.setAlignment(Pos.BASELINE_RIGHT);
         var row =
                 HealthRows.row(
@@ -160,8 +188,13 @@ final class FindingList {
     }
 
     private Button remedyLink(Remedy remedy) {
-        var link = HealthRows.link(messages.text(remedy.label()), "health-remedy", () -> view.take(remedy.step()));
+        var link =
+                HealthRows.link(
+                        messages.text(remedy.label()),
+                        "health-remedy",
+                        () -> view.take(remedy.step()));
         link.setMaxWidth(LINK_WIDTH);
+        link.setAlignment(Pos.CENTER_RIGHT);
         return link;
     }
 
@@ -175,7 +208,8 @@ final class FindingList {
     }
 
     private String foldText(Kind kind) {
-        return messages.text(unfolded.getOrDefault(kind, 0) == 0 ? "health.expand" : "health.collapse");
+        return messages.text(
+                unfolded.getOrDefault(kind, 0) == 0 ? "health.expand" : "health.collapse");
     }
 
     private void unfold(Kind kind, int count) {
@@ -186,9 +220,17 @@ final class FindingList {
     private Button muteLink(Kind kind, FindingGroup group, String headline) {
         Button link;
         if (kind.muted()) {
-            link = HealthRows.link(messages.text("health.unmute"), "health-unmute", () -> view.commands().unmute(group.findings()));
+            link =
+                    HealthRows.link(
+                            messages.text("health.unmute"),
+                            "health-unmute",
+                            () -> view.commands().unmute(group.findings()));
         } else {
-            link = HealthRows.link(messages.text(group.isSingle() ? "health.mute" : "health.mute.all"), "health-mute", () -> {});
+            link =
+                    HealthRows.link(
+                            messages.text(group.isSingle() ? "health.mute" : "health.mute.all"),
+                            "health-mute",
+                            () -> {});
             link.setAccessibleText(messages.text("health.mute.of", headline));
             link.setOnAction(_ -> durations(group).show(link, Side.BOTTOM, 0, 4));
         }

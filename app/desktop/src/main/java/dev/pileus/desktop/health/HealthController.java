@@ -47,27 +47,42 @@ final class HealthController {
         var checkList = new SkippedList(messages, unchecked, passed);
         var table = new CapacityTable(messages, capacity);
         recent.getChildren().add(recentChanges.open(messages, lifetime));
-        lifetime.follow(view.state(), state -> {
-            summarize(state);
-            var checked = state instanceof HealthWatch.State.Checked one ? Optional.of(one) : Optional.<HealthWatch.State.Checked>empty();
-            var report = checked.map(HealthWatch.State.Checked::report);
-            findingList.show(report);
-            checkList.show(checked.filter(HealthWatch.State.Checked::settled).map(HealthWatch.State.Checked::report));
-            table.show(report.map(HealthReport::capacity).orElse(List.of()));
-            var trouble = checked.flatMap(HealthWatch.State.Checked::notice);
-            notice.setText(trouble.map(messages::text).orElse(""));
-            HealthRows.showIf(notice, trouble.isPresent());
-        });
+        lifetime.follow(
+                view.state(),
+                state -> {
+                    summarize(state);
+                    var checked =
+                            state instanceof HealthWatch.State.Checked one
+                                    ? Optional.of(one)
+                                    : Optional.<HealthWatch.State.Checked>empty();
+                    var report = checked.map(HealthWatch.State.Checked::report);
+                    findingList.show(report);
+                    checkList.show(
+                            checked.filter(HealthWatch.State.Checked::settled)
+                                    .map(HealthWatch.State.Checked::report));
+                    table.show(report.map(HealthReport::capacity).orElse(List.of()));
+                    var trouble = checked.flatMap(HealthWatch.State.Checked::notice);
+                    notice.setText(trouble.map(messages::text).orElse(""));
+                    HealthRows.showIf(notice, trouble.isPresent());
+                });
     }
 
     private void summarize(HealthWatch.State state) {
         switch (state) {
-            case HealthWatch.State.Broken(var reason) -> summarize(Tone.DANGER, Phrase.of("health.failed"), reason);
+            case HealthWatch.State.Broken(var reason) ->
+                    summarize(Tone.DANGER, Phrase.of("health.failed"), reason);
             case HealthWatch.State.Checked(var report, var settled, _)
-            when settled || report.count(Severity.ERROR) + report.count(Severity.WARNING) > 0 ->
-                    summarize(HealthView.tone(report), headline(report), settled ? report.tally() : Phrase.of("health.loading"));
+                    when settled
+                            || report.count(Severity.ERROR) + report.count(Severity.WARNING) > 0 ->
+                    summarize(
+                            HealthView.tone(report),
+                            headline(report),
+                            settled ? report.tally() : Phrase.of("health.loading"));
             case HealthWatch.State.Checked _, HealthWatch.State.Waiting _ ->
-                    summarize(Tone.NEUTRAL, Phrase.of("health.loading"), Phrase.of("health.loading.detail"));
+                    summarize(
+                            Tone.NEUTRAL,
+                            Phrase.of("health.loading"),
+                            Phrase.of("health.loading.detail"));
         }
     }
 

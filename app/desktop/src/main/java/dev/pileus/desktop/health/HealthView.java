@@ -39,7 +39,8 @@ final class HealthView {
     private final Shell shell;
     private final Commands commands;
     private final Content recent;
-    private final ObjectProperty<HealthWatch.State> state = new SimpleObjectProperty<>(new HealthWatch.State.Waiting());
+    private final ObjectProperty<HealthWatch.State> state =
+            new SimpleObjectProperty<>(new HealthWatch.State.Waiting());
 
     /// What the view can ask of the cluster.
     interface Commands {
@@ -70,19 +71,32 @@ final class HealthView {
                                 Phrase.of("health.view"),
                                 state.map(HealthView::badge),
                                 (messages, shown) ->
-                                        Screens.HEALTH_VIEW.open(messages, new HealthController(this, recent, messages, shown))),
+                                        Screens.HEALTH_VIEW.open(
+                                                messages,
+                                                new HealthController(
+                                                        this, recent, messages, shown))),
                         lifetime);
-        offer("health.again.action", MaterialDesignR.REFRESH, lifetime, () -> {
-            shell.views().show(View.Place.HEALTH);
-            commands.checkAgain();
-        });
+        offer(
+                "health.again.action",
+                MaterialDesignR.REFRESH,
+                lifetime,
+                () -> {
+                    shell.views().show(View.Place.HEALTH);
+                    commands.checkAgain();
+                });
         offer("health.copy.action", MaterialDesignC.CONTENT_COPY, lifetime, this::copyCommand);
         lifetime.follow(state, now -> shell.health().set(pill(now)));
         lifetime.atEnd(() -> shell.health().set(Optional.empty()));
     }
 
     private void offer(String key, Ikon icon, Lifetime lifetime, Runnable run) {
-        var action = Action.of(key, Phrase.of(key), icon, Entity.Console.class::isInstance, _ -> run.run());
+        var action =
+                Action.of(
+                        key,
+                        Phrase.of(key),
+                        icon,
+                        Entity.Console.class::isInstance,
+                        _ -> run.run());
         shell.actions().add(action.in(Action.Section.NONE), lifetime);
     }
 
@@ -170,13 +184,18 @@ final class HealthView {
             case FINE ->
                     new Pill(
                             tone(report),
-                            Phrase.of(report.muted().isEmpty() ? "health.pill.fine" : "health.pill.muted", report.muted().size()),
+                            Phrase.of(
+                                    report.muted().isEmpty()
+                                            ? "health.pill.fine"
+                                            : "health.pill.muted",
+                                    report.muted().size()),
                             Phrase.verbatim("0"),
                             hint);
         };
     }
 
     private static Pill unchecked(Phrase hint) {
-        return new Pill(Tone.NEUTRAL, Phrase.of("health.pill.unchecked"), Phrase.verbatim("?"), hint);
+        return new Pill(
+                Tone.NEUTRAL, Phrase.of("health.pill.unchecked"), Phrase.verbatim("?"), hint);
     }
 }

@@ -39,7 +39,11 @@ public final class HealthWiring implements HealthView.Commands {
     /// @param refresh reads the cluster again
     /// @param recent the list of recent changes
     public HealthWiring(
-            ClusterContext context, Path configuration, InstantSource time, Runnable refresh, Content recent) {
+            ClusterContext context,
+            Path configuration,
+            InstantSource time,
+            Runnable refresh,
+            Content recent) {
         this.context = context;
         this.configuration = configuration;
         this.time = time;
@@ -57,9 +61,16 @@ public final class HealthWiring implements HealthView.Commands {
         if (started.isPresent()) {
             started.get().watch().show(image);
         } else if (image.link() instanceof Link.Interrupted
-                || (image.link() instanceof Link.Connected && !image.pending().contains(Part.WARNINGS))) {
+                || (image.link() instanceof Link.Connected
+                        && !image.pending().contains(Part.WARNINGS))) {
             var mutes = MuteBook.of(configuration, context.connection());
-            var watch = HealthWatch.start(context.server(), image, mutes, time, state -> FxThread.later(() -> show(state)));
+            var watch =
+                    HealthWatch.start(
+                            context.server(),
+                            image,
+                            mutes,
+                            time,
+                            state -> FxThread.later(() -> show(state)));
             context.lifetime().atEnd(watch::close);
             started = Optional.of(new Started(watch, mutes));
         }
@@ -79,7 +90,9 @@ public final class HealthWiring implements HealthView.Commands {
 
     @Override
     public String command() {
-        return "pileus check --connect " + StockCommand.quoted(context.connection().connection().endpoints().getFirst().toString());
+        return "pileus check --connect "
+                + StockCommand.quoted(
+                        context.connection().connection().endpoints().getFirst().toString());
     }
 
     @Override
@@ -113,10 +126,16 @@ public final class HealthWiring implements HealthView.Commands {
                                     one.watch().evaluateAgain();
                                 },
                                 failure ->
-                                        context.shell().tell(Notice.of(
-                                                Tone.DANGER,
-                                                failure instanceof IOException unsaved
-                                                        ? one.mutes().explain(unsaved)
-                                                        : ErrorTexts.of(failure)))));
+                                        context.shell()
+                                                .tell(
+                                                        Notice.of(
+                                                                Tone.DANGER,
+                                                                failure
+                                                                                instanceof
+                                                                                IOException unsaved
+                                                                        ? one.mutes()
+                                                                                .explain(unsaved)
+                                                                        : ErrorTexts.of(
+                                                                                failure)))));
     }
 }

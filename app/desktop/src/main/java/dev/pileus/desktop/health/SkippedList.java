@@ -61,17 +61,27 @@ final class SkippedList {
                 messages.text("health.heading.passed", known.passed().size())
                         + (known.notApplicable().isEmpty()
                                 ? ""
-                                : "  ·  " + messages.text("health.heading.notApplicable", known.notApplicable().size()));
+                                : "  ·  "
+                                        + messages.text(
+                                                "health.heading.notApplicable",
+                                                known.notApplicable().size()));
         others.add(title, () -> heading(title));
         if (unfolded) {
             for (var code : known.passed()) {
-                others.add(code, () ->
-                        HealthRows.row(
-                                Tone.OK,
-                                MaterialDesignC.CHECK_CIRCLE,
-                                "",
-                                List.of(HealthRows.label(messages.text("health.none", messages.text(code.title())), "health-advice")),
-                                HealthRows.label(code.name(), "health-code")));
+                others.add(
+                        code,
+                        () ->
+                                HealthRows.row(
+                                        Tone.OK,
+                                        MaterialDesignC.CHECK_CIRCLE,
+                                        "",
+                                        List.of(
+                                                HealthRows.label(
+                                                        messages.text(
+                                                                "health.none",
+                                                                messages.text(code.title())),
+                                                        "health-advice")),
+                                        HealthRows.label(code.name(), "health-code")));
             }
             addByReason(others, known.notApplicable(), MaterialDesignM.MINUS_CIRCLE_OUTLINE);
         }
@@ -98,18 +108,26 @@ final class SkippedList {
 
     private void addByReason(HealthRows rows, List<HealthReport.Skipped> checks, Ikon icon) {
         var byReason = new LinkedHashMap<String, List<CheckCode>>();
-        checks.forEach(one -> byReason.computeIfAbsent(messages.text(one.reason()), _ -> new ArrayList<>()).add(one.code()));
-        byReason.forEach((reason, codes) -> rows.add(List.of(reason, codes), () -> row(reason, codes, icon)));
+        checks.forEach(one ->
+                byReason.computeIfAbsent(messages.text(one.reason()), _ -> new ArrayList<>())
+                        .add(one.code()));
+        byReason.forEach((reason, codes) ->
+                rows.add(List.of(reason, codes), () -> row(reason, codes, icon)));
     }
 
     private Node row(String reason, List<CheckCode> codes, Ikon icon) {
         var title =
                 codes.size() > NAMED
                         ? messages.text("health.checks", codes.size())
-                        : codes.stream().map(code -> messages.text(code.title())).collect(Collectors.joining(" · "));
+                        : codes.stream()
+                                .map(code -> messages.text(code.title()))
+                                .collect(Collectors.joining(" · "));
         var name = HealthRows.label(title, "health-name");
         var why = HealthRows.label(reason, "health-detail");
-        var names = HealthRows.label(codes.stream().map(CheckCode::name).collect(Collectors.joining(" · ")), "health-code");
+        var names =
+                HealthRows.label(
+                        codes.stream().map(CheckCode::name).collect(Collectors.joining(" · ")),
+                        "health-code");
         return codes.size() > 1
                 ? HealthRows.row(Tone.NEUTRAL, icon, "", List.of(name, why, names))
                 : HealthRows.row(Tone.NEUTRAL, icon, "", List.of(name, why), names);

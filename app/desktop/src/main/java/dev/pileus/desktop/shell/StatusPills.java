@@ -18,6 +18,7 @@ final class StatusPills {
 
     private static final double WIDE_LETTER = 11;
     private static final double PADDING = 28;
+    private static final double ICON = 18;
 
     /// The widths in pixels between which the elastic label shows its full text, cut if need be.
     private static final double LEAST_ELASTIC = 170;
@@ -54,14 +55,15 @@ final class StatusPills {
 
     private double claimed() {
         return elastic.map(Map.Entry::getValue)
-                .map(pill -> pill.tone() == Tone.DANGER ? Math.min(MOST_ELASTIC, width(pill.text())) : width(pill.brief()))
+                .map(pill -> ICON + width(pill.tone() == Tone.DANGER ? pill.text() : pill.brief()))
+                .map(wanted -> Math.min(MOST_ELASTIC, wanted))
                 .orElse(0.0);
     }
 
     /// @param room the available width in pixels
     void show(double room) {
         double left = room - fullWidth() + claimed();
-        double least = elastic.map(entry -> width(entry.getValue().brief())).orElse(0.0);
+        double least = elastic.map(entry -> ICON + width(entry.getValue().brief())).orElse(0.0);
         for (var entry : pills.entrySet()) {
             var pill = entry.getValue();
             boolean brief = left < least;
@@ -71,11 +73,12 @@ final class StatusPills {
         if (elastic.isPresent()) {
             var label = elastic.get().getKey();
             var pill = elastic.get().getValue();
-            boolean brief = left < Math.min(LEAST_ELASTIC, width(pill.text()));
+            boolean brief = left < Math.min(LEAST_ELASTIC, ICON + width(pill.text()));
             show(label, pill, brief);
             label.setContentDisplay(ContentDisplay.LEFT);
-            label.setMaxWidth(brief ? Labeled.USE_COMPUTED_SIZE : Math.min(MOST_ELASTIC, left + PADDING));
-            label.getTooltip().setText(messages.text(pill.text()) + "\n" + messages.text(pill.hint()));
+            label.setMaxWidth(brief ? Labeled.USE_COMPUTED_SIZE : Math.min(MOST_ELASTIC, left));
+            label.getTooltip()
+                    .setText(messages.text(pill.text()) + "\n" + messages.text(pill.hint()));
         }
     }
 

@@ -63,7 +63,7 @@ final class CertExpiryCheck implements HealthCheck {
             Severity near,
             Remedy remedy) {
         var end = certificate.getNotAfter().toInstant();
-        
+
         var left = Duration.between(run.now(), end);
         if (left.compareTo(NOTICE) >= 0) {
             return;
@@ -73,7 +73,9 @@ final class CertExpiryCheck implements HealthCheck {
                         .filter(days -> left.compareTo(Duration.ofDays(days)) < 0)
                         .count();
         run.found(
-                isNear(certificate.getNotBefore().toInstant(), end, run.now()) ? near : Severity.NOTE,
+                isNear(certificate.getNotBefore().toInstant(), end, run.now())
+                        ? near
+                        : Severity.NOTE,
                 subject,
                 passed,
                 left.isNegative()

@@ -8,7 +8,7 @@ import dev.pileus.model.text.Phrase;
 final class HealingCheck implements HealthCheck {
     private static final String KEY = "cluster.healing_threshold";
 
-@Override
+    @Override
     public void run(CheckRun run) {
         if (!run.hasCluster()) {
             return;
@@ -31,6 +31,12 @@ final class HealingCheck implements HealthCheck {
                 Phrase.of(
                         shared ? "health.healing.fencing.evidence" : "health.healing.evidence",
                         threshold),
-                shared ? Remedy.open(Phrase.of("health.healing.fencing.advice"), Remedy.Page.SETTINGS) : Remedy.propose(Phrase.of("health.healing.advice"), Phrase.of("health.fix"), SettingsRequest.of(run.image(), KEY, "")));
+                shared
+                        ? Remedy.open(
+                                Phrase.of("health.healing.fencing.advice"), Remedy.Page.SETTINGS)
+                        : Remedy.propose(
+                                Phrase.of("health.healing.advice"),
+                                Phrase.of("health.fix"),
+                                SettingsRequest.of(run.image(), KEY, "")));
     }
 }

@@ -36,7 +36,9 @@ public record HealthSurvey(Map<String, MemberFacts> members, Map<InstanceKey, In
             return NONE;
         }
         var surveyor = new Surveyor(api, timeout, time);
-        return new HealthSurvey(surveyor.members(image, subjects(image)), surveyor.backups(image, image.instances()));
+        return new HealthSurvey(
+                surveyor.members(image, subjects(image)),
+                surveyor.backups(image, image.instances()));
     }
 
     Optional<MemberFacts> member(String name) {

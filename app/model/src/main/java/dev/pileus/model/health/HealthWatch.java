@@ -36,7 +36,6 @@ public final class HealthWatch implements AutoCloseable {
     private volatile ClusterImage image;
     private volatile HealthSurvey survey = HealthSurvey.NONE;
     private volatile boolean surveyed;
-    
 
     /// What the watch knows.
     public sealed interface State {
@@ -47,14 +46,19 @@ public final class HealthWatch implements AutoCloseable {
         ///
         /// @param settled false while first reads are under way, which leave checks unchecked
         /// @param notice what is wrong with the file of mutes
-        record Checked(HealthReport report, boolean settled, Optional<Phrase> notice) implements State {}
+        record Checked(HealthReport report, boolean settled, Optional<Phrase> notice)
+                implements State {}
 
         /// A check has thrown an exception, so there is no result.
         record Broken(Phrase reason) implements State {}
     }
 
     private HealthWatch(
-            RollingSurvey.Source source, ClusterImage first, MuteBook mutes, InstantSource time, Consumer<State> listener) {
+            RollingSurvey.Source source,
+            ClusterImage first,
+            MuteBook mutes,
+            InstantSource time,
+            Consumer<State> listener) {
         this.rolling = new RollingSurvey(source);
         this.image = first;
         this.mutes = mutes;
@@ -66,8 +70,18 @@ public final class HealthWatch implements AutoCloseable {
     ///
     /// @param listener called on one thread
     public static HealthWatch start(
-            ServerApi api, ClusterImage first, MuteBook mutes, InstantSource time, Consumer<State> listener) {
-        var watch = new HealthWatch(new Surveyor(api, HealthChecks.MEMBER_TIMEOUT, time), first, mutes, time, listener);
+            ServerApi api,
+            ClusterImage first,
+            MuteBook mutes,
+            InstantSource time,
+            Consumer<State> listener) {
+        var watch =
+                new HealthWatch(
+                        new Surveyor(api, HealthChecks.MEMBER_TIMEOUT, time),
+                        first,
+                        mutes,
+                        time,
+                        listener);
         watch.surveying.start();
         watch.evaluation.start();
         return watch;
@@ -79,7 +93,8 @@ public final class HealthWatch implements AutoCloseable {
         image = newest;
         evaluation.ask();
         boolean grown = newest.instances().size() > before.instances().size();
-        if ((grown && newest.instances().size() <= RollingSurvey.PER_ROUND) || !newest.pending().equals(before.pending())) {
+        if ((grown && newest.instances().size() <= RollingSurvey.PER_ROUND)
+                || !newest.pending().equals(before.pending())) {
             surveying.ask();
         }
     }
@@ -111,8 +126,10 @@ public final class HealthWatch implements AutoCloseable {
         }
         try {
             boolean more = rolling.round(now, time.instant());
- survey = rolling.survey();
- if (!more) { surveyed = true; }
+            survey = rolling.survey();
+            if (!more) {
+                surveyed = true;
+            }
             evaluation.ask();
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
@@ -126,7 +143,8 @@ public final class HealthWatch implements AutoCloseable {
     private void evaluate() {
         var now = image;
         boolean settled =
-                now.link() instanceof Link.Interrupted || (!isPending(now) && (surveyed || !now.isRead()));
+                now.link() instanceof Link.Interrupted
+                        || (!isPending(now) && (surveyed || !now.isRead()));
         State state;
         try {
             var report = mutes.apply(HealthChecks.evaluate(now, survey, time.instant()));

@@ -8,7 +8,7 @@ import dev.pileus.model.text.Phrase;
 final class MetricsOpenCheck implements HealthCheck {
     private static final String KEY = "core.metrics_authentication";
 
-@Override
+    @Override
     public void run(CheckRun run) {
         var value = run.setting(KEY);
         if (run.has() && run.hasAdministrator() && !value.isEmpty() && !Flags.isOn(value)) {
@@ -17,7 +17,10 @@ final class MetricsOpenCheck implements HealthCheck {
                     Finding.CLUSTER,
                     Phrase.of("health.metrics"),
                     Phrase.of("health.metrics.evidence", value),
-                    Remedy.propose(Phrase.of("health.metrics.advice"), Phrase.of("health.fix"), SettingsRequest.of(run.image(), KEY, "")));
+                    Remedy.propose(
+                            Phrase.of("health.metrics.advice"),
+                            Phrase.of("health.fix"),
+                            SettingsRequest.of(run.image(), KEY, "")));
         }
     }
 }

@@ -35,7 +35,12 @@ public final class MuteBook {
     public static MuteBook of(Path configuration, ClusterConnection cluster) {
         var told = cluster.server().environment().certificateFingerprint();
         var saved = cluster.connection();
-        var name = told.isEmpty() ? saved.pin().map(Fingerprint::hex).orElse(saved.endpoints().getFirst().toString()) : told;
+        var name =
+                told.isEmpty()
+                        ? saved.pin()
+                                .map(Fingerprint::hex)
+                                .orElse(saved.endpoints().getFirst().toString())
+                        : told;
         // the server's text must not become a path
         var id = UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
         return new MuteBook(configuration.resolve("mutes").resolve(id + ".json"));

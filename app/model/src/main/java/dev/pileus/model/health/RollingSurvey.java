@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Keeps a survey current for an open window, in small rounds: it asks a member again when its state
-/// has changed, and otherwise rarely. Not thread-safe.
+/// Keeps a survey current for an open window, in small rounds: it asks a member again when its
+/// state has changed, and otherwise rarely. Not thread-safe.
 final class RollingSurvey {
     /// The most members, and the most instances, that one round asks.
     static final int PER_ROUND = 100;
@@ -36,9 +36,11 @@ final class RollingSurvey {
 
     /// Sends the requests; see [Surveyor].
     interface Source {
-        Map<String, MemberFacts> members(ClusterImage image, Collection<String> names) throws InterruptedException;
+        Map<String, MemberFacts> members(ClusterImage image, Collection<String> names)
+                throws InterruptedException;
 
-        Map<InstanceKey, Integer> backups(ClusterImage image, List<Instance> instances) throws InterruptedException;
+        Map<InstanceKey, Integer> backups(ClusterImage image, List<Instance> instances)
+                throws InterruptedException;
     }
 
     /// @param state what the member's facts may depend on
@@ -72,7 +74,9 @@ final class RollingSurvey {
                 names.stream()
                         .filter(name -> {
                             var asked = askedMembers.get(name);
-                            return asked == null || !now.isBefore(asked.due()) || !asked.state().equals(state(image, name, shared));
+                            return asked == null
+                                    || !now.isBefore(asked.due())
+                                    || !asked.state().equals(state(image, name, shared));
                         })
                         .sorted(Comparator.comparing(members::containsKey))
                         .toList();
@@ -83,7 +87,8 @@ final class RollingSurvey {
             members.putAll(answers);
             for (var name : round) {
                 boolean told = answers.getOrDefault(name, MemberFacts.NONE).version().isPresent();
-                askedMembers.put(name, new Asked(state(image, name, shared), now.plus(told ? AGE : RETRY)));
+                askedMembers.put(
+                        name, new Asked(state(image, name, shared), now.plus(told ? AGE : RETRY)));
             }
         }
         return due.size() > round.size();
@@ -92,13 +97,16 @@ final class RollingSurvey {
     private static List<Object> sharedState(ClusterImage image) {
         return List.of(
                 image.server().environment().serverVersion(),
-                image.definitions().pools().stream().map(pool -> pool.name() + " " + pool.status()).toList(),
+                image.definitions().pools().stream()
+                        .map(pool -> pool.name() + " " + pool.status())
+                        .toList(),
                 image.instances().stream().anyMatch(Instance::isVirtualMachine));
     }
 
     private static List<Object> state(ClusterImage image, String name, List<Object> shared) {
         return image.member(name)
-                .map(one -> List.<Object>of(shared, one.condition(), one.reachability().hasFailed()))
+                .map(one ->
+                        List.<Object>of(shared, one.condition(), one.reachability().hasFailed()))
                 .orElse(shared);
     }
 
@@ -107,17 +115,22 @@ final class RollingSurvey {
         backupsDue.keySet().removeIf(key -> image.instance(key).isEmpty());
         var due =
                 image.instances().stream()
-                        .filter(one -> !now.isBefore(backupsDue.getOrDefault(InstanceKey.of(one), Instant.MIN)))
+                        .filter(one ->
+                                !now.isBefore(
+                                        backupsDue.getOrDefault(InstanceKey.of(one), Instant.MIN)))
                         .toList();
         // one query answers for all, and a server that refuses it logs a warning each time
         boolean atOnce = due.size() > Surveyor.MOST_INSTANCES;
         var round = atOnce ? due : due.subList(0, Math.min(PER_ROUND, due.size()));
         if (!round.isEmpty()) {
             var answers = source.backups(image, round);
-            round.stream().map(InstanceKey::of).forEach(key -> {
-                backups.remove(key);
-                backupsDue.put(key, now.plus(atOnce || answers.containsKey(key) ? AGE : RETRY));
-            });
+            round.stream()
+                    .map(InstanceKey::of)
+                    .forEach(key -> {
+                        backups.remove(key);
+                        backupsDue.put(
+                                key, now.plus(atOnce || answers.containsKey(key) ? AGE : RETRY));
+                    });
             backups.putAll(answers);
         }
         return due.size() > round.size();

@@ -13,7 +13,7 @@ import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.MemberImage.MemberLoad;
 import dev.pileus.model.store.MemberReport;
-import dev.pileus.model.store.Parallel;
+import dev.pileus.model.store.ParallelReads;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
@@ -57,16 +57,19 @@ final class Surveyor implements RollingSurvey.Source {
 
     /// Returns a client without failover, since a timeout is the target member's fault.
     private ServerApi api() {
-        return cluster.only(cluster.firstEndpoint()).within(new Timeouts(timeout, timeout, timeout));
+        return cluster.only(cluster.firstEndpoint())
+                .within(new Timeouts(timeout, timeout, timeout));
     }
 
     /// Returns the facts of those members that are not known to be silent.
     @Override
-    public Map<String, MemberFacts> members(ClusterImage image, Collection<String> names) throws InterruptedException {
+    public Map<String, MemberFacts> members(ClusterImage image, Collection<String> names)
+            throws InterruptedException {
         var facts = new ConcurrentHashMap<String, MemberFacts>();
         boolean hasMachines = image.instances().stream().anyMatch(Instance::isVirtualMachine);
         var asked = names.stream().filter(name -> !hasFailed(image, name)).toList();
-        Parallel.forEach(asked, AT_ONCE, name -> facts.put(name, member(image, name, hasMachines)));
+        ParallelReads.forEach(
+                asked, AT_ONCE, name -> facts.put(name, member(image, name, hasMachines)));
         return facts;
     }
 
@@ -154,7 +157,8 @@ final class Surveyor implements RollingSurvey.Source {
     /// Counts the backups of instances. No list has them, so each instance costs a request; for too
     /// many it queries the database, which not every server allows.
     @Override
- public Map<InstanceKey, Integer> backups(ClusterImage image, List<Instance> instances) throws InterruptedException {
+    public Map<InstanceKey, Integer> backups(ClusterImage image, List<Instance> instances)
+            throws InterruptedException {
         if (image.members().size() < 2 || !image.capabilities().storesBackups()) {
             return Map.of();
         }
@@ -163,12 +167,8 @@ final class Surveyor implements RollingSurvey.Source {
         }
         var counts = new ConcurrentHashMap<InstanceKey, Integer>();
         Set<String> hung = ConcurrentHashMap.newKeySet();
-        var asked =
-                instances.stream()
-                        .filter(one ->
-                                !hasFailed(image, one.location()))
-                        .toList();
-        Parallel.forEach(
+        var asked = instances.stream().filter(one -> !hasFailed(image, one.location())).toList();
+        ParallelReads.forEach(
                 asked,
                 AT_ONCE,
                 one -> {
@@ -176,7 +176,9 @@ final class Surveyor implements RollingSurvey.Source {
                         if (!hung.contains(one.location())) {
                             counts.put(
                                     InstanceKey.of(one),
-                                    api().instances().listBackups(one.project(), one.name()).size());
+                                    api().instances()
+                                            .listBackups(one.project(), one.name())
+                                            .size());
                         }
                     } catch (ClientException failed) {
                         if (failed.isOutcomeUnknown()) {

@@ -4,7 +4,7 @@ import dev.pileus.model.rolling.Hold.Choice;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.RunState.Phase;
 import dev.pileus.model.rolling.RunState.Waiting;
-import dev.pileus.model.store.Parallel;
+import dev.pileus.model.store.ParallelReads;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -220,7 +220,7 @@ record RunContext(
     static <T, R> Map<T, R> forEach(Collection<T> items, Function<T, R> work) {
         var results = new ConcurrentHashMap<T, R>();
         try {
-            Parallel.forEach(items, AT_ONCE, item -> results.put(item, work.apply(item)));
+            ParallelReads.forEach(items, AT_ONCE, item -> results.put(item, work.apply(item)));
         } catch (InterruptedException closed) {
             throw cancelled();
         }

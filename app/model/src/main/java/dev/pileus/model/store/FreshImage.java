@@ -103,13 +103,13 @@ public final class FreshImage {
         List<Job> jobs =
                 List.of(
                         () ->
-                                Parallel.forEach(
+                                ParallelReads.forEach(
                                         probed,
                                         MEMBERS_AT_ONCE,
                                         one -> load.read(one.serverName(), true)),
-                        () -> Parallel.forEach(rest, PARTS_AT_ONCE, this::read),
+                        () -> ParallelReads.forEach(rest, PARTS_AT_ONCE, this::read),
                         () -> compareLeaders(listed));
-        Parallel.forEach(jobs, jobs.size(), Job::runUntilInterrupted);
+        ParallelReads.forEach(jobs, jobs.size(), Job::runUntilInterrupted);
         var threshold = Readers.offlineThreshold(board.image().server());
         board.change(draft -> {
             draft.members(members.images(listedAt, threshold));

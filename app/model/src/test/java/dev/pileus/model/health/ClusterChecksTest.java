@@ -91,7 +91,8 @@ class ClusterChecksTest {
         cluster.scene.justSilent("m2");
         var tight = cluster.finding(code);
         assertThat(said(tight.message()))
-                .isEqualTo("The database survives no further failure. 2 of 3 voters answer. No answer from m2.");
+                .isEqualTo(
+                        "The database survives no further failure. 2 of 3 voters answer. No answer from m2.");
         assertThat(cluster.report().findings().getFirst()).isEqualTo(tight);
         cluster.scene.silent("m2", "m3");
         assertThat(cluster.outcome(code)).isEqualTo("error cluster");
@@ -113,7 +114,8 @@ class ClusterChecksTest {
         assertThat(cluster.outcome(code)).isEqualTo("passed");
         cluster.scene.member("m2", "failure_domain", "a").member("m4", "failure_domain", "c");
         assertThat(cluster.outcome(code)).isEqualTo("warning a");
-        assertThat(said(cluster.finding(code).remedy().advice())).startsWith("m4 in c could vote. Restart the daemon of m2");
+        assertThat(said(cluster.finding(code).remedy().advice()))
+                .startsWith("m4 in c could vote. Restart the daemon of m2");
         cluster.scene.namesLeader("m2", "m2");
         assertThat(cluster.outcome(code)).isEqualTo("unchecked");
     }
@@ -126,7 +128,8 @@ class ClusterChecksTest {
         assertThat(cluster.outcome(code)).isEqualTo("passed");
         cluster.certificate = HealthScene.certificateEndingIn(Duration.ofDays(20));
         assertThat(cluster.outcome(code)).isEqualTo("error cluster");
-        cluster.certificates.add(new Certificate("ci", "client", false, List.of(), cluster.certificate, "", "ab"));
+        cluster.certificates.add(
+                new Certificate("ci", "client", false, List.of(), cluster.certificate, "", "ab"));
         cluster.certificate = "no PEM";
         assertThat(cluster.outcome(code)).isEqualTo("warning ci@ab, unchecked");
     }
@@ -163,7 +166,8 @@ class ClusterChecksTest {
 
     @Test
     void theCertificateOfARenamedMemberIsNoErrorAndIsNotOfferedForRemoval() {
-        cluster.certificates.set(2, new Certificate("former", "server", false, List.of(), "", "", "ab"));
+        cluster.certificates.set(
+                2, new Certificate("former", "server", false, List.of(), "", "", "ab"));
         assertThat(cluster.outcome(CheckCode.CERT_MISSING)).isEqualTo("warning m3");
         var remedy = cluster.finding(CheckCode.CERT_LEFTOVER).remedy();
         assertThat(said(remedy.advice())).startsWith("Do not remove it yet");
@@ -187,7 +191,15 @@ class ClusterChecksTest {
         metadata.putAll(Map.of("request", Map.of("name", client), "secret", "s3cret"));
         return Json.mapper()
                 .convertValue(
-                        Map.of("id", client, "class", "token", "status_code", StatusCode.RUNNING, "metadata", metadata),
+                        Map.of(
+                                "id",
+                                client,
+                                "class",
+                                "token",
+                                "status_code",
+                                StatusCode.RUNNING,
+                                "metadata",
+                                metadata),
                         Operation.class);
     }
 
@@ -221,7 +233,9 @@ class ClusterChecksTest {
         cluster.scene.status("Evacuated", "m2", "m3").evacuating("m3", "");
         assertThat(cluster.outcome(code)).isEqualTo("warning m2");
         assertThat(cluster.finding(code).remedy().step())
-                .isEqualTo(new Remedy.Step.Propose(new MemberRequest.Restore("m2", RestoreMode.EVERYTHING, "")));
+                .isEqualTo(
+                        new Remedy.Step.Propose(
+                                new MemberRequest.Restore("m2", RestoreMode.EVERYTHING, "")));
         cluster.scene.status("Restoring", "m2");
         assertThat(cluster.finding(code).remedy().step()).isInstanceOf(Remedy.Step.Show.class);
         cluster.scene.silent("m2");
@@ -262,7 +276,11 @@ class ClusterChecksTest {
         cluster.scene.config("core.metrics_authentication", "off");
         assertThat(cluster.outcome(code)).isEqualTo("warning cluster");
         assertThat(cluster.finding(code).remedy().step())
-                .isEqualTo(new Remedy.Step.Propose(SettingsRequest.of(cluster.image(), "core.metrics_authentication", "")));
-        assertThat(HealthScene.ofThree().with(one -> one.restricted()).outcome(code)).isEqualTo("unchecked");
+                .isEqualTo(
+                        new Remedy.Step.Propose(
+                                SettingsRequest.of(
+                                        cluster.image(), "core.metrics_authentication", "")));
+        assertThat(HealthScene.ofThree().with(one -> one.restricted()).outcome(code))
+                .isEqualTo("unchecked");
     }
 }

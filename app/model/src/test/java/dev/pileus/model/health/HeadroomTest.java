@@ -33,12 +33,16 @@ class HeadroomTest {
         cluster.scene.running("m1", "a").status("Evacuated", "m2");
         assertThat(without("m1")).isEqualTo(new Headroom.Fits(16 * GIB, 0));
         cluster.scene.scheduler("m3", "manual");
-        assertThat(without("m1")).isEqualTo(new Headroom.NoTarget(List.of(new InstanceKey("default", "a"))));
+        assertThat(without("m1"))
+                .isEqualTo(new Headroom.NoTarget(List.of(new InstanceKey("default", "a"))));
     }
 
     @Test
     void anInstanceNeedsRoomWithinItsGroup() {
-        cluster.scene.groups("m1", "g").groups("m2", "g").add(Guest.running("a").with(Instance.CLUSTER_GROUP, "g"));
+        cluster.scene
+                .groups("m1", "g")
+                .groups("m2", "g")
+                .add(Guest.running("a").with(Instance.CLUSTER_GROUP, "g"));
         cluster.usedGib.put("m2", 30L);
         assertThat(without("m1")).isEqualTo(new Headroom.Lacks(6 * GIB));
     }
@@ -72,25 +76,35 @@ class HeadroomTest {
         assertThat(said(without("m1").detail())).isEqualTo("The memory use of m1 is not known.");
         cluster.scene.add(Guest.running("lost").on("m3").status(StatusCode.ERROR));
         assertThat(without("m3")).isInstanceOf(Headroom.Unknown.class);
-        assertThat(Headroom.of(HealthScene.ofThree().with(one -> one.restricted()).image(), List.of("m1")))
+        assertThat(
+                        Headroom.of(
+                                HealthScene.ofThree().with(one -> one.restricted()).image(),
+                                List.of("m1")))
                 .isInstanceOf(Headroom.Unknown.class);
     }
 
     @Test
     void saysWhatTheLossOfEachDomainMeans() {
         var four = new HealthScene(Software.INCUS_NEWEST, "m1", "m2", "m3", "m4");
-        four.scene.member("m1", "failure_domain", "a").member("m2", "failure_domain", "a").member("m3", "failure_domain", "b");
+        four.scene
+                .member("m1", "failure_domain", "a")
+                .member("m2", "failure_domain", "a")
+                .member("m3", "failure_domain", "b");
         four.scene.running("m3", "small").running("m4", "large");
         four.usedGib.putAll(Map.of("m1", 30L, "m2", 30L, "m3", 26L, "m4", 6L));
         four.scene.add(Guest.running("vm").vm().on("m4").with("limits.memory", "20GiB"));
 
         var domains = four.report().capacity();
 
-        assertThat(domains.stream().map(one -> one.domain() + ": " + said(one.ifItFails().headline())))
+        assertThat(
+                        domains.stream()
+                                .map(one -> one.domain() + ": " + said(one.ifItFails().headline())))
                 .containsExactly("a: quorum lost", "b: fits elsewhere", "default: 14 GiB short");
         assertThat(domains.getFirst().memoryShare()).hasValue(60.0 / 64);
         assertThat(domains.getFirst().processorShare()).hasValue(0.25);
         four.scene.justSilent("m2");
-        assertThat(said(four.report().capacity().get(1).ifItFails().sentences())).startsWith("unknown").contains("m2");
+        assertThat(said(four.report().capacity().get(1).ifItFails().sentences()))
+                .startsWith("unknown")
+                .contains("m2");
     }
 }

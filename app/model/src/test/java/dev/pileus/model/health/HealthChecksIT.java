@@ -37,7 +37,10 @@ class HealthChecksIT {
     private static final InstantSource TIME = InstantSource.system();
 
     private static HealthReport check(ServerApi api) throws InterruptedException {
-        return HealthChecks.check(api, FreshImage.read(api, HealthChecks.PARTS, HealthChecks.MEMBER_TIMEOUT, TIME), TIME);
+        return HealthChecks.check(
+                api,
+                FreshImage.read(api, HealthChecks.PARTS, HealthChecks.MEMBER_TIMEOUT, TIME),
+                TIME);
     }
 
     /// Returns lines such as `MEMBER_OFFLINE error m3`. The host's disk, which holds the default
@@ -45,15 +48,29 @@ class HealthChecksIT {
     private static List<String> lines(HealthReport report) {
         return Stream.concat(
                         report.findings().stream()
-                                .filter(one -> one.code() != CheckCode.POOL_FULL || !one.subject().startsWith("default"))
-                                .map(one -> one.code() + " " + one.severity().word() + " " + one.subject().replaceAll("@\\p{XDigit}{12}", "")),
-                        report.unchecked().stream().map(one -> one.code() + " unchecked: " + HealthScene.said(one.reason())))
+                                .filter(one ->
+                                        one.code() != CheckCode.POOL_FULL
+                                                || !one.subject().startsWith("default"))
+                                .map(one ->
+                                        one.code()
+                                                + " "
+                                                + one.severity().word()
+                                                + " "
+                                                + one.subject().replaceAll("@\\p{XDigit}{12}", "")),
+                        report.unchecked().stream()
+                                .map(one ->
+                                        one.code()
+                                                + " unchecked: "
+                                                + HealthScene.said(one.reason())))
                 .toList();
     }
 
     /// Checks repeatedly, since a stalled machine makes members miss their timeout.
     private static void awaitLines(ServerApi api, Consumer<List<String>> assertion) {
-        await().atMost(NOTICED).pollDelay(Duration.ZERO).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> assertion.accept(lines(check(api))));
+        await().atMost(NOTICED)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() -> assertion.accept(lines(check(api))));
     }
 
     private static void awaitFindings(ServerApi api, String... expected) {
@@ -75,11 +92,19 @@ class HealthChecksIT {
                             ? List.of("FEW_VOTERS warning cluster", "PRIVILEGED warning web")
                             : List.of("PRIVILEGED warning web");
             try (var admin = Peers.overHttps(cluster, "m1");
-                    var limited = Peers.overHttps(cluster, "m1", "--restricted", "--projects", "default")) {
+                    var limited =
+                            Peers.overHttps(
+                                    cluster, "m1", "--restricted", "--projects", "default")) {
                 awaitLines(admin, lines -> assertThat(lines).isEqualTo(expected));
                 var partial = check(limited);
-                assertThat(lines(partial)).contains("PRIVILEGED warning web").noneMatch(line -> line.contains("CERT_MISSING error"));
-                assertThat(partial.passed()).doesNotContain(CheckCode.METRICS_OPEN, CheckCode.TOKEN_FOREVER, CheckCode.NO_TARGET);
+                assertThat(lines(partial))
+                        .contains("PRIVILEGED warning web")
+                        .noneMatch(line -> line.contains("CERT_MISSING error"));
+                assertThat(partial.passed())
+                        .doesNotContain(
+                                CheckCode.METRICS_OPEN,
+                                CheckCode.TOKEN_FOREVER,
+                                CheckCode.NO_TARGET);
             }
         }
     }
@@ -117,7 +142,10 @@ class HealthChecksIT {
     }
 
     private static ClusterOptions racks() {
-        return ClusterOptions.size(3).failureDomain("m1", "rack-a").failureDomain("m2", "rack-a").group("solo", "m1");
+        return ClusterOptions.size(3)
+                .failureDomain("m1", "rack-a")
+                .failureDomain("m2", "rack-a")
+                .group("solo", "m1");
     }
 
     @Test
@@ -129,7 +157,7 @@ class HealthChecksIT {
             findsBackups(cluster, api);
             findsAFullPool(cluster, api);
             findsTroubledMembers(cluster, api);
-            findsCertificatesThatMatchNoMember(cluster, api);
+            findsCertificatesThatMatchNoMember(api);
         }
     }
 
@@ -142,19 +170,28 @@ class HealthChecksIT {
             findsTroubledMembers(cluster, api);
             cluster.killDaemon("m2");
             cluster.killDaemon("m3");
-            await().atMost(NOTICED).untilAsserted(() ->
-                    assertThat(check(api).findings()).anyMatch(one -> HealthScene.said(one.headline()).equals("The database has no quorum")));
+            await().atMost(NOTICED)
+                    .untilAsserted(() ->
+                            assertThat(check(api).findings())
+                                    .anyMatch(one ->
+                                            HealthScene.said(one.headline())
+                                                    .equals("The database has no quorum")));
         }
     }
 
     private static void findsBadSettings(RealCluster cluster, ServerApi api) throws IOException {
-        cluster.client("config", "set", "core.metrics_authentication=false", "cluster.healing_threshold=9000");
+        cluster.client(
+                "config",
+                "set",
+                "core.metrics_authentication=false",
+                "cluster.healing_threshold=9000");
         cluster.issueTrustToken("guest");
         cluster.client("init", RealCluster.IMAGE, "lonely", "--target", "@solo", "-q");
         cluster.client("storage", "create", "half", "dir", "--target", "m1");
         var data = Files.createDirectory(cluster.root().resolve("data"));
         cluster.client("init", RealCluster.IMAGE, "tied", "--target", "m3", "-q");
-        cluster.client("config", "device", "add", "tied", "data", "disk", "source=" + data, "path=/mnt");
+        cluster.client(
+                "config", "device", "add", "tied", "data", "disk", "source=" + data, "path=/mnt");
         var old = InstantSource.offset(TIME, Duration.ofDays(-3645));
         var ending = new ClientCertificates(old, new SecureRandom()).create("ending");
         api.certificates().add("ending", ending.chain().getFirst(), List.of());
@@ -171,8 +208,16 @@ class HealthChecksIT {
                 "METRICS_OPEN warning cluster");
     }
 
-    private static void findsBackups(RealCluster cluster, ServerApi api) throws InterruptedException {
-        cluster.client("query", "--wait", "-X", "POST", "-d", "{\"name\":\"b\"}", "/1.0/instances/lonely/backups");
+    private static void findsBackups(RealCluster cluster, ServerApi api)
+            throws InterruptedException {
+        cluster.client(
+                "query",
+                "--wait",
+                "-X",
+                "POST",
+                "-d",
+                "{\"name\":\"b\"}",
+                "/1.0/instances/lonely/backups");
         awaitFindings(api, "BACKUP_PINS note lonely");
         var image = FreshImage.read(api, HealthChecks.PARTS, NOTICED, TIME);
         var many = Collections.nCopies(Surveyor.MOST_INSTANCES + 1, image.instances().getFirst());
@@ -185,7 +230,8 @@ class HealthChecksIT {
         var small = Files.createDirectory(cluster.root().resolve("small"));
         Command.of("mount", "-t", "tmpfs", "-o", "size=1m", "tmpfs", small.toString()).output();
         try {
-            cluster.client("storage", "create", "small", "dir", "--target", "m1", "source=" + small);
+            cluster.client(
+                    "storage", "create", "small", "dir", "--target", "m1", "source=" + small);
             cluster.client("storage", "create", "small", "dir", "--target", "m2");
             cluster.client("storage", "create", "small", "dir", "--target", "m3");
             cluster.client("storage", "create", "small", "dir");
@@ -198,17 +244,21 @@ class HealthChecksIT {
         }
     }
 
-    private static void findsTroubledMembers(RealCluster cluster, ServerApi api) throws IOException {
+    private static void findsTroubledMembers(RealCluster cluster, ServerApi api)
+            throws IOException {
         cluster.client("init", RealCluster.IMAGE, "away", "--target", "m2", "-q");
         cluster.client("cluster", "evacuate", "m2", "--force");
         awaitFindings(api, "LEFT_EVACUATED warning m2");
         try (var _ = cluster.pause("m2")) {
             awaitFindings(api, "MEMBER_SILENT error m2", "NO_SPARE_VOTE error cluster");
         }
-        await().atMost(NOTICED).ignoreExceptions().until(() -> api.server().get("m2").value().isTrusted());
+        await().atMost(NOTICED)
+                .ignoreExceptions()
+                .until(() -> api.server().get("m2").value().isTrusted());
         cluster.client("cluster", "restore", "m2", "--action=skip", "--force");
         awaitFindings(api, "STRANDED warning m2");
-        cluster.client("start", "tied");
+        // as after a reboot of its host
+        cluster.client("config", "set", "tied", "volatile.last_state.power=RUNNING");
         cluster.stopDaemon("m3");
         Files.delete(cluster.root().resolve("data"));
         awaitFindings(api, "MEMBER_OFFLINE error m3");
@@ -216,7 +266,7 @@ class HealthChecksIT {
         awaitFindings(api, "AUTOSTART_FAILED warning tied");
     }
 
-    private static void findsCertificatesThatMatchNoMember(RealCluster cluster, ServerApi api) {
+    private static void findsCertificatesThatMatchNoMember(ServerApi api) {
         api.members().rename("m2", "renamed");
         awaitFindings(api, "CERT_LEFTOVER warning m2", "CERT_MISSING warning renamed");
         api.certificates().list().stream()

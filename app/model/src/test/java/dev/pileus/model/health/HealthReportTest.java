@@ -34,18 +34,28 @@ class HealthReportTest {
         assertThat(report.capacity()).isEmpty();
         assertThat(report.passed())
                 .containsExactly(
-                        CheckCode.CERT_EXPIRY, CheckCode.TOKEN_FOREVER, CheckCode.POOL_FULL, CheckCode.HALF_CREATED,
-                        CheckCode.AUTOSTART_FAILED, CheckCode.PRIVILEGED, CheckCode.METRICS_OPEN);
+                        CheckCode.CERT_EXPIRY,
+                        CheckCode.TOKEN_FOREVER,
+                        CheckCode.POOL_FULL,
+                        CheckCode.HALF_CREATED,
+                        CheckCode.AUTOSTART_FAILED,
+                        CheckCode.PRIVILEGED,
+                        CheckCode.METRICS_OPEN);
     }
 
     @Test
     void nothingPassesWhileTheClusterCannotBeRead() {
         cluster.scene.interrupted(new Trouble.NoAnswer("no answer"));
 
-        for (var report : List.of(cluster.report(), HealthChecks.evaluate(ClusterImage.nothing(), HealthSurvey.NONE, HealthScene.NOW))) {
+        for (var report :
+                List.of(
+                        cluster.report(),
+                        HealthChecks.evaluate(
+                                ClusterImage.nothing(), HealthSurvey.NONE, HealthScene.NOW))) {
             assertThat(report.verdict()).isEqualTo(HealthReport.Verdict.UNCHECKED);
             assertThat(report.unchecked()).hasSize(25);
-            assertThat(said(report.headline())).isEqualTo("Health is not fully known: 25 checks could not run.");
+            assertThat(said(report.headline()))
+                    .isEqualTo("Health is not fully known: 25 checks could not run.");
         }
     }
 
@@ -53,32 +63,49 @@ class HealthReportTest {
     void aRestrictedClientGetsNoPassForWhatItCannotSee() {
         assertThat(cluster.with(scene -> scene.restricted()).report().passed())
                 .containsExactly(
-                        CheckCode.MEMBER_OFFLINE, CheckCode.MEMBER_SILENT, CheckCode.VERSION_SKEW, CheckCode.FEW_VOTERS,
-                        CheckCode.NO_SPARE_VOTE, CheckCode.LEFT_EVACUATED, CheckCode.QEMU_SKEW, CheckCode.POOL_FULL);
+                        CheckCode.MEMBER_OFFLINE,
+                        CheckCode.MEMBER_SILENT,
+                        CheckCode.VERSION_SKEW,
+                        CheckCode.FEW_VOTERS,
+                        CheckCode.NO_SPARE_VOTE,
+                        CheckCode.LEFT_EVACUATED,
+                        CheckCode.QEMU_SKEW,
+                        CheckCode.POOL_FULL);
     }
 
     @Test
     void foldsManyFindingsOfAKindIntoOneEntry() {
-        IntStream.range(0, 1000).forEach(index -> cluster.scene.add(Guest.running("c" + index).with("security.privileged", "true")));
+        IntStream.range(0, 1000)
+                .forEach(index ->
+                        cluster.scene.add(
+                                Guest.running("c" + index).with("security.privileged", "true")));
         cluster.scene.status("Offline", "m2");
 
         var report = cluster.report();
 
         assertThat(said(report.headline())).isEqualTo("2 errors, 1,000 warnings.");
         assertThat(report.groups().stream().map(group -> said(group.headline())))
-                .containsExactly("The database survives no further failure", "m2 is offline", "Privileged containers: 1,000");
-        assertThat(said(report.groups().getLast().evidence())).startsWith("c0, c1, c2, c3, c4, ").contains("995");
+                .containsExactly(
+                        "The database survives no further failure",
+                        "m2 is offline",
+                        "Privileged containers: 1,000");
+        assertThat(said(report.groups().getLast().evidence()))
+                .startsWith("c0, c1, c2, c3, c4, ")
+                .contains("995");
     }
 
     @Test
     void theReferencePageHasEveryCheck() throws IOException {
-        var rows = Files.readAllLines(Path.of("../docs/health-checks.md")).stream()
-                .filter(line -> line.matches("\\| `[A-Z_]+` \\|.*"))
-                .map(line -> List.of(line.substring(2, line.length() - 2).split(" \\| ", -1)))
-                .toList();
+        var rows =
+                Files.readAllLines(Path.of("../docs/health-checks.md")).stream()
+                        .filter(line -> line.matches("\\| `[A-Z_]+` \\|.*"))
+                        .map(line ->
+                                List.of(line.substring(2, line.length() - 2).split(" \\| ", -1)))
+                        .toList();
 
         assertThat(rows.stream().map(row -> row.getFirst().replace("`", "")))
-                .containsExactlyElementsOf(Stream.of(CheckCode.values()).map(CheckCode::name).toList());
+                .containsExactlyElementsOf(
+                        Stream.of(CheckCode.values()).map(CheckCode::name).toList());
         assertThat(rows).allSatisfy(row -> assertThat(row).hasSize(6).noneMatch(String::isBlank));
         Stream.of(CheckCode.values()).map(CheckCode::title).forEach(HealthScene::said);
     }

@@ -66,7 +66,8 @@ final class HealthScene {
         for (var member : members) {
             facts.put(member, facts("7.0.2", "10.0", "GenuineIntel", 0, usage(10, 10)));
             usedGib.put(member, 8L);
-            certificates.add(new Certificate(member, "server", false, List.of(), FRESH, "", "f" + member));
+            certificates.add(
+                    new Certificate(member, "server", false, List.of(), FRESH, "", "f" + member));
         }
         pools.add(pool("default", "dir", "Created"));
     }
@@ -90,12 +91,15 @@ final class HealthScene {
         return new PoolUsage(new Usage(space * GIB, 100 * GIB), new Usage(inodes, 100));
     }
 
-    static MemberFacts facts(String version, String qemu, String vendor, int secondsAhead, PoolUsage usage) {
+    static MemberFacts facts(
+            String version, String qemu, String vendor, int secondsAhead, PoolUsage usage) {
         return new MemberFacts(
                 Optional.of(version),
                 Surveyor.drivers("lxc | qemu", "6.0.4 | " + qemu),
                 Optional.of(vendor),
-                Optional.of(MemberFacts.ClockOffset.of(NOW, NOW.plusSeconds(secondsAhead), NOW.plusMillis(20))),
+                Optional.of(
+                        MemberFacts.ClockOffset.of(
+                                NOW, NOW.plusSeconds(secondsAhead), NOW.plusMillis(20))),
                 Map.of("default", usage));
     }
 
@@ -105,7 +109,19 @@ final class HealthScene {
     }
 
     void warn(String type, String status, String member, String url) {
-        warnings.add(new Warning("u" + warnings.size(), type, status, "low", member, "", url, 1, NOW, NOW, "it broke"));
+        warnings.add(
+                new Warning(
+                        "u" + warnings.size(),
+                        type,
+                        status,
+                        "low",
+                        member,
+                        "",
+                        url,
+                        1,
+                        NOW,
+                        NOW,
+                        "it broke"));
     }
 
     ClusterImage image() {
@@ -125,7 +141,13 @@ final class HealthScene {
                 warnings,
                 certificates,
                 base.unread(),
-                new ClusterDefinitions(pools, networks, List.of(), Map.of(), List.of(), base.definitions().projects()),
+                new ClusterDefinitions(
+                        pools,
+                        networks,
+                        List.of(),
+                        Map.of(),
+                        List.of(),
+                        base.definitions().projects()),
                 base.pending());
     }
 
@@ -134,8 +156,21 @@ final class HealthScene {
         var load =
                 Optional.ofNullable(usedGib.get(member.name()))
                         .filter(_ -> member.answers())
-                        .map(used -> new MemberLoad(OptionalDouble.of(1), 4, used * GIB, 32 * GIB, Optional.empty(), Map.of()));
-        return new MemberImage(member.member(), load, List.of(), member.silentSince(), member.reachability(), member.otherLeader());
+                        .map(used ->
+                                new MemberLoad(
+                                        OptionalDouble.of(1),
+                                        4,
+                                        used * GIB,
+                                        32 * GIB,
+                                        Optional.empty(),
+                                        Map.of()));
+        return new MemberImage(
+                member.member(),
+                load,
+                List.of(),
+                member.silentSince(),
+                member.reachability(),
+                member.otherLeader());
     }
 
     HealthReport report() {
@@ -157,24 +192,34 @@ final class HealthScene {
     String outcome(CheckCode code) {
         var report = report();
         var words = new ArrayList<String>();
-        report.findings().stream().filter(one -> one.code() == code).forEach(one -> {
-            Stream.of(one.message(), one.remedy().advice(), one.remedy().label()).forEach(HealthScene::said);
-            words.add(one.severity().word() + " " + one.subject());
-        });
-        report.unchecked().stream().filter(one -> one.code() == code).forEach(one -> {
-            said(one.reason());
-            words.add("unchecked");
-        });
-        report.notApplicable().stream().filter(one -> one.code() == code).forEach(one -> {
-            said(one.reason());
-            words.add("does not apply");
-        });
+        report.findings().stream()
+                .filter(one -> one.code() == code)
+                .forEach(one -> {
+                    Stream.of(one.message(), one.remedy().advice(), one.remedy().label())
+                            .forEach(HealthScene::said);
+                    words.add(one.severity().word() + " " + one.subject());
+                });
+        report.unchecked().stream()
+                .filter(one -> one.code() == code)
+                .forEach(one -> {
+                    said(one.reason());
+                    words.add("unchecked");
+                });
+        report.notApplicable().stream()
+                .filter(one -> one.code() == code)
+                .forEach(one -> {
+                    said(one.reason());
+                    words.add("does not apply");
+                });
         report.passed().stream().filter(code::equals).forEach(_ -> words.add("passed"));
         return String.join(", ", words);
     }
 
     Finding finding(CheckCode code) {
-        return report().findings().stream().filter(one -> one.code() == code).findFirst().orElseThrow();
+        return report().findings().stream()
+                .filter(one -> one.code() == code)
+                .findFirst()
+                .orElseThrow();
     }
 
     /// Returns the English text, after checking that it is complete in both languages.

@@ -27,7 +27,8 @@ class MuteBookTest {
     }
 
     private HealthReport filled(int percent) {
-        cluster.facts.put("m1", HealthScene.facts("7.0.2", "10.0", "x", 0, HealthScene.usage(percent, 1)));
+        cluster.facts.put(
+                "m1", HealthScene.facts("7.0.2", "10.0", "x", 0, HealthScene.usage(percent, 1)));
         return cluster.report();
     }
 
@@ -48,7 +49,8 @@ class MuteBookTest {
         assertThat(report.verdict()).isEqualTo(HealthReport.Verdict.FINE);
         assertThat(report.passed()).doesNotContain(CheckCode.POOL_FULL);
         assertThat(said(report.tally())).endsWith("1 muted until 2026-11-21 15:42");
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file()))).isEqualTo("rw-------");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file())))
+                .isEqualTo("rw-------");
     }
 
     @Test
@@ -56,7 +58,9 @@ class MuteBookTest {
         muteAt(81);
         cluster.facts.put("m2", cluster.facts.get("m1"));
 
-        assertThat(new MuteBook(file()).apply(cluster.report()).findings()).extracting(Finding::subject).containsExactly("default@m2");
+        assertThat(new MuteBook(file()).apply(cluster.report()).findings())
+                .extracting(Finding::subject)
+                .containsExactly("default@m2");
     }
 
     @ParameterizedTest
@@ -98,7 +102,13 @@ class MuteBookTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "{\"version\":1,\"mutes\":[{\"co", "[]", "{\"version\":1,\"mutes\":[{\"code\":null}]}"})
+    @ValueSource(
+            strings = {
+                "",
+                "{\"version\":1,\"mutes\":[{\"co",
+                "[]",
+                "{\"version\":1,\"mutes\":[{\"code\":null}]}"
+            })
     void setsADamagedFileAside(String content) throws IOException {
         muteAt(81);
         Files.writeString(file(), content);

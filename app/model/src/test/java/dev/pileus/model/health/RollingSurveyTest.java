@@ -18,22 +18,29 @@ import org.junit.jupiter.api.Test;
 
 class RollingSurveyTest {
     private final HealthScene cluster =
-            new HealthScene(Software.INCUS_NEWEST, IntStream.range(0, 250).mapToObj(index -> "m" + index).toArray(String[]::new));
+            new HealthScene(
+                    Software.INCUS_NEWEST,
+                    IntStream.range(0, 250).mapToObj(index -> "m" + index).toArray(String[]::new));
     private final List<String> asked = new ArrayList<>();
     private final RollingSurvey survey =
-            new RollingSurvey(new RollingSurvey.Source() {
-                @Override
-                public Map<String, MemberFacts> members(ClusterImage image, Collection<String> names) {
-                    asked.addAll(names);
-                    return names.stream().collect(Collectors.toMap(name -> name, cluster.facts::get));
-                }
+            new RollingSurvey(
+                    new RollingSurvey.Source() {
+                        @Override
+                        public Map<String, MemberFacts> members(
+                                ClusterImage image, Collection<String> names) {
+                            asked.addAll(names);
+                            return names.stream()
+                                    .collect(Collectors.toMap(name -> name, cluster.facts::get));
+                        }
 
-                @Override
-                public Map<InstanceKey, Integer> backups(ClusterImage image, List<Instance> instances) {
-                    instances.forEach(one -> asked.add(one.name()));
-                    return instances.stream().collect(Collectors.toMap(InstanceKey::of, _ -> 0));
-                }
-            });
+                        @Override
+                        public Map<InstanceKey, Integer> backups(
+                                ClusterImage image, List<Instance> instances) {
+                            instances.forEach(one -> asked.add(one.name()));
+                            return instances.stream()
+                                    .collect(Collectors.toMap(InstanceKey::of, _ -> 0));
+                        }
+                    });
 
     private List<String> round(Instant at) throws InterruptedException {
         asked.clear();
@@ -42,7 +49,8 @@ class RollingSurveyTest {
     }
 
     private void askAll() throws InterruptedException {
-        assertThat(List.of(round(NOW).size(), round(NOW).size(), round(NOW).size())).containsExactly(100, 100, 50);
+        assertThat(List.of(round(NOW).size(), round(NOW).size(), round(NOW).size()))
+                .containsExactly(100, 100, 50);
     }
 
     @Test

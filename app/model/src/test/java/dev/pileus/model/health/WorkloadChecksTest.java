@@ -18,17 +18,23 @@ import org.junit.jupiter.api.Test;
 
 /// The checks of instances, pools and networks.
 class WorkloadChecksTest {
-    private final HealthScene cluster = HealthScene.ofThree().with(scene -> scene.running("m1", "plain"));
+    private final HealthScene cluster =
+            HealthScene.ofThree().with(scene -> scene.running("m1", "plain"));
 
     @Test
     void stranded() {
         var code = CheckCode.STRANDED;
-        cluster.scene.add(Guest.running("web").with(Instance.EVACUATE_ORIGIN, "m2")).status("Evacuated", "m2");
+        cluster.scene
+                .add(Guest.running("web").with(Instance.EVACUATE_ORIGIN, "m2"))
+                .status("Evacuated", "m2");
         assertThat(cluster.outcome(code)).isEqualTo("passed");
         cluster.scene.status("Online", "m2");
         assertThat(cluster.outcome(code)).isEqualTo("warning m2");
         assertThat(cluster.finding(code).remedy().step())
-                .isEqualTo(new Remedy.Step.Propose(new InstanceRequest.Move(List.of(new InstanceKey("default", "web")), "m2")));
+                .isEqualTo(
+                        new Remedy.Step.Propose(
+                                new InstanceRequest.Move(
+                                        List.of(new InstanceKey("default", "web")), "m2")));
         cluster.scene.unread(Part.INSTANCES, "timeout");
         assertThat(cluster.outcome(code)).isEqualTo("unchecked");
     }
@@ -39,7 +45,10 @@ class WorkloadChecksTest {
         cluster.scene.status("Evacuated", "m2").status("Offline", "m3");
         assertThat(cluster.outcome(code)).as("maintenance passes").isEqualTo("passed");
         var grouped = Guest.running("gpu").with(Instance.CLUSTER_GROUP, "g");
-        cluster.scene.groups("m1", "g").add(grouped).add(grouped.in("stops").with(Instance.EVACUATE, "stop"));
+        cluster.scene
+                .groups("m1", "g")
+                .add(grouped)
+                .add(grouped.in("stops").with(Instance.EVACUATE, "stop"));
         assertThat(cluster.outcome(code)).isEqualTo("error gpu");
         cluster.scene.scheduler("m2", "manual").member("m3", "architecture", "aarch64");
         assertThat(cluster.outcome(code)).isEqualTo("error plain, error gpu");
@@ -54,7 +63,8 @@ class WorkloadChecksTest {
         assertThat(cluster.outcome(code)).isEqualTo("passed");
         cluster.scene.add(Guest.running("odd").device("d", "type=disk", "pool=unknown", "path=/d"));
         assertThat(cluster.outcome(code)).isEqualTo("unchecked");
-        cluster.scene.add(Guest.running("db").in("shop").device("d", "type=disk", "source=/srv", "path=/d"));
+        cluster.scene.add(
+                Guest.running("db").in("shop").device("d", "type=disk", "source=/srv", "path=/d"));
         assertThat(cluster.outcome(code)).isEqualTo("note shop/db, unchecked");
     }
 
@@ -66,7 +76,8 @@ class WorkloadChecksTest {
         assertThat(cluster.outcome(code)).isEqualTo("passed");
         cluster.scene.add(Guest.running("cold").vm());
         assertThat(cluster.outcome(code)).isEqualTo("note cold");
-        assertThat(HealthScene.ofThree().with(one -> one.restricted()).outcome(code)).isEqualTo("unchecked");
+        assertThat(HealthScene.ofThree().with(one -> one.restricted()).outcome(code))
+                .isEqualTo("unchecked");
     }
 
     @Test
@@ -88,25 +99,32 @@ class WorkloadChecksTest {
         cluster.facts.put("m1", facts("7.0.2", "10.0", "x", 0, usage(80, 80)));
         assertThat(cluster.outcome(code)).isEqualTo("passed");
         cluster.facts.put("m1", facts("7.0.2", "10.0", "x", 0, usage(87, 1)));
-        assertThat(said(cluster.finding(code).message())).isEqualTo("Pool default is 87% full on m1. 87 GiB of 100 GiB are used.");
+        assertThat(said(cluster.finding(code).message()))
+                .isEqualTo("Pool default is 87% full on m1. 87 GiB of 100 GiB are used.");
         cluster.facts.put("m2", facts("7.0.2", "10.0", "x", 0, usage(1, 91)));
         assertThat(cluster.outcome(code)).isEqualTo("error default@m2, warning default@m1");
         cluster.facts.put("m3", MemberFacts.NONE);
         assertThat(cluster.outcome(code)).endsWith("unchecked");
         cluster.pools.set(0, HealthScene.pool("default", "ceph", "Created"));
-        assertThat(cluster.outcome(code)).as("a shared pool counts once").isEqualTo("warning default");
+        assertThat(cluster.outcome(code))
+                .as("a shared pool counts once")
+                .isEqualTo("warning default");
     }
 
     @Test
     void halfCreated() {
         var code = CheckCode.HALF_CREATED;
         assertThat(cluster.outcome(code)).isEqualTo("passed");
-        cluster.networks.add(new Network(Map.of(), "", "br", "bridge", List.of(), true, "Errored", List.of(), "default"));
+        cluster.networks.add(
+                new Network(
+                        Map.of(), "", "br", "bridge", List.of(), true, "Errored", List.of(),
+                        "default"));
         cluster.pools.add(HealthScene.pool("new", "dir", "Pending"));
         assertThat(cluster.outcome(code)).isEqualTo("error pool:new, error network:br");
         cluster.warn("Storage pool unavailable", "new", "m3", "/1.0/storage-pools/default");
         cluster.scene.unread(Part.NETWORKS, "timeout");
-        assertThat(cluster.outcome(code)).isEqualTo("error pool:default, error pool:new, unchecked");
+        assertThat(cluster.outcome(code))
+                .isEqualTo("error pool:default, error pool:new, unchecked");
     }
 
     @Test
@@ -125,7 +143,10 @@ class WorkloadChecksTest {
     void findsFailedStartsOfAServerThatDoesNotWarn() {
         var engine = new HealthScene(Software.PILEUS, "m1", "m2", "m3");
         var failed = Guest.stopped("db").with(Instance.LAST_POWER, "RUNNING");
-        engine.scene.stopped("m1", "idle").add(failed).add(failed.in("manual").with("boot.autostart", "false"));
+        engine.scene
+                .stopped("m1", "idle")
+                .add(failed)
+                .add(failed.in("manual").with("boot.autostart", "false"));
         engine.scene.add(failed.in("evacuated").on("m2")).status("Evacuated", "m2");
         assertThat(engine.outcome(CheckCode.AUTOSTART_FAILED)).isEqualTo("warning db");
     }

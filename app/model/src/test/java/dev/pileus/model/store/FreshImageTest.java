@@ -15,18 +15,22 @@ class FreshImageTest {
     private final FakeSource source = new FakeSource();
 
     private ClusterImage read() throws InterruptedException {
-        return FreshImage.read(source, () -> source, EnumSet.allOf(Part.class), TIMEOUT, InstantSource.system());
+        return FreshImage.read(
+                source, () -> source, EnumSet.allOf(Part.class), TIMEOUT, InstantSource.system());
     }
 
     @Test
     void readsEveryPartAndEveryMember() throws InterruptedException {
-        source.members = IntStream.range(0, 1000).mapToObj(index -> Images.member("m" + index)).toList();
+        source.members =
+                IntStream.range(0, 1000).mapToObj(index -> Images.member("m" + index)).toList();
 
         var image = read();
 
         assertThat(image.pending()).isEmpty();
         assertThat(image.unread()).isEmpty();
-        assertThat(image.members()).hasSize(1000).allMatch(one -> one.answers() && one.load().isPresent());
+        assertThat(image.members())
+                .hasSize(1000)
+                .allMatch(one -> one.answers() && one.load().isPresent());
         assertThat(source.count("members")).isOne();
     }
 

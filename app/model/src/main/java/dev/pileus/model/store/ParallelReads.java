@@ -9,8 +9,8 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 
 /// Runs blocking reads side by side, a limited number at a time.
-public final class Parallel {
-    private Parallel() {}
+public final class ParallelReads {
+    private ParallelReads() {}
 
     /// Calls `work` for every item, and returns when all calls have ended.
     ///

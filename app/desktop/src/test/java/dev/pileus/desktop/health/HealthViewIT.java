@@ -1,0 +1,155 @@
+package dev.pileus.desktop.health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.pileus.desktop.Desktop;
+import dev.pileus.desktop.FxThread;
+import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.SampleCluster;
+import dev.pileus.desktop.SampleConsole;
+import dev.pileus.desktop.shell.Pill;
+import dev.pileus.model.health.Finding;
+import dev.pileus.model.health.HealthChecks;
+import dev.pileus.model.health.HealthSurvey;
+import dev.pileus.model.health.HealthWatch;
+import dev.pileus.model.health.MemberFacts;
+import dev.pileus.model.plan.RestoreMode;
+import dev.pileus.model.request.ChangeRequest;
+import dev.pileus.model.request.MemberRequest;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Link;
+import dev.pileus.model.store.Trouble;
+import dev.pileus.model.text.Tone;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import javafx.scene.control.Button;
+import javafx.scene.layout.Region;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@ExtendWith(Desktop.class)
+class HealthViewIT {
+    @TempDir private Path settings;
+    private final List<Object> done = new CopyOnWriteArrayList<>();
+
+    private final HealthView.Commands commands =
+            new HealthView.Commands() {
+                @Override
+                public void checkAgain() {
+                    done.add("again");
+                }
+
+                @Override
+                public String command() {
+                    return "pileus check --connect prod-east";
+                }
+
+                @Override
+                public void propose(ChangeRequest request) {
+                    done.add(request);
+                }
+
+                @Override
+                public void mute(List<Finding> findings, Duration duration) {
+                    done.add(duration);
+                }
+
+                @Override
+                public void unmute(List<Finding> findings) {
+                    done.add(findings);
+                }
+            };
+
+    private void show(SampleConsole console, ClusterImage image) {
+        var facts = new HashMap<String, MemberFacts>();
+        for (var member : image.members()) {
+            var version = member.name().equals("node4") ? "6.0.3" : "6.0.4";
+            facts.put(
+                    member.name(),
+                    new MemberFacts(
+                            Optional.of(version),
+                            Optional.of(Map.of("qemu", "10.0")),
+                            Optional.of("AuthenticAMD"),
+                            Optional.empty(),
+                            Map.of()));
+        }
+        var report =
+                HealthChecks.evaluate(image, new HealthSurvey(facts, Map.of()), SampleCluster.NOW);
+        console.show(image);
+        Desktop.act(() -> {
+            var view = new HealthView(console.shell(), commands, (_, _) -> new Region());
+            view.add(new Lifetime());
+            view.show(new HealthWatch.State.Checked(report, true, Optional.empty()));
+        });
+        console.click("#health-pill");
+        console.awaitClickable("#health-again");
+    }
+
+    private SampleConsole open(String theme, String language, String size) {
+        return SampleConsole.open(
+                Desktop.fresh(settings), "--theme", theme, "--lang", language, "--size", size);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"light,en,1440x1300", "dark,en,1440x900", "light,ja,1440x900", "light,ja,1100x700"})
+    void showsTheFindingsAndKeepsTheTopBarInTheWindow(String theme, String language, String size) {
+        try (var console = open(theme, language, size)) {
+            show(console, SampleCluster.image());
+            Desktop.act(() -> console.shell().projects().offer(List.of("default", "shop")));
+            console.photograph(String.join("-", "health", theme, language, size));
+
+            assertThat(console.shows(".finding-MEMBER_OFFLINE")).isTrue();
+            assertThat(console.says("rack-a")).isTrue();
+            var last = console.node("#settings");
+            assertThat(FxThread.ask(() -> last.localToScene(last.getLayoutBounds()).getMaxX()))
+                    .isLessThanOrEqualTo(FxThread.ask(() -> console.scene().getWidth()));
+        }
+    }
+
+    @Test
+    void aRemedyProposesItsChangeOrLeadsToItsSubject() {
+        try (var console = open("light", "en", "1440x900")) {
+            show(console, SampleCluster.evacuated("node3"));
+
+            Desktop.act(console.find(".finding-LEFT_EVACUATED .health-remedy", Button.class)::fire);
+            console.click("#health-again");
+            console.click(".finding-MEMBER_OFFLINE .health-remedy");
+
+            await().untilAsserted(() ->
+                    assertThat(FxThread.ask(() -> console.shell().selection().entity().get()))
+                            .contains(new Entity.Member("node6")));
+            assertThat(done)
+                    .containsExactly(
+                            new MemberRequest.Restore("node3", RestoreMode.EVERYTHING, ""),
+                            "again");
+        }
+    }
+
+    @Test
+    void showsNothingReassuringWhileTheClusterCannotBeRead() {
+        try (var console = open("light", "en", "1440x900")) {
+            show(
+                    console,
+                    SampleCluster.interrupted(
+                            new Link.Interrupted(
+                                    new Trouble.NoAnswer("no answer in time"),
+                                    SampleCluster.SILENT_SINCE)));
+            console.photograph("health-unchecked");
+
+            assertThat(console.says("Health is not fully known: 25 checks could not run."))
+                    .isTrue();
+            assertThat(FxThread.ask(() -> console.shell().health().get()).map(Pill::tone))
+                    .contains(Tone.NEUTRAL);
+        }
+    }
+}
