@@ -46,6 +46,7 @@ class HealthWiringIT {
             window.click(".finding-PRIVILEGED .health-mute");
             window.robot().clickOn("#mute-week");
             window.awaitSaid("60 muted, the first until");
+            window.photograph("health-muted");
 
             var elsewhere =
                     MuteBook.of(settings, cluster)

@@ -163,7 +163,7 @@ final class TopBarController {
         clusterName.setMinWidth(detailed ? Region.USE_PREF_SIZE : 0);
         picker.setPrefWidth(detailed ? PICKER_WIDTH : NARROW_PICKER_WIDTH);
         boolean whole = bar.getWidth() >= ROOM_FOR_PICKERS;
-        picker.setMinWidth(whole ? NARROW_PICKER_WIDTH : LEAST_PICKER_WIDTH);
+        picker.setMinWidth(whole ? picker.getPrefWidth() : LEAST_PICKER_WIDTH);
         project.setMinWidth(whole ? PROJECT_WIDTH : NARROW_PROJECT_WIDTH);
         pills.show(detailed ? room - DETAILS_WIDTH : room);
     }

@@ -8,6 +8,7 @@ import dev.pileus.model.store.Repeater;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -21,7 +22,10 @@ public final class HealthWatch implements AutoCloseable {
     private static final Duration GAP = Duration.ofSeconds(1);
 
     /// Mutes and certificates expire without a change of the image.
-    private static final Duration INTERVAL = Duration.ofSeconds(30);
+    private static final Duration INTERVAL = Duration.ofSeconds(10);
+
+    /// With more instances an evaluation is costly, so most changes wait for the next interval.
+    private static final int MANY = 2000;
 
     /// With [RollingSurvey#PER_ROUND], limits a large cluster's survey to twenty members a second.
     private static final Duration ROUNDS = Duration.ofSeconds(5);
@@ -91,12 +95,34 @@ public final class HealthWatch implements AutoCloseable {
     public void show(ClusterImage newest) {
         var before = image;
         image = newest;
-        evaluation.ask();
+        if (isDue(before, newest)) {
+            evaluation.ask();
+        }
         boolean grown = newest.instances().size() > before.instances().size();
         if ((grown && newest.instances().size() <= RollingSurvey.PER_ROUND)
                 || !newest.pending().equals(before.pending())) {
             surveying.ask();
         }
+    }
+
+    /// Returns whether a new image is evaluated at once. A change of what answers always is.
+    static boolean isDue(ClusterImage before, ClusterImage now) {
+        return now.instances().size() <= MANY
+                || !now.link().equals(before.link())
+                || !now.pending().equals(before.pending())
+                || !now.unread().equals(before.unread())
+                || !standing(now).equals(standing(before));
+    }
+
+    private static List<List<Object>> standing(ClusterImage image) {
+        return image.members().stream()
+                .map(one ->
+                        List.<Object>of(
+                                one.condition(),
+                                one.member().roles(),
+                                one.reachability(),
+                                one.otherLeader()))
+                .toList();
     }
 
     /// Asks all members again soon.
@@ -126,11 +152,15 @@ public final class HealthWatch implements AutoCloseable {
         }
         try {
             boolean more = rolling.round(now, time.instant());
-            survey = rolling.survey();
+            var newest = rolling.survey();
+            boolean news = !surveyed || !newest.equals(survey);
+            survey = newest;
             if (!more) {
                 surveyed = true;
             }
-            evaluation.ask();
+            if (news) {
+                evaluation.ask();
+            }
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
         }

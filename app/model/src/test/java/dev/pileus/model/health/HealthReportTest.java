@@ -95,6 +95,27 @@ class HealthReportTest {
     }
 
     @Test
+    void checksAThousandDomainsWithTwentyThousandInstances() {
+        var names = IntStream.range(0, 1000).mapToObj(index -> "m" + index).toArray(String[]::new);
+        var large = new HealthScene(Software.INCUS_NEWEST, names);
+        Stream.of(names).forEach(name -> large.scene.member(name, "failure_domain", name));
+        IntStream.range(0, 20_000)
+                .forEach(index -> large.scene.running(names[index % 1000], "c" + index));
+
+        var report = large.report();
+
+        assertThat(report.verdict()).isEqualTo(HealthReport.Verdict.FINE);
+        assertThat(report.capacity()).hasSize(1000).allMatch(one -> one.headroom().fits());
+        var before = large.image();
+        large.usedGib.put("m7", 9L);
+        assertThat(HealthWatch.isDue(before, large.image())).as("a change of load waits").isFalse();
+        large.scene.justSilent("m7");
+        assertThat(HealthWatch.isDue(before, large.image()))
+                .as("a silent member does not")
+                .isTrue();
+    }
+
+    @Test
     void theReferencePageHasEveryCheck() throws IOException {
         var rows =
                 Files.readAllLines(Path.of("../docs/health-checks.md")).stream()
