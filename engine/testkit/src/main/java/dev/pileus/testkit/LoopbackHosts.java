@@ -141,7 +141,7 @@ public final class LoopbackHosts implements AutoCloseable {
             }
             if (Files.notExists(boot) && !keptAway.contains(member)) {
                 newBootId(member);
-                cluster.launchDaemon(member);
+                supervise(member);
             }
             var update = directory.resolve(member + ".update");
             if (Files.exists(update)) {
@@ -159,10 +159,19 @@ public final class LoopbackHosts implements AutoCloseable {
         if (cluster instanceof Incus6Cluster) {
             daemon.useProgram(Path.of(Peer.INCUS.daemonCommand(directory, directory).getFirst()));
         }
-        cluster.launchDaemon(member);
-        Awaitility.await("update of " + member)
+        supervise(member);
+    }
+
+    /// Starts a daemon until it is ready, as systemd does after a failure. Incus 7 can exit at its
+    /// first start after the migration, when no other member names the leader in time.
+    private void supervise(String member) {
+        Awaitility.await("daemon of " + member + " ready")
                 .atMost(Duration.ofMinutes(5))
-                .until(daemon::isReady);
+                .pollInSameThread()
+                .until(() -> {
+                    cluster.launchDaemon(member);
+                    return cluster.daemon(member).isReady();
+                });
     }
 
     private void newBootId(String member) throws IOException {
