@@ -48,6 +48,14 @@ final class GateRules {
         return ifReadable(() -> idle(survey.tasks()));
     }
 
+    /// For the end of an update. Members serve some time before the leader has heard from them.
+    Gates updated() {
+        return ifReadable(() -> {
+            othersBack(List.of());
+            health();
+        });
+    }
+
     /// For members that are about to be evacuated, or to run a command in place.
     Gates beforeTurn(List<String> turn) {
         return ifReadable(() -> {

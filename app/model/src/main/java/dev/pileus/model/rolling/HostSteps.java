@@ -61,6 +61,7 @@ final class HostSteps {
         context.advance(draft ->
                 members.forEach(
                         one -> draft.step(one.name(), step, state -> state.begun(context.now()))));
+        unreachableSince = Optional.empty();
         var states = send(context, step, members);
         return record(step, states) || states.isEmpty();
     }

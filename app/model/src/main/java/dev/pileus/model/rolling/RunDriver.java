@@ -3,6 +3,7 @@ package dev.pileus.model.rolling;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Semaphore;
@@ -15,6 +16,7 @@ import org.slf4j.LoggerFactory;
 /// The thread that drives a run, and holds its lock until the run ends or the driver is closed.
 final class RunDriver implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RunDriver.class);
+    private static final Duration LONGEST_REST = Duration.ofSeconds(30);
 
     private final RunContext context;
     private final RunMachine machine;
@@ -54,10 +56,9 @@ final class RunDriver implements AutoCloseable {
         var why = List.<Remark>of();
         try {
             while (!context.run().hasEnded()) {
-                if (!step()
-                        && answers.tryAcquire(
-                                context.limits().poll().toNanos(), TimeUnit.NANOSECONDS)) {
-                    answers.drainPermits();
+                long began = System.nanoTime();
+                if (!step()) {
+                    rest(Duration.ofNanos(System.nanoTime() - began));
                 }
             }
         } catch (InterruptedException | CancellationException closed) {
@@ -73,6 +74,18 @@ final class RunDriver implements AutoCloseable {
                                     Tone.DANGER, Phrase.of("rollingrun.brokeOff", bug.toString())));
         } finally {
             leave(lock, why);
+        }
+    }
+
+    /// Waits for an answer or the next look. A slow look earns a long rest, so that a large cluster
+    /// is not surveyed without a break.
+    private void rest(Duration look) throws InterruptedException {
+        long nanos =
+                Math.max(
+                        context.limits().poll().toNanos(),
+                        Math.min(look.toNanos(), LONGEST_REST.toNanos()));
+        if (answers.tryAcquire(nanos, TimeUnit.NANOSECONDS)) {
+            answers.drainPermits();
         }
     }
 

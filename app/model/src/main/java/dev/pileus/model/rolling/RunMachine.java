@@ -8,6 +8,7 @@ import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /// Takes the next step of a run. It decides from the saved state and from fresh data, and saves the
 /// intent before anything is sent. Not thread-safe.
@@ -153,7 +154,7 @@ final class RunMachine implements AutoCloseable {
 
     /// Once one member is updated the API may be away, and only the other updates bring it back.
     private boolean update() {
-        if (!hasUpdateBegun(context.run())) {
+        if (!hasUpdateBegun(context.run()) || isRetryFromTheStart()) {
             return commands.advance(Step.UPDATE, () -> rules().beforeUpdate());
         }
         boolean progress = commands.advanceUngated(Step.UPDATE);
@@ -161,6 +162,26 @@ final class RunMachine implements AutoCloseable {
             versions();
         }
         return progress;
+    }
+
+    /// Returns whether an update is to be run again that has changed no daemon so far.
+    private boolean isRetryFromTheStart() {
+        var run = context.run();
+        if (!run.needing(Step.UPDATE).stream()
+                .allMatch(one -> one.state(Step.UPDATE).isPending())) {
+            return false;
+        }
+        var before =
+                run.members().stream()
+                        .collect(Collectors.toMap(MemberRun::name, MemberRun::versionBefore));
+        var board = versions();
+        return board.members(VersionBoard.Standing.WAITING).isEmpty()
+                && !board.members(VersionBoard.Standing.CURRENT).isEmpty()
+                && board.members(VersionBoard.Standing.UNKNOWN).isEmpty()
+                && board.rows().stream()
+                        .allMatch(row ->
+                                row.version().isEmpty()
+                                        || row.version().equals(before.get(row.member())));
     }
 
     private VersionBoard versions() {
@@ -173,6 +194,9 @@ final class RunMachine implements AutoCloseable {
         var board = versions();
         var version = board.oneVersion();
         if (version.isPresent()) {
+            if (!context.passes(rules().updated(), List.of(), Step.UPDATE)) {
+                return false;
+            }
             boolean same =
                     context.run().members().stream()
                             .allMatch(one -> one.versionBefore().equals(version.get()));

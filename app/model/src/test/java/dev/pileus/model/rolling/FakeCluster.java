@@ -1,0 +1,298 @@
+package dev.pileus.model.rolling;
+
+import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.connections.SavedConnection.ConnectionMark;
+import dev.pileus.model.members.MaintenancePlan;
+import dev.pileus.model.plan.EvacuationPlan;
+import dev.pileus.model.plan.Scene;
+import dev.pileus.model.plan.Software;
+import dev.pileus.model.rolling.MemberRun.Step;
+import dev.pileus.model.rolling.VersionBoard.Standing;
+import dev.pileus.model.store.Trouble;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// A cluster and its hosts in memory, in which everything takes a few ticks. It runs every command
+/// that it is sent, and records each one that a gate should have prevented.
+final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
+    final List<String> names;
+
+    /// Such as `REBOOT m2`, in order.
+    final List<String> actions = new CopyOnWriteArrayList<>();
+
+    final List<String> violations = new CopyOnWriteArrayList<>();
+    final Set<String> evacuated = new HashSet<>();
+    final Set<String> down = new HashSet<>();
+    final Set<String> staysAway = new HashSet<>();
+    final Set<String> withoutSsh = new HashSet<>();
+    final Map<String, Integer> exitCodes = new HashMap<>();
+    final Map<String, Phrase> errors = new HashMap<>();
+    Consumer<Scene> extras = _ -> {};
+    Optional<RunMarker> marker = Optional.empty();
+    ConnectionMark mark = ConnectionMark.NONE;
+    boolean tellsUptime = true;
+    String leader = "m1";
+
+    private final Map<String, Instant> booted = new HashMap<>();
+    private final Map<String, String> underway = new HashMap<>();
+    private final Map<String, JobState> jobs = new HashMap<>();
+    private final Set<String> updated = new HashSet<>();
+    private final List<Map.Entry<Instant, Runnable>> events = new ArrayList<>();
+    private volatile Instant now = Instant.parse("2026-01-01T00:00:00Z");
+    private Instant surveyed = Instant.EPOCH;
+
+    FakeCluster(int size) {
+        names = IntStream.rangeClosed(1, size).mapToObj(number -> "m" + number).toList();
+        names.forEach(name -> booted.put(name, Instant.EPOCH));
+    }
+
+    synchronized void tick() {
+        now = now.plusSeconds(10);
+        var due = events.stream().filter(event -> !event.getKey().isAfter(now)).toList();
+        events.removeAll(due);
+        due.forEach(event -> event.getValue().run());
+    }
+
+    private void after(int ticks, Runnable event) {
+        events.add(Map.entry(now.plusSeconds(10L * ticks), event));
+    }
+
+    synchronized void reboot(String member) {
+        after(2, () -> down.add(member));
+        after(
+                5,
+                () -> {
+                    if (!staysAway.contains(member)) {
+                        boot(member);
+                    }
+                });
+    }
+
+    synchronized void boot(String member) {
+        down.remove(member);
+        booted.put(member, now.minusSeconds(1));
+    }
+
+    List<String> done(Step step) {
+        return actions.stream()
+                .filter(one -> one.startsWith(step + " "))
+                .map(one -> one.split(" ", 2)[1])
+                .toList();
+    }
+
+    @Override
+    public Instant instant() {
+        return now;
+    }
+
+    private boolean isHalfUpdated() {
+        return !updated.isEmpty() && updated.size() < names.size();
+    }
+
+    @Override
+    public synchronized Survey survey() {
+        surveyed = now;
+        var scene = Scene.of(Software.INCUS_NEWEST, names.toArray(String[]::new));
+        scene.member("m1", "roles", List.of("database"));
+        scene.member(leader, "roles", List.of("database-leader", "database"));
+        for (var name : names) {
+            var place =
+                    evacuated.contains(name)
+                            ? names.stream()
+                                    .filter(one -> !evacuated.contains(one))
+                                    .findFirst()
+                                    .orElseThrow()
+                            : name;
+            scene.running(place, "on-" + name);
+        }
+        evacuated.forEach(name -> scene.status("Evacuated", name));
+        down.forEach(scene::silent);
+        underway.forEach(scene::operation);
+        if (isHalfUpdated()) {
+            scene.interrupted(new Trouble.NoAnswer("waiting"));
+        }
+        extras.accept(scene);
+        return new Survey(scene.image(), Map.copyOf(errors), Map.of(), false);
+    }
+
+    @Override
+    public synchronized Probe probe(String member, String url) {
+        if (down.contains(member)) {
+            return Probe.without(Standing.SILENT);
+        }
+        if (updated.contains(member) && isHalfUpdated()) {
+            return Probe.without(Standing.WAITING);
+        }
+        var version = updated.contains(member) ? "7.0.2" : "6.0.4";
+        return new Probe(Standing.CURRENT, version, bootedAt(member).getEpochSecond(), tellsUptime);
+    }
+
+    private Instant bootedAt(String member) {
+        return booted.getOrDefault(member, Instant.EPOCH);
+    }
+
+    @Override
+    public synchronized Optional<Duration> uptime(String member) {
+        return down.contains(member) || !tellsUptime
+                ? Optional.empty()
+                : Optional.of(Duration.between(bootedAt(member), now));
+    }
+
+    @Override
+    public synchronized Optional<RunMarker> marker() {
+        return marker;
+    }
+
+    @Override
+    public synchronized void claim(RunMarker wanted, boolean production) {
+        if (marker.isPresent()) {
+            throw new RollingRunner.RefusedException(Phrase.verbatim("exists"));
+        }
+        marker = Optional.of(wanted);
+    }
+
+    @Override
+    public synchronized void release(String run, boolean production) {
+        marker = marker.filter(held -> !held.run().equals(run));
+    }
+
+    @Override
+    public List<Remark> refusals(boolean production) {
+        return mark.readOnly() || (mark.isProduction() && !production)
+                ? List.of(new Remark(Tone.DANGER, Phrase.verbatim("marked")))
+                : List.of();
+    }
+
+    @Override
+    public <T> T guarded(boolean production, Supplier<T> work) {
+        expect(refusals(production).isEmpty(), "a mark was passed over");
+        return work.get();
+    }
+
+    @Override
+    public synchronized Future<Outcome> start(MaintenancePlan plan, boolean production) {
+        var member = plan.plan().member();
+        boolean leaves = plan.plan() instanceof EvacuationPlan;
+        act(leaves ? Step.EVACUATE : Step.RESTORE, member);
+        expect(
+                leaves != evacuated.contains(member) && !down.contains(member),
+                "wrong state of " + member);
+        underway.put(member, (leaves ? "Evacuating" : "Restoring") + " cluster member");
+        evacuated.add(member);
+        var result = new CompletableFuture<Outcome>();
+        after(
+                2,
+                () -> {
+                    underway.remove(member);
+                    boolean fails = exitCodes.containsKey("EVACUATE " + member) && leaves;
+                    if (!leaves || fails) {
+                        evacuated.remove(member);
+                    }
+                    var remark =
+                            new Remark(Tone.NEUTRAL, Phrase.verbatim(fails ? "disk full" : "done"));
+                    result.complete(
+                            new Outcome(!fails, List.of(remark), Map.of(), Optional.empty()));
+                });
+        return result;
+    }
+
+    private void act(Step step, String member) {
+        actions.add(step + " " + member);
+        expect(marker.isPresent(), step + " without the marker");
+        boolean followsUpdate = step == Step.UPDATE && done(Step.UPDATE).size() > 1;
+        expect(
+                followsUpdate || surveyed.equals(now),
+                step + " of " + member + " without fresh data");
+    }
+
+    private void expect(boolean condition, String otherwise) {
+        if (!condition) {
+            violations.add(otherwise);
+        }
+    }
+
+    @Override
+    public boolean isSocket() {
+        return false;
+    }
+
+    @Override
+    public String dump(String run) {
+        throw new UnsupportedOperationException("not a socket");
+    }
+
+    private boolean isReached(MemberRun member) {
+        return !down.contains(member.name()) && !withoutSsh.contains(member.name());
+    }
+
+    @Override
+    public synchronized Reply identify(RollingRequest request, MemberRun member) {
+        return isReached(member)
+                ? new Reply.Fine("")
+                : new Reply.Trouble(Phrase.verbatim("no route"));
+    }
+
+    @Override
+    public synchronized Reply bootId(RollingRequest request, MemberRun member) {
+        return isReached(member)
+                ? new Reply.Fine(bootedAt(member.name()).toString())
+                : identify(request, member);
+    }
+
+    @Override
+    public synchronized JobState start(HostJob job) {
+        var member = job.member().name();
+        var step = job.step();
+        act(step, member);
+        int code = exitCodes.getOrDefault(step + " " + member, 0);
+        jobs.put(key(job), new JobState.Running());
+        after(2, () -> jobs.put(key(job), new JobState.Ended(code, code == 0 ? "" : "broken")));
+        if (step == Step.UPDATE && code == 0) {
+            expect(evacuated.isEmpty() && down.isEmpty(), "update with a member away");
+            after(1, () -> updated.add(member));
+        }
+        if (step == Step.REBOOT && code == 0) {
+            expect(
+                    evacuated.contains(member) && !underway.containsKey(member),
+                    "reboot of " + member + " in service");
+            expect(
+                    Stream.of("m1", "m2", "m3")
+                                    .filter(one -> one.equals(member) || down.contains(one))
+                                    .count()
+                            < 2,
+                    "quorum lost");
+            reboot(member);
+            return new JobState.Unreachable(Phrase.verbatim("connection closed"));
+        }
+        return poll(job);
+    }
+
+    @Override
+    public synchronized JobState poll(HostJob job) {
+        return isReached(job.member())
+                ? jobs.getOrDefault(key(job), new JobState.Absent())
+                : new JobState.Unreachable(Phrase.verbatim("no route"));
+    }
+
+    private static String key(HostJob job) {
+        return job.step() + " " + job.member().name() + " " + job.attempt();
+    }
+}
