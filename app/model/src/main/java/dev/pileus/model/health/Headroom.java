@@ -6,6 +6,7 @@ import dev.pileus.model.text.Phrase;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 
 /// Whether the running instances of some members would fit into the free memory of the others.
 public sealed interface Headroom {
@@ -32,6 +33,12 @@ public sealed interface Headroom {
     /// `FailureImpact`.
     static Headroom of(ClusterImage image, Collection<String> leaving) {
         return new HeadroomEstimate(image).without(Set.copyOf(leaving));
+    }
+
+    /// Returns [#of] for many groups of members, reading the image once. Not thread-safe.
+    static Function<Collection<String>, Headroom> estimator(ClusterImage image) {
+        var estimate = new HeadroomEstimate(image);
+        return leaving -> estimate.without(Set.copyOf(leaving));
     }
 
     default boolean fits() {

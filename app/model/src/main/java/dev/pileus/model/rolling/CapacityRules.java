@@ -170,7 +170,7 @@ final class CapacityRules {
                         room instanceof Headroom.Unknown));
     }
 
-    private static boolean migrates(RollingRequest request) {
+    static boolean migrates(RollingRequest request) {
         return request.job().evacuates()
                 && switch (request.mode()) {
                     case AUTOMATIC, MIGRATE, LIVE_MIGRATE, REFRESH_MIGRATE -> true;

@@ -48,8 +48,8 @@ public record RollingPlan(
         }
     }
 
-    /// Computes a plan without asking a server. It forecasts one evacuation for each member, so
-    /// call it in the background. [RollingRunner#plan] does the same with fresh data.
+    /// Computes a plan without asking a server. It forecasts the evacuations of the first members,
+    /// so call it in the background. [RollingRunner#plan] does the same with fresh data.
     public static RollingPlan of(RollingRequest request, ClusterImage image) {
         return new RollingPlanner(request, Survey.of(image)).plan();
     }

@@ -21,6 +21,9 @@ import java.util.Set;
 
 /// Computes a [RollingPlan].
 final class RollingPlanner {
+    /// Each forecast reads all instances, so a preview of 1,000 members would take a minute.
+    private static final int MOST_FORECASTS = 40;
+
     private final RollingRequest request;
     private final Survey survey;
     private final ClusterImage image;
@@ -29,6 +32,7 @@ final class RollingPlanner {
     private final Set<Remark> cautions = new LinkedHashSet<>();
     private final List<Phrase> statements = new ArrayList<>();
     private final Set<String> accepted = new HashSet<>();
+    private int forecasts;
 
     RollingPlanner(RollingRequest request, Survey survey) {
         this.request = request;
@@ -199,6 +203,11 @@ final class RollingPlanner {
                             left.online(),
                             left.voters()));
         }
+        if (request.job().evacuates() && forecasts >= MOST_FORECASTS) {
+            caution(Phrase.of("rollingrun.caution.unforeseen", forecasts), Set.of());
+            return;
+        }
+        forecasts += turn.size();
         var leaving =
                 turn.stream()
                         .filter(name ->

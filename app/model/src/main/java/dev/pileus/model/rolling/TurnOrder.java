@@ -1,5 +1,6 @@
 package dev.pileus.model.rolling;
 
+import dev.pileus.model.health.Headroom;
 import dev.pileus.model.rolling.HostAccess.Way;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.MemberRun.StepState;
@@ -12,12 +13,21 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// Decides who goes next from the roles as they are now: spares, stand-bys, voters, then the member
 /// that the console depends on, and the leader last.
-record TurnOrder(RollingRequest request, Survey survey, Set<String> unproven) {
+record TurnOrder(
+        RollingRequest request,
+        Survey survey,
+        Set<String> unproven,
+        Function<Collection<String>, Headroom> headroom) {
     private static final Set<String> NO_DOMAIN = Set.of("", "default");
+
+    TurnOrder(RollingRequest request, Survey survey, Set<String> unproven) {
+        this(request, survey, unproven, Headroom.estimator(survey.image()));
+    }
 
     /// Returns the members whose reboot was given up without a proof.
     static Set<String> unproven(List<MemberRun> members) {
@@ -83,7 +93,7 @@ record TurnOrder(RollingRequest request, Survey survey, Set<String> unproven) {
         down.addAll(turn);
         return survey.quorumWithout(down).holds()
                 && turn.stream().noneMatch(this::isThisComputer)
-                && CapacityRules.memory(survey.image(), request, turn).isEmpty();
+                && (!CapacityRules.migrates(request) || headroom.apply(turn).fits());
     }
 
     private int rank(String name) {

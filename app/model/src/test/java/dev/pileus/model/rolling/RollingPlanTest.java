@@ -110,6 +110,7 @@ class RollingPlanTest {
         var plan = RollingPlan.of(FakeConsole.request(Job.REBOOT, names), large.image());
 
         assertThat(plan.obstacles()).isEmpty();
+        assertThat(FakeConsole.texts(plan.cautions())).contains("first 40 members only");
         assertThat(plan.turns()).hasSize(1000);
         assertThat(plan.turns().getLast().members()).containsExactly("m0");
     }
