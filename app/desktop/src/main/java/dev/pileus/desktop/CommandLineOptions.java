@@ -35,7 +35,9 @@ final class CommandLineOptions {
               --shot FILE.png     Write a picture of the window, and exit.
               --dump FILE.json    Write what the window shows as JSON, and exit.
               -h, --help          Print this text, and exit.
-              -V, --version       Print the version, and exit.\
+              -V, --version       Print the version, and exit.
+
+            Without a window: pileus check | plan | apply | maintain | history | completion\
             """;
 
     private static final String NO_ENGINE =

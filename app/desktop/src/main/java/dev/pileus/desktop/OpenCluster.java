@@ -33,6 +33,7 @@ import dev.pileus.desktop.members.join.InvitationService;
 import dev.pileus.desktop.members.join.JoinActions;
 import dev.pileus.desktop.placement.ScriptletEditor;
 import dev.pileus.desktop.plan.PlanService;
+import dev.pileus.desktop.planfile.PlanFileActions;
 import dev.pileus.desktop.repair.RepairActions;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.warnings.WarningActions;
@@ -130,6 +131,7 @@ final class OpenCluster implements AutoCloseable {
         cancelling.offer(() -> shown.image().get().operations());
         joins.offer();
         new MarkActions(context, services).offer();
+        new PlanFileActions(context, services).offer();
         RepairActions.offer(context, services.time());
         CertificateActions.offer(context, services);
         shell.views().add(map.view(), lifetime);

@@ -1,6 +1,5 @@
 package dev.pileus.desktop.members;
 
-import dev.pileus.api.StoragePool;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.plan.Proposal;
@@ -15,7 +14,6 @@ import dev.pileus.model.store.InstanceKey;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -68,10 +66,7 @@ public final class MemberChanges {
 
     /// Lists the volumes and buckets, by pool name; blocks.
     private Map<String, List<StorageVolume>> volumes() {
-        var volumes = new PoolVolumes(context.server(), context.image());
-        return context.server().storagePools().list().stream()
-                .map(StoragePool::name)
-                .collect(Collectors.toMap(pool -> pool, volumes::all));
+        return new PoolVolumes(context.server(), context.image()).byPool();
     }
 
     /// Starts the instances that a failed evacuation or restore has left stopped.

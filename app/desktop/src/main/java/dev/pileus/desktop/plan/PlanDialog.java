@@ -9,7 +9,10 @@ import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
 import java.util.Optional;
+import java.util.function.Consumer;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 
@@ -79,6 +82,18 @@ final class PlanDialog implements Content, PlanDialogController.Host {
     public void follow(FollowUp next) {
         close();
         service.follow(job, execution.orElseThrow(), next);
+    }
+
+    @Override
+    public void save(PlanOption option, Consumer<Remark> result) {
+        option.source()
+                .ifPresentOrElse(
+                        source -> service.saver().save(source.request(), source.context(), result),
+                        () ->
+                                result.accept(
+                                        new Remark(
+                                                Tone.CAUTION,
+                                                Phrase.of("planfile.unsaved.noRequest"))));
     }
 
     @Override

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import javafx.beans.value.ObservableValue;
 import javafx.fxml.FXML;
 import javafx.scene.Node;
@@ -76,6 +77,8 @@ final class PlanDialogController {
     @FXML private Label progressText;
     @FXML private ProgressBar progress;
     @FXML private VBox outcome;
+    @FXML private VBox saved;
+    @FXML private Button save;
     @FXML private Button cancel;
     @FXML private Button run;
 
@@ -109,6 +112,9 @@ final class PlanDialogController {
         }
 
         void follow(FollowUp next);
+
+        /// Saves an option's plan as a file, and reports the result unless the user cancels.
+        default void save(PlanOption option, Consumer<Remark> result) {}
 
         /// Closes the dialog; a running change continues.
         void close();
@@ -180,6 +186,7 @@ final class PlanDialogController {
 
         present(modeRow, offers && offered.size() > 1);
         present(run, offers);
+        present(save, execution.isEmpty());
         present(progressArea, runs);
         cancel.setText(messages.text(cancelTitle()));
         execution.ifPresent(any -> showStatus(any, ended));
@@ -204,6 +211,7 @@ final class PlanDialogController {
         }
         nothingLeft = false;
         shown = change;
+        present(saved, false);
         host.shown(change);
         var sheet = change.sheet(messages);
         title.setText(sheet.title());
@@ -315,6 +323,16 @@ final class PlanDialogController {
         } else if (shown != null) {
             host.run(shown);
         }
+    }
+
+    @FXML
+    void save() {
+        host.save(
+                modes.getValue(),
+                result -> {
+                    saved.getChildren().setAll(drawn(List.of(result)));
+                    present(saved, true);
+                });
     }
 
     @FXML

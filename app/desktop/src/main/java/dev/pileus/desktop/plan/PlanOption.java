@@ -3,6 +3,8 @@ package dev.pileus.desktop.plan;
 import dev.pileus.desktop.shell.Notice;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.request.ChangeRequest;
+import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.text.Phrase;
 import java.util.Optional;
 import java.util.Set;
@@ -16,16 +18,26 @@ import java.util.function.Supplier;
 /// @param again retries after a failure where the cluster image does not show what is left to do,
 ///   and receives the change as shown and its rows already done; if empty, the change is recomputed
 /// @param next returns the extra action to offer when the change has ended
+/// @param source empty for an undo or a repair, which cannot be saved
 record PlanOption(
         Phrase title,
         Supplier<? extends PlannedChange> change,
         Optional<BiConsumer<PlannedChange, Set<Object>>> again,
-        Function<Outcome, Optional<Notice.Choice>> next) {
+        Function<Outcome, Optional<Notice.Choice>> next,
+        Optional<Source> source) {
+    /// What a change is planned from.
+    record Source(ChangeRequest request, PlanningContext context) {}
+
     PlanOption(Phrase title, Supplier<? extends PlannedChange> change) {
-        this(title, change, Optional.empty(), _ -> Optional.empty());
+        this(title, change, Optional.empty(), _ -> Optional.empty(), Optional.empty());
     }
 
     PlanOption retriedBy(BiConsumer<PlannedChange, Set<Object>> retry) {
-        return new PlanOption(title, change, Optional.of(retry), next);
+        return new PlanOption(title, change, Optional.of(retry), next, source);
+    }
+
+    PlanOption from(ChangeRequest request, PlanningContext context) {
+        return new PlanOption(
+                title, change, again, next, Optional.of(new Source(request, context)));
     }
 }

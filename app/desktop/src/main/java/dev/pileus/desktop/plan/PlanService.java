@@ -13,6 +13,7 @@ import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.planfile.PlanApplication;
 import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.request.PlanningContext;
@@ -51,6 +52,7 @@ public final class PlanService {
     private final Lifetime work = new Lifetime();
 
     private Runnable idle = () -> {};
+    private PlanSaver saver = (_, _, _) -> {};
 
     /// Creates the service for one connection.
     ///
@@ -85,8 +87,29 @@ public final class PlanService {
     /// Opens the plan dialog, unless the connection is read-only. The plan is recomputed whenever
     /// the cluster changes. If a change of the subject is running, shows that change instead.
     public void propose(Proposal proposal) {
-        var request = proposal.request();
-        var options = proposal.options(planning, this::imageFor);
+        propose(proposal.request(), proposal.options(planning, this::imageFor));
+    }
+
+    /// Opens the plan dialog for a plan file.
+    public void propose(PlanApplication saved, PlanningContext context) {
+        var request = saved.file().request();
+        var option =
+                new PlanOption(
+                        Phrase.verbatim(""),
+                        () -> saved.plan(imageFor(request), context, shell.messages().get()));
+        propose(request, List.of(option.from(request, context)));
+    }
+
+    /// Sets what the dialog's Save button does.
+    public void saveWith(PlanSaver files) {
+        saver = files;
+    }
+
+    PlanSaver saver() {
+        return saver;
+    }
+
+    private void propose(ChangeRequest request, List<PlanOption> options) {
         propose(
                 request.plansRemainder()
                         ? new PlanJob(request.subject(), options, false)

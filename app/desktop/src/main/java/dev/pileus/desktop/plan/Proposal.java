@@ -97,7 +97,8 @@ public final class Proposal {
                                         variant.request()
                                                 .plan(image.apply(variant.request()), planning),
                                 again,
-                                next))
+                                next,
+                                Optional.of(new PlanOption.Source(variant.request(), planning))))
                 .toList();
     }
 }

@@ -60,7 +60,8 @@ public record YamlDocument<T extends Record>(
         }
     }
 
-    static Phrase words(YamlException.Fault fault, String path) {
+    /// Explains a fault in the user's language.
+    public static Phrase words(YamlException.Fault fault, String path) {
         var name = fault.name().toLowerCase(Locale.ROOT).replace('_', '-');
         return Phrase.of("config.fault." + name, path, YamlReader.LIMIT_MIB);
     }

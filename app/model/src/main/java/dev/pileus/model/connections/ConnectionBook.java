@@ -3,10 +3,12 @@ package dev.pileus.model.connections;
 import dev.pileus.client.Endpoint;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.trust.Fingerprint;
 import dev.pileus.trust.files.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -132,6 +134,27 @@ public final class ConnectionBook {
         }
         if (!entry.equals(before)) {
             write(document);
+        }
+    }
+
+    /// Pins a new cluster certificate in all saved connections that pinned the old one. Also pins
+    /// it for the open connection, unless its authority has issued the new certificate. An
+    /// authority that has not is trusted no longer.
+    ///
+    /// @param now the new certificate, followed by those of its issuers
+    /// @param open the connection to the cluster that presents it
+    public void expect(Fingerprint before, List<X509Certificate> now, ClusterConnection open)
+            throws IOException {
+        boolean vouched = open.replacedBy(now);
+        for (var saved : connections()) {
+            boolean isOpen =
+                    saved.name().equals(open.connection().name())
+                            && saved.endpoints().stream()
+                                    .filter(Endpoint.Https.class::isInstance)
+                                    .anyMatch(open.api().endpoints()::contains);
+            if (saved.pin().equals(Optional.of(before)) || (isOpen && !vouched)) {
+                save(saved.expecting(now));
+            }
         }
     }
 

@@ -1,12 +1,15 @@
 package dev.pileus.model.definitions;
 
 import dev.pileus.api.Project;
+import dev.pileus.api.StoragePool;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.server.Capabilities.Listing;
 import dev.pileus.model.store.ClusterImage;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Lists the custom volumes and buckets of a storage pool across all projects. Queries each project
@@ -35,6 +38,15 @@ public record PoolVolumes(ServerApi server, ClusterImage image) {
                                 .flatMap(project -> buckets(project, pool).stream())
                         : Stream.<StorageVolume>of();
         return Stream.concat(custom(pool).stream(), buckets).toList();
+    }
+
+    /// Returns the custom volumes and the buckets of all pools, by pool name; blocks.
+    ///
+    /// @throws ClientException if a request fails
+    public Map<String, List<StorageVolume>> byPool() {
+        return server.storagePools().list().stream()
+                .map(StoragePool::name)
+                .collect(Collectors.toMap(pool -> pool, this::all));
     }
 
     /// Returns a project's buckets; none if the pool does not support buckets (status 400).

@@ -3,6 +3,9 @@ package dev.pileus.model.text;
 import java.text.MessageFormat;
 import java.text.NumberFormat;
 import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
@@ -23,6 +26,7 @@ public final class Messages {
             ResourceBundle.Control.getNoFallbackControl(ResourceBundle.Control.FORMAT_PROPERTIES);
 
     private final Language language;
+    private final boolean symbolic;
     private final Moments moments;
     private final Quantities quantities;
     private final Map<String, ResourceBundle> bundles = new ConcurrentHashMap<>();
@@ -35,9 +39,24 @@ public final class Messages {
     ///
     /// @param clock supplies the current time and the time zone for formatting
     public Messages(Language language, Clock clock) {
+        this(language, clock, false);
+    }
+
+    private Messages(Language language, Clock clock, boolean symbolic) {
         this.language = language;
+        this.symbolic = symbolic;
         this.moments = new Moments(this, clock);
-        this.quantities = new Quantities(language.locale());
+        this.quantities = new Quantities(language.locale(), symbolic);
+    }
+
+    /// Returns texts for comparing instead of reading: each is its key with its arguments, and
+    /// times of day, percentages and byte counts are `*`.
+    public static Messages symbolic() {
+        return new Messages(Language.ENGLISH, Clock.fixed(Instant.EPOCH, ZoneOffset.UTC), true);
+    }
+
+    boolean isSymbolic() {
+        return symbolic;
     }
 
     public Language language() {
@@ -57,6 +76,9 @@ public final class Messages {
     /// Formats the text of a key. If the key is missing, logs an error and returns the key; tests
     /// check that none is missing.
     public String text(String key, Object... arguments) {
+        if (symbolic) {
+            return arguments.length == 0 ? key : key + Arrays.toString(arguments);
+        }
         try {
             return arguments.length == 0
                     ? constants.computeIfAbsent(key, this::format)
@@ -139,9 +161,11 @@ public final class Messages {
         private static final List<String> UNITS = List.of("B", "KiB", "MiB", "GiB", "TiB", "PiB");
 
         private final Locale locale;
+        private final boolean symbolic;
 
-        Quantities(Locale locale) {
+        Quantities(Locale locale, boolean symbolic) {
             this.locale = locale;
+            this.symbolic = symbolic;
         }
 
         public String number(long number) {
@@ -150,12 +174,15 @@ public final class Messages {
 
         /// Formats a fraction as a percentage: 0.35 becomes `35%`.
         public String share(double share) {
-            return NumberFormat.getPercentInstance(locale).format(share);
+            return symbolic ? "*" : NumberFormat.getPercentInstance(locale).format(share);
         }
 
         /// Formats a byte count in binary units, such as `3.2 GiB`, with at most one decimal below
         /// ten and none from ten up.
         public String bytes(long bytes) {
+            if (symbolic) {
+                return "*";
+            }
             double amount = bytes;
             int unit = 0;
             while (Math.abs(amount) >= 1024 && unit < UNITS.size() - 1) {

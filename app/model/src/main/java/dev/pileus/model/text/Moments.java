@@ -26,6 +26,9 @@ public final class Moments {
 
     /// Formats as `15:41`, or as `2026-11-18 15:41` if the date is not today, in every language.
     public String at(Instant moment) {
+        if (messages.isSymbolic()) {
+            return "*";
+        }
         var local = local(moment);
         boolean today = local.toLocalDate().equals(local(now()).toLocalDate());
         return (today ? TIME : DATE_AND_TIME).format(local);

@@ -1,6 +1,5 @@
 package dev.pileus.desktop.wizards.connect;
 
-import dev.pileus.client.Endpoint;
 import dev.pileus.client.remotes.ClientEnvironment;
 import dev.pileus.client.remotes.FoundRemotes;
 import dev.pileus.model.connections.ClusterConnection;
@@ -16,7 +15,6 @@ import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 
 /// The dependencies needed to open and save connections.
@@ -61,24 +59,9 @@ public record ConnectServices(
         }
     }
 
-    /// Pins a new cluster certificate in all saved connections that pinned the old one. Also pins
-    /// it for the open connection, unless its authority has issued the new certificate. An
-    /// authority that has not is trusted no longer.
-    ///
-    /// @param now the new certificate, followed by those of its issuers
-    /// @param open the connection to the cluster that presents it
+    /// Pins a new cluster certificate; see [ConnectionBook#expect].
     public void expect(Fingerprint before, List<X509Certificate> now, ClusterConnection open)
             throws IOException {
-        boolean vouched = open.replacedBy(now);
-        for (var saved : book.connections()) {
-            boolean isOpen =
-                    saved.name().equals(open.connection().name())
-                            && saved.endpoints().stream()
-                                    .filter(Endpoint.Https.class::isInstance)
-                                    .anyMatch(open.api().endpoints()::contains);
-            if (saved.pin().equals(Optional.of(before)) || (isOpen && !vouched)) {
-                book.save(saved.expecting(now));
-            }
-        }
+        book.expect(before, now, open);
     }
 }

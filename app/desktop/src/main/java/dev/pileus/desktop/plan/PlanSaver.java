@@ -1,0 +1,16 @@
+package dev.pileus.desktop.plan;
+
+import dev.pileus.model.request.ChangeRequest;
+import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.text.Remark;
+import java.util.function.Consumer;
+
+/// Saves the plan that a dialog shows as a file. For the FX thread.
+@FunctionalInterface
+public interface PlanSaver {
+    /// Asks for a file and writes it.
+    ///
+    /// @param result receives where the plan is, or why it was not saved; nothing if the user
+    ///   cancels
+    void save(ChangeRequest request, PlanningContext context, Consumer<Remark> result);
+}

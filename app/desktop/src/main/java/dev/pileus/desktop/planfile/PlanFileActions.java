@@ -1,0 +1,164 @@
+package dev.pileus.desktop.planfile;
+
+import dev.pileus.desktop.actions.Action;
+import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.desktop.shell.ClusterEntry;
+import dev.pileus.desktop.shell.Notice;
+import dev.pileus.desktop.wizards.connect.ConnectServices;
+import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.planfile.AppliedPlans;
+import dev.pileus.model.planfile.PlanApplication;
+import dev.pileus.model.planfile.PlanFile;
+import dev.pileus.model.planfile.PlanFileException;
+import dev.pileus.model.planfile.PlanFormat;
+import dev.pileus.model.planfile.PlanInputs;
+import dev.pileus.model.planfile.PlannedCluster;
+import dev.pileus.model.request.ChangeRequest;
+import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Consumer;
+import javafx.stage.FileChooser;
+import javafx.stage.Window;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
+
+/// Saves plans as files and opens them. For the FX thread.
+public final class PlanFileActions {
+    private final ClusterContext context;
+    private final ConnectServices services;
+    private final Chooser chooser;
+
+    /// Asks the user for a file.
+    interface Chooser {
+        /// Returns the chosen file; empty if the user cancels.
+        ///
+        /// @param suggested the name of a file to write; empty to choose an existing one
+        Optional<Path> choose(Messages messages, String suggested);
+    }
+
+    private record Opened(PlanApplication application, PlanningContext planning) {}
+
+    public PlanFileActions(ClusterContext context, ConnectServices services) {
+        this(context, services, PlanFileActions::askSystem);
+    }
+
+    PlanFileActions(ClusterContext context, ConnectServices services, Chooser chooser) {
+        this.context = context;
+        this.services = services;
+        this.chooser = chooser;
+    }
+
+    /// Offers both as long as the connection lasts.
+    public void offer() {
+        context.plans().saveWith(this::save);
+        context.offer(
+                Action.of(
+                        "planfile.open",
+                        Phrase.of("planfile.open"),
+                        MaterialDesignF.FILE_DOCUMENT_OUTLINE,
+                        Entity.Console.class::isInstance,
+                        _ -> {
+                            if (!context.plans().refuseIfReadOnly()) {
+                                chooser.choose(messages(), "").ifPresent(this::open);
+                            }
+                        }));
+    }
+
+    /// Takes the plan before it asks for a file, since the cluster may change meanwhile.
+    private void save(ChangeRequest request, PlanningContext planning, Consumer<Remark> result) {
+        var image = context.image();
+        var name =
+                context.shell()
+                        .clusters()
+                        .open()
+                        .get()
+                        .map(ClusterEntry::name)
+                        .orElse(context.connection().connection().name());
+        PlanFile plan;
+        try {
+            plan =
+                    PlanFile.of(
+                            request,
+                            image,
+                            planning,
+                            PlannedCluster.of(name, context.connection(), image),
+                            messages());
+        } catch (PlanFileException refused) {
+            result.accept(new Remark(Tone.CAUTION, refused.words()));
+            return;
+        }
+        chooser.choose(messages(), plan.suggestedName())
+                .ifPresent(file -> write(plan, file, result));
+    }
+
+    private void write(PlanFile plan, Path file, Consumer<Remark> result) {
+        context.tasks()
+                .start(
+                        "save a plan",
+                        context.lifetime(),
+                        () -> {
+                            PlanFormat.save(plan, file);
+                            return new Remark(
+                                    Tone.OK,
+                                    Phrase.of("planfile.saved", file.toString()),
+                                    Phrase.of("planfile.saved.detail"));
+                        },
+                        result,
+                        failure -> result.accept(new Remark(Tone.DANGER, words(failure))));
+    }
+
+    private void open(Path file) {
+        var image = context.image();
+        var inputs =
+                new PlanInputs(
+                        context.connection(),
+                        context.remote(),
+                        services.book(),
+                        services.connector());
+        var applied = new AppliedPlans(services.book().directory(), services.time());
+        context.tasks()
+                .start(
+                        "open a plan",
+                        context.lifetime(),
+                        () -> {
+                            var plan = PlanFormat.load(file);
+                            plan.cluster().verify(image);
+                            return new Opened(
+                                    new PlanApplication(plan, applied, false),
+                                    inputs.contextFor(plan.request(), image));
+                        },
+                        opened -> context.plans().propose(opened.application(), opened.planning()),
+                        failure -> context.shell().tell(Notice.of(Tone.DANGER, words(failure))));
+    }
+
+    private static Phrase words(Throwable failure) {
+        return failure instanceof PlanFileException known ? known.words() : ErrorTexts.of(failure);
+    }
+
+    private Messages messages() {
+        return context.shell().messages().get();
+    }
+
+    private static Optional<Path> askSystem(Messages messages, String suggested) {
+        var dialog = new FileChooser();
+        dialog.getExtensionFilters()
+                .add(
+                        new FileChooser.ExtensionFilter(
+                                messages.text("planfile.type"), "*.yaml", "*.yml"));
+        dialog.getExtensionFilters()
+                .add(new FileChooser.ExtensionFilter(messages.text("planfile.type.all"), "*"));
+        dialog.setInitialFileName(suggested);
+        var owner = Window.getWindows().stream().findFirst().orElse(null);
+        return Optional.ofNullable(
+                        suggested.isEmpty()
+                                ? dialog.showOpenDialog(owner)
+                                : dialog.showSaveDialog(owner))
+                .map(File::toPath);
+    }
+}

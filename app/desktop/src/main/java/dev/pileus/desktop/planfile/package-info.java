@@ -1,0 +1,5 @@
+/// Saves the plan of a dialog as a file, and opens such a file.
+@NullMarked
+package dev.pileus.desktop.planfile;
+
+import org.jspecify.annotations.NullMarked;

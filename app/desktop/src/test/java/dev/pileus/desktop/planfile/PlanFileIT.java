@@ -1,0 +1,161 @@
+package dev.pileus.desktop.planfile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.api.Json;
+import dev.pileus.api.Server;
+import dev.pileus.client.Endpoint;
+import dev.pileus.client.remotes.FoundRemotes;
+import dev.pileus.desktop.Desktop;
+import dev.pileus.desktop.FxThread;
+import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.SampleCluster;
+import dev.pileus.desktop.SampleConsole;
+import dev.pileus.desktop.Tasks;
+import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.desktop.plan.PlanService;
+import dev.pileus.desktop.wizards.connect.ConnectServices;
+import dev.pileus.model.connections.IdentityChoice;
+import dev.pileus.model.connections.Opening;
+import dev.pileus.model.connections.SavedConnection;
+import dev.pileus.model.planfile.PlanFormat;
+import dev.pileus.model.request.ChangeRequest;
+import dev.pileus.model.request.DefinitionChange;
+import dev.pileus.model.request.InstanceRequest;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.node.ObjectNode;
+
+/// Saving in the plan dialog and opening a file, on the sample cluster.
+@ExtendWith(Desktop.class)
+@SuppressWarnings("NullAway.Init") // each test opens its own window
+class PlanFileIT {
+    private static final ChangeRequest MOVE =
+            new InstanceRequest.Move(List.of(new InstanceKey("default", "web")), "node2");
+
+    private final Lifetime lifetime = new Lifetime();
+    @TempDir Path folder;
+    private SampleConsole window;
+    private PlanService plans;
+
+    private void open(String language, String theme) throws IOException {
+        var settings = Desktop.fresh(folder);
+        window =
+                SampleConsole.open(
+                        settings, "--lang", language, "--theme", theme, "--size", "1100x700");
+        window.show(image(true));
+        var services =
+                ConnectServices.in(
+                        settings, Desktop.CLOCK, () -> new FoundRemotes(List.of(), List.of()));
+        var nowhere =
+                new SavedConnection(
+                        "prod",
+                        List.of(new Endpoint.Unix(folder.resolve("none"))),
+                        Optional.empty(),
+                        new IdentityChoice.Own(),
+                        "");
+        var connection = ((Opening.Opened) services.connector().openUnanswered(nowhere)).cluster();
+        Desktop.act(() -> {
+            lifetime.atEnd(connection::close);
+            var tasks = new Tasks();
+            plans =
+                    new PlanService(
+                            window.shell(),
+                            window.cluster(),
+                            window.activity(),
+                            tasks,
+                            connection,
+                            "",
+                            () -> {},
+                            lifetime);
+            var context =
+                    new ClusterContext(
+                            window.shell(),
+                            window.cluster(),
+                            connection,
+                            plans,
+                            tasks,
+                            "",
+                            lifetime);
+            new PlanFileActions(context, services, (_, _) -> Optional.of(file())).offer();
+        });
+    }
+
+    @AfterEach
+    void close() {
+        Desktop.act(lifetime::close);
+        window.close();
+    }
+
+    @Test
+    void savesAPlanAndRunsItOnlyWhileItFits() throws Exception {
+        open("en", "light");
+        save(MOVE);
+        window.awaitSaid("Saved as");
+        window.photograph("plan-saved");
+        assertThat(PlanFormat.load(file()).request()).isEqualTo(MOVE);
+        window.click("#plan-cancel");
+
+        Desktop.act(() -> window.shell().actions().run("planfile.open"));
+        window.awaitSaid("From a plan file saved on 2026-11-20 15:42.");
+        assertThat(FxThread.ask(() -> window.node("#plan-run").isDisabled())).isFalse();
+
+        window.show(image(false));
+        window.awaitSaid("The consequences have changed");
+        window.photograph("plan-differs");
+        assertThat(FxThread.ask(() -> window.node("#plan-run").isDisabled())).isTrue();
+    }
+
+    @Test
+    void saysWhyAPlanIsNotSavedOrOpened() throws IOException {
+        open("ja", "dark");
+        save(new DefinitionChange.CreateProject("shop", "", Map.of("user.password", "hunter2")));
+        window.awaitSaid("「user.password」に機密情報");
+        window.photograph("plan-secret-ja");
+        assertThat(file()).doesNotExist();
+        window.click("#plan-cancel");
+
+        Files.writeString(file(), "pileus_plan: 1\n");
+        Desktop.act(() -> window.shell().actions().run("planfile.open"));
+        window.awaitSaid("途中で切れています");
+    }
+
+    private void save(ChangeRequest request) {
+        Desktop.act(() -> plans.propose(request));
+        window.awaitClickable("#plan-save");
+        window.click("#plan-save");
+    }
+
+    private Path file() {
+        return folder.resolve("plan.yaml");
+    }
+
+    private static ClusterImage image(boolean running) {
+        var image = SampleCluster.with(List.of(SampleCluster.instance("web", "node1", running)));
+        ObjectNode server = Json.mapper().valueToTree(image.server());
+        server.withObjectProperty("environment").put("certificate_fingerprint", "a".repeat(64));
+        return new ClusterImage(
+                image.takenAt(),
+                image.link(),
+                Json.mapper().treeToValue(server, Server.class),
+                image.cluster(),
+                image.members(),
+                image.groups(),
+                image.instances(),
+                image.operations(),
+                image.warnings(),
+                image.certificates(),
+                image.unread(),
+                image.definitions());
+    }
+}

@@ -1,0 +1,85 @@
+package dev.pileus.model.planfile;
+
+import dev.pileus.api.Json;
+import dev.pileus.trust.files.AtomicFile;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+
+/// Remembers which plan files were run on this computer, by the window or a command. A plan has a
+/// folder in `applied-plans` from before its first request; creating that is atomic between
+/// processes.
+public final class AppliedPlans {
+    private static final int VERSION = 1;
+    private static final String RESULT = "result.json";
+
+    private final Path directory;
+    private final InstantSource time;
+
+    /// Creates the accessor without reading or writing any file.
+    ///
+    /// @param configuration the console's configuration directory
+    public AppliedPlans(Path configuration, InstantSource time) {
+        this.directory = configuration.resolve("applied-plans");
+        this.time = time;
+    }
+
+    /// How a run has ended.
+    ///
+    /// @param done false if a step has failed
+    record RunRecord(int version, @Nullable Instant endedAt, boolean done) {
+        /// A run that still goes on or was killed, or whose record cannot be read.
+        static final RunRecord UNKNOWN = new RunRecord(VERSION, null, false);
+    }
+
+    /// Returns the latest run of a plan; empty if there was none.
+    Optional<RunRecord> of(PlanFile plan) {
+        var folder = folder(plan);
+        if (!Files.exists(folder)) {
+            return Optional.empty();
+        }
+        try {
+            var run =
+                    Json.mapper()
+                            .readValue(Files.readAllBytes(folder.resolve(RESULT)), RunRecord.class);
+            return Optional.of(run != null && run.version() == VERSION ? run : RunRecord.UNKNOWN);
+        } catch (IOException | JacksonException unknown) {
+            return Optional.of(RunRecord.UNKNOWN);
+        }
+    }
+
+    /// Records that a run begins.
+    ///
+    /// @param again whether an earlier run is no objection
+    /// @return false if there is an earlier run
+    boolean begin(PlanFile plan, boolean again) throws IOException {
+        var folder = folder(plan);
+        AtomicFile.closeDirectory(folder);
+        try {
+            Files.createDirectory(folder);
+        } catch (FileAlreadyExistsException earlier) {
+            if (!again) {
+                return false;
+            }
+            Files.deleteIfExists(folder.resolve(RESULT));
+        }
+        return true;
+    }
+
+    void end(PlanFile plan, boolean done) throws IOException {
+        AtomicFile.write(
+                folder(plan).resolve(RESULT),
+                Json.mapper().writeValueAsString(new RunRecord(VERSION, time.instant(), done))
+                        + "\n");
+    }
+
+    private Path folder(PlanFile plan) {
+        return directory.resolve(PlanFormat.id(plan));
+    }
+}

@@ -1,0 +1,127 @@
+package dev.pileus.model.planfile;
+
+import dev.pileus.api.Instance;
+import dev.pileus.model.change.PlanSheet;
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.instances.PowerChange;
+import dev.pileus.model.planfile.PlanFile.Consequence;
+import dev.pileus.model.request.ChangeRequest;
+import dev.pileus.model.request.InstanceRequest;
+import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Lists what a plan of any kind does and warns of, in a form that can be compared later. Leaves
+/// out what changes without changing the effect: the leader, reasons, totals and stock commands.
+final class Consequences {
+    private static final Messages SYMBOLS = Messages.symbolic();
+
+    private Consequences() {}
+
+    static List<Consequence> of(
+            ChangeRequest request, ClusterImage image, PlanningContext context, Messages messages) {
+        var plan = request.plan(withoutUsage(image), context);
+        var facts = plan.sheet(SYMBOLS);
+        var texts = plan.sheet(messages);
+        var all = new ArrayList<Consequence>();
+        for (int index = 0; index < facts.rows().size(); index++) {
+            all.add(
+                    new Consequence(
+                            "step: " + row(facts.rows().get(index)), row(texts.rows().get(index))));
+        }
+        facts.verdicts().forEach(verdict -> all.add(remark(withoutLeader(verdict), messages)));
+        warnings(plan, facts).map(one -> remark(one, messages)).distinct().forEach(all::add);
+        plan.acknowledgement()
+                .ifPresent(statement ->
+                        all.add(
+                                new Consequence(
+                                        "confirm: " + SYMBOLS.text(statement),
+                                        messages.text(statement))));
+        subjects(request, image).forEach(one -> all.addAll(identity(request, one, messages)));
+        return all;
+    }
+
+    /// Returns the consequences of one list that the other lacks, in any order.
+    static List<Consequence> missing(List<Consequence> wanted, List<Consequence> present) {
+        var counts = new HashMap<String, Integer>();
+        present.forEach(one -> counts.merge(one.fact(), 1, Integer::sum));
+        var missing = new ArrayList<Consequence>();
+        for (var one : wanted) {
+            if (counts.merge(one.fact(), -1, Integer::sum) < 0) {
+                missing.add(one);
+            }
+        }
+        return missing;
+    }
+
+    /// Drops the instances' usage, which only the window reads and which only refines estimates.
+    private static ClusterImage withoutUsage(ClusterImage image) {
+        return image.instances().stream().allMatch(one -> one.state() == null)
+                ? image
+                : image.withInstances(
+                        image.instances().stream().map(one -> one.withState(null)).toList());
+    }
+
+    private static Stream<Remark> warnings(PlannedChange plan, PlanSheet sheet) {
+        return Stream.of(sheet.remarks(), plan.obstacles(), plan.cautions()).flatMap(List::stream);
+    }
+
+    private static Remark withoutLeader(Remark verdict) {
+        return SYMBOLS.text(verdict.detail()).startsWith("plan.leadership.")
+                ? new Remark(verdict.tone(), verdict.headline())
+                : verdict;
+    }
+
+    private static Consequence remark(Remark remark, Messages messages) {
+        return new Consequence(
+                remark.tone().name().toLowerCase(Locale.ROOT)
+                        + ": "
+                        + SYMBOLS.text(remark.sentences()),
+                messages.text(remark.sentences()));
+    }
+
+    private static String row(PlanSheet.Row row) {
+        return Stream.of(row.subject(), row.action(), row.place(), row.meanwhile())
+                .filter(cell -> !cell.isEmpty())
+                .collect(Collectors.joining(" · "));
+    }
+
+    private static Stream<Instance> subjects(ChangeRequest request, ClusterImage image) {
+        return request.subject().all().stream()
+                .filter(Entity.Instance.class::isInstance)
+                .flatMap(
+                        one -> image.instance(new InstanceKey(one.project(), one.name())).stream());
+    }
+
+    /// Tells an instance from a later one of its name and, for a restart, from itself afterwards:
+    /// both have the same plan.
+    private static List<Consequence> identity(
+            ChangeRequest request, Instance instance, Messages messages) {
+        var created = moment("planfile.fact.created", instance, instance.createdAt(), messages);
+        return request instanceof InstanceRequest.ChangePower change
+                        && change.power() == PowerChange.Power.RESTART
+                ? List.of(
+                        created,
+                        moment("planfile.fact.started", instance, instance.lastUsedAt(), messages))
+                : List.of(created);
+    }
+
+    private static Consequence moment(
+            String key, Instance instance, Instant at, Messages messages) {
+        var name = InstanceKey.of(instance).title();
+        return new Consequence(
+                "instance: " + SYMBOLS.text(key, name, at),
+                messages.text(Phrase.of(key, name, new Phrase.FullMoment(at))));
+    }
+}

@@ -1,0 +1,133 @@
+package dev.pileus.model.planfile;
+
+import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.change.PlannedChange.Progress;
+import dev.pileus.model.planfile.PlanFile.Consequence;
+import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// One use of a plan file. Its plans have an obstacle if they are for another cluster, if their
+/// consequences differ from the saved ones, or if the file was run before. Thread-safe.
+public final class PlanApplication {
+    private static final Logger LOG = LoggerFactory.getLogger(PlanApplication.class);
+    private static final int MOST_DIFFERENCES = 20;
+
+    private final PlanFile file;
+    private final AppliedPlans applied;
+    private final boolean again;
+    private final Optional<Remark> earlier;
+
+    /// From then on a plan is the retry of what a failure has left, which the user reviews anew.
+    private volatile boolean begun;
+
+    /// Reads whether the file was run before; blocks.
+    ///
+    /// @param again whether to run it even so
+    public PlanApplication(PlanFile file, AppliedPlans applied, boolean again) {
+        this.file = file;
+        this.applied = applied;
+        this.again = again;
+        this.earlier = again ? Optional.empty() : applied.of(file).map(PlanApplication::remark);
+    }
+
+    public PlanFile file() {
+        return file;
+    }
+
+    /// Computes the plan again, without asking a server.
+    ///
+    /// @param messages the language of the differences
+    public ReopenedPlan plan(ClusterImage image, PlanningContext context, Messages messages) {
+        var plan = file.request().plan(image, context);
+        return new ReopenedPlan(
+                plan, begun ? List.of() : objections(image, context, messages), this);
+    }
+
+    private List<Remark> objections(
+            ClusterImage image, PlanningContext context, Messages messages) {
+        try {
+            file.cluster().verify(image);
+        } catch (PlanFileException other) {
+            return List.of(new Remark(Tone.DANGER, other.words()));
+        }
+        if (earlier.isPresent()) {
+            return List.of(earlier.get());
+        }
+        var now = Consequences.of(file.request(), image, context, messages);
+        var lines = new ArrayList<Phrase>();
+        lines("planfile.differs.saved", Consequences.missing(file.consequences(), now))
+                .forEach(lines::add);
+        lines("planfile.differs.now", Consequences.missing(now, file.consequences()))
+                .forEach(lines::add);
+        return lines.isEmpty()
+                ? List.of()
+                : List.of(
+                        new Remark(
+                                Tone.DANGER,
+                                Phrase.of(
+                                        "planfile.differs", new Phrase.FullMoment(file.savedAt())),
+                                new Phrase.Joined("\n", lines)));
+    }
+
+    private static Stream<Phrase> lines(String key, List<Consequence> differences) {
+        int omitted = differences.size() - MOST_DIFFERENCES;
+        return Stream.concat(
+                        differences.stream()
+                                .limit(MOST_DIFFERENCES)
+                                .map(one -> Phrase.verbatim(one.text())),
+                        omitted > 0 ? Stream.of(Phrase.more(omitted)) : Stream.empty())
+                .map(text -> Phrase.of(key, text));
+    }
+
+    private static Remark remark(AppliedPlans.RunRecord run) {
+        var ended = run.endedAt();
+        return new Remark(
+                Tone.DANGER,
+                ended == null
+                        ? Phrase.of("planfile.applied.unknown")
+                        : Phrase.of(
+                                run.done() ? "planfile.applied.done" : "planfile.applied.failed",
+                                new Phrase.FullMoment(ended)),
+                Phrase.of("planfile.applied.detail"));
+    }
+
+    /// Records the run before the first request, and refuses to run if it cannot.
+    Outcome run(PlannedChange plan, PlanRunner.Permit permit, Progress progress) {
+        try {
+            if (!applied.begin(file, again || begun)) {
+                return Outcome.failed(
+                        List.of(remark(applied.of(file).orElse(AppliedPlans.RunRecord.UNKNOWN))));
+            }
+        } catch (IOException unwritable) {
+            return Outcome.failed(
+                    List.of(
+                            new Remark(
+                                    Tone.DANGER,
+                                    Phrase.of(
+                                            "planfile.applied.unwritable",
+                                            unwritable.toString()))));
+        }
+        begun = true;
+        var outcome = plan.run(permit, progress);
+        try {
+            applied.end(file, outcome.isDone());
+        } catch (IOException unwritable) {
+            // the plan still counts as run
+            LOG.warn("The end of the plan {} was not recorded", file.title(), unwritable);
+        }
+        return outcome;
+    }
+}

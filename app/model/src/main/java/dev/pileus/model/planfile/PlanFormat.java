@@ -1,0 +1,200 @@
+package dev.pileus.model.planfile;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.pileus.api.yaml.YamlException;
+import dev.pileus.api.yaml.YamlNode;
+import dev.pileus.api.yaml.YamlReader;
+import dev.pileus.api.yaml.YamlWriter;
+import dev.pileus.model.config.YamlDocument;
+import dev.pileus.model.request.ChangeRequest;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.trust.files.AtomicFile;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/// Writes and reads plan files. A checksum of the values shows edits and cuts, and is indifferent
+/// to line ends, comments, quoting and the order of keys. It is no signature.
+public final class PlanFormat {
+    private static final int VERSION = 1;
+    private static final String VERSION_KEY = "pileus_plan";
+    private static final String PLAN_KEY = "plan";
+    private static final String CHECKSUM_KEY = "checksum";
+    private static final String HEADER =
+            "# Run this plan with: pileus apply FILE\n# An edited file is refused.\n";
+
+    private PlanFormat() {}
+
+    /// Writes a file atomically, for its owner alone.
+    public static void save(PlanFile plan, Path file) throws PlanFileException {
+        var text = text(plan);
+        try {
+            if (Files.exists(file) && !Files.isRegularFile(file)) {
+                // the rename would replace a device or a pipe
+                throw new PlanFileException(
+                        Phrase.of(
+                                "planfile.unwritable",
+                                file.toString(),
+                                Phrase.of("planfile.io.notAFile")));
+            }
+            AtomicFile.writeBeside(
+                    Files.exists(file) ? file.toRealPath() : file, text, "rw-------");
+        } catch (IOException unwritable) {
+            throw new PlanFileException(
+                    Phrase.of("planfile.unwritable", file.toString(), reason(unwritable)));
+        }
+    }
+
+    /// Returns the content of the file.
+    ///
+    /// @throws PlanFileException if it would be too large to read
+    public static String text(PlanFile plan) throws PlanFileException {
+        var document = new LinkedHashMap<String, Object>();
+        document.put(VERSION_KEY, VERSION);
+        document.put(PLAN_KEY, Objects.requireNonNull(RequestMapping.write(plan, PlanFile.class)));
+        var body = YamlWriter.write(document);
+        try {
+            var text =
+                    HEADER
+                            + body
+                            + YamlWriter.write(
+                                    Map.of(CHECKSUM_KEY, checksum(YamlReader.read(body))));
+            YamlReader.read(text);
+            return text;
+        } catch (YamlException tooLarge) {
+            throw new PlanFileException(Phrase.of("planfile.unsaved.large", YamlReader.LIMIT_MIB));
+        }
+    }
+
+    /// Reads a file, but never much more than the largest plan.
+    public static PlanFile load(Path file) throws PlanFileException {
+        var name = file.toString();
+        try (var input = Files.newInputStream(file)) {
+            return plan(name, YamlReader.read(input));
+        } catch (YamlException malformed) {
+            var fault = YamlDocument.words(malformed.fault(), malformed.path());
+            throw new PlanFileException(
+                    malformed.line() > 0
+                            ? Phrase.of(
+                                    "planfile.malformed.line",
+                                    name,
+                                    fault,
+                                    String.valueOf(malformed.line()))
+                            : Phrase.of("planfile.malformed", name, fault));
+        } catch (IOException unreadable) {
+            var why =
+                    Files.isDirectory(file)
+                            ? Phrase.of("planfile.io.notAFile")
+                            : reason(unreadable);
+            throw new PlanFileException(Phrase.of("planfile.unreadable", name, why));
+        }
+    }
+
+    private static PlanFile plan(String name, YamlNode document) throws PlanFileException {
+        var version =
+                document.isMap() && document.get(VERSION_KEY).isScalar()
+                        ? document.get(VERSION_KEY).text()
+                        : "";
+        if (!version.matches("[1-9]\\d*")) {
+            throw new PlanFileException(Phrase.of("planfile.notAPlan", name));
+        }
+        if (!version.equals(String.valueOf(VERSION))) {
+            throw new PlanFileException(Phrase.of("planfile.newer", name, version, VERSION));
+        }
+        var written = document.get(CHECKSUM_KEY).text();
+        var computed = checksum(document);
+        if (!written.equals(computed)) {
+            throw new PlanFileException(
+                    Phrase.of(
+                            written.length() < computed.length()
+                                    ? "planfile.cutOff"
+                                    : "planfile.edited",
+                            name));
+        }
+        try {
+            var plan = (PlanFile) RequestMapping.read(document.get(PLAN_KEY), PlanFile.class);
+            var _ = plan.request().subject(); // throws for an empty selection
+            return plan;
+        } catch (RequestMapping.UnknownNameException unknown) {
+            throw new PlanFileException(
+                    Phrase.of("planfile.unknownName", name, String.valueOf(unknown.getMessage())));
+        } catch (RuntimeException invalid) {
+            throw new PlanFileException(
+                    Phrase.of("planfile.invalid", name, String.valueOf(invalid.getMessage())));
+        }
+    }
+
+    /// Returns what identifies a plan in all its copies, also for a later release.
+    static String id(PlanFile plan) {
+        var type = RequestMapping.typeName(ChangeRequest.class, plan.request().getClass());
+        return sha256(
+                String.join(
+                        "\n",
+                        plan.cluster().certificate(),
+                        plan.savedAt().toString(),
+                        type,
+                        plan.title()));
+    }
+
+    static String checksum(YamlNode document) {
+        var entries = new TreeMap<>(document.entries());
+        entries.remove(CHECKSUM_KEY);
+        var canonical = new StringBuilder();
+        append(entries, canonical);
+        return "sha256-" + sha256(canonical.toString());
+    }
+
+    private static void append(Map<String, YamlNode> sorted, StringBuilder canonical) {
+        canonical.append('{');
+        sorted.forEach((key, value) -> {
+            canonical.append(key.length()).append(':').append(key);
+            append(value, canonical);
+        });
+        canonical.append('}');
+    }
+
+    private static void append(YamlNode node, StringBuilder canonical) {
+        if (node.isMap()) {
+            append(new TreeMap<>(node.entries()), canonical);
+        } else if (node.isList()) {
+            canonical.append('[');
+            node.items().forEach(item -> append(item, canonical));
+            canonical.append(']');
+        } else {
+            canonical.append(node.isNull() ? "~" : node.text().length() + ":" + node.text());
+        }
+    }
+
+    private static String sha256(String text) {
+        try {
+            return HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)));
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException("Every Java platform has SHA-256", impossible);
+        }
+    }
+
+    /// Explains a failed file access; the JDK's message is often only the path.
+    static Phrase reason(IOException failure) {
+        return switch (failure) {
+            case NoSuchFileException _ -> Phrase.of("planfile.io.missing");
+            case AccessDeniedException _ -> Phrase.of("planfile.io.denied");
+            case FileSystemException other when other.getReason() != null ->
+                    Phrase.verbatim(other.getReason());
+            default ->
+                    Phrase.verbatim(
+                            Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
+        };
+    }
+}

@@ -1,0 +1,67 @@
+package dev.pileus.model.planfile;
+
+import dev.pileus.client.ClientException;
+import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.connections.ConnectionBook;
+import dev.pileus.model.connections.Connector;
+import dev.pileus.model.definitions.PoolVolumes;
+import dev.pileus.model.plan.Quorum;
+import dev.pileus.model.request.ChangeRequest;
+import dev.pileus.model.request.MemberRequest;
+import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.request.VolumeRequest;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.trust.Fingerprint;
+import dev.pileus.trust.PemCertificates;
+import java.io.IOException;
+import java.security.cert.CertificateException;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Gathers the planning context for a request that comes from a file or a command line, not from
+/// the view that has its volumes at hand.
+///
+/// @param remote the cluster's name in the stock client; may be empty
+public record PlanInputs(
+        ClusterConnection connection, String remote, ConnectionBook book, Connector connector) {
+    private static final Logger LOG = LoggerFactory.getLogger(PlanInputs.class);
+
+    /// Returns the context of a request; blocks.
+    ///
+    /// @throws ClientException if the volumes that the request changes cannot be read
+    public PlanningContext contextFor(ChangeRequest request, ClusterImage image) {
+        var context =
+                PlanningContext.of(remote)
+                        .withImageSources(book.connections(), connector)
+                        .withCertificateListener(now -> expect(image, now));
+        var volumes = new PoolVolumes(connection.api(), image);
+        if (request instanceof VolumeRequest) {
+            return context.withVolumes(volumes.byPool());
+        }
+        if (request instanceof MemberRequest.Remove && Quorum.of(image).holds()) {
+            try {
+                return context.withVolumes(volumes.byPool());
+            } catch (ClientException unknown) {
+                LOG.warn("The volumes are not known, of which the plan warns", unknown);
+            }
+        }
+        return context;
+    }
+
+    /// Pins the certificate of a newly formed cluster in place of the server's.
+    private void expect(ClusterImage before, String pem) {
+        try {
+            var chain = PemCertificates.parse(pem);
+            connection.expect(Set.of(Fingerprint.of(chain.getFirst())));
+            book.expect(
+                    Fingerprint.parse(before.server().environment().certificateFingerprint()),
+                    chain,
+                    connection);
+        } catch (CertificateException strange) {
+            throw new IllegalStateException("The server presents no certificate", strange);
+        } catch (IOException unsaved) {
+            LOG.warn("The next connection will ask about the cluster certificate", unsaved);
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package dev.pileus.model.planfile;
+
+import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.text.Phrase;
+import java.util.List;
+
+/// The cluster for which a plan was made. Only the certificate decides.
+///
+/// @param name what the connection was called
+/// @param address where the connection led, as `--connect` takes it
+/// @param certificate the fingerprint of the certificate that all members present
+/// @param members some members' names and URLs, which tell a replaced certificate from another
+///   cluster
+public record PlannedCluster(
+        String name, String address, String certificate, List<String> members) {
+    private static final int MEMBERS_KEPT = 5;
+    private static final int DIGITS_SHOWN = 12;
+
+    public PlannedCluster {
+        members = List.copyOf(members);
+    }
+
+    /// Describes an open cluster.
+    public static PlannedCluster of(String name, ClusterConnection connection, ClusterImage image) {
+        return of(name, connection.connection().endpoints().getFirst().toString(), image);
+    }
+
+    static PlannedCluster of(String name, String address, ClusterImage image) {
+        return new PlannedCluster(
+                name,
+                address,
+                certificate(image),
+                members(image).stream().limit(MEMBERS_KEPT).toList());
+    }
+
+    /// Checks that an image shows this cluster.
+    ///
+    /// @throws PlanFileException if it shows another one, or does not tell
+    public void verify(ClusterImage image) throws PlanFileException {
+        var presented = certificate(image);
+        if (presented.isEmpty()) {
+            throw new PlanFileException(Phrase.of("planfile.cluster.unknown"));
+        }
+        if (!presented.equals(certificate)) {
+            boolean sameMembers = members(image).stream().anyMatch(members::contains);
+            throw new PlanFileException(
+                    Phrase.of(
+                            sameMembers ? "planfile.cluster.replaced" : "planfile.cluster.other",
+                            name,
+                            shortened(certificate),
+                            shortened(presented)));
+        }
+    }
+
+    private static String shortened(String fingerprint) {
+        return fingerprint.substring(0, Math.min(DIGITS_SHOWN, fingerprint.length()));
+    }
+
+    private static String certificate(ClusterImage image) {
+        return image.server().environment().certificateFingerprint();
+    }
+
+    private static List<String> members(ClusterImage image) {
+        return image.members().isEmpty()
+                ? List.of(image.server().environment().serverName())
+                : image.members().stream()
+                        .map(one -> one.name() + " " + one.member().url())
+                        .toList();
+    }
+}

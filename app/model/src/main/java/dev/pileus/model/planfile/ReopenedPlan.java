@@ -1,0 +1,107 @@
+package dev.pileus.model.planfile;
+
+import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.PlanSheet;
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The plan of a file's request for the cluster as it is now.
+///
+/// @param objections why the file does not cover this plan; empty if it does
+public record ReopenedPlan(
+        PlannedChange current, List<Remark> objections, PlanApplication application)
+        implements PlannedChange {
+    public ReopenedPlan {
+        objections = List.copyOf(objections);
+    }
+
+    /// Shows the objections first, or else when the plan was saved.
+    @Override
+    public PlanSheet sheet(Messages messages) {
+        var sheet = current.sheet(messages);
+        var approval = sheet.approval();
+        var saved =
+                new Remark(
+                        Tone.NEUTRAL,
+                        Phrase.of(
+                                "planfile.opened",
+                                new Phrase.FullMoment(application.file().savedAt())));
+        return new PlanSheet(
+                sheet.title(),
+                sheet.subtitle(),
+                Stream.concat(
+                                objections.isEmpty() ? Stream.of(saved) : objections.stream(),
+                                sheet.verdicts().stream())
+                        .toList(),
+                sheet.heads(),
+                sheet.rows(),
+                sheet.nothing(),
+                sheet.after(),
+                sheet.remarks(),
+                sheet.commands(),
+                new PlanSheet.Approval(
+                        approval.title(),
+                        approval.possible() && objections.isEmpty(),
+                        approval.destructive(),
+                        approval.acknowledgement()));
+    }
+
+    @Override
+    public List<Remark> obstacles() {
+        return Stream.concat(objections.stream(), current.obstacles().stream()).toList();
+    }
+
+    @Override
+    public List<Remark> verdicts() {
+        return current.verdicts();
+    }
+
+    @Override
+    public List<Remark> cautions() {
+        return current.cautions();
+    }
+
+    @Override
+    public boolean isDestructive() {
+        return current.isDestructive();
+    }
+
+    @Override
+    public Optional<Phrase> acknowledgement() {
+        return current.acknowledgement();
+    }
+
+    @Override
+    public boolean isEmpty() {
+        return objections.isEmpty() && current.isEmpty();
+    }
+
+    /// A file may come from another person, so its plan is always reviewed.
+    @Override
+    public boolean isNoticed() {
+        return true;
+    }
+
+    @Override
+    public Optional<Phrase> activity() {
+        return current.activity();
+    }
+
+    @Override
+    public Map<Object, PlanSheet.State> states(ClusterImage now) {
+        return current.states(now);
+    }
+
+    @Override
+    public Outcome run(PlanRunner.Permit permit, Progress progress) {
+        return application.run(current, permit, progress);
+    }
+}

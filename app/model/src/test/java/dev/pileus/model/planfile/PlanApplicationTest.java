@@ -1,0 +1,184 @@
+package dev.pileus.model.planfile;
+
+import static dev.pileus.model.planfile.SamplePlans.CLOCK;
+import static dev.pileus.model.planfile.SamplePlans.CONTEXT;
+import static dev.pileus.model.planfile.SamplePlans.ENGLISH;
+import static dev.pileus.model.planfile.SamplePlans.EVACUATE;
+import static dev.pileus.model.planfile.SamplePlans.JAPANESE;
+import static dev.pileus.model.planfile.SamplePlans.image;
+import static dev.pileus.model.planfile.SamplePlans.saved;
+import static dev.pileus.model.planfile.SamplePlans.scene;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.api.Instance;
+import dev.pileus.api.Json;
+import dev.pileus.model.instances.PowerChange;
+import dev.pileus.model.plan.Guest;
+import dev.pileus.model.plan.Scene;
+import dev.pileus.model.plan.Software;
+import dev.pileus.model.request.InstanceRequest;
+import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.Reachability;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.node.ObjectNode;
+
+class PlanApplicationTest {
+    private static final List<InstanceKey> WEB = List.of(new InstanceKey("default", "web"));
+
+    @TempDir Path folder;
+
+    @Test
+    void ignoresLanguageRemoteLeaderAndOtherInstances() throws PlanFileException {
+        var file = saved(EVACUATE, image(scene()));
+        var later =
+                scene().running("m1", "new")
+                        .member("m1", "roles", List.of("database"))
+                        .member("m2", "roles", List.of("database-leader", "database"));
+
+        var plan = application(file).plan(image(later), PlanningContext.of("prod"), JAPANESE);
+
+        assertThat(plan.obstacles()).isEmpty();
+    }
+
+    @Test
+    void ignoresTimes() throws PlanFileException {
+        var file = saved(EVACUATE, image(scene().reach(Reachability.failing(Instant.EPOCH), "m1")));
+
+        assertThat(file.consequences()).anyMatch(one -> one.fact().contains("justSilent"));
+        assertThat(
+                        objections(
+                                file,
+                                image(scene().reach(Reachability.failing(CLOCK.instant()), "m1"))))
+                .isEmpty();
+    }
+
+    @Test
+    void ignoresDiskUsage() throws PlanFileException {
+        var file =
+                saved(
+                        new InstanceRequest.Move(WEB, "m3"),
+                        withWeb(
+                                "state",
+                                Map.of("disk", Map.of("root", Map.of("usage", 5_000_000_000L)))));
+
+        assertThat(objections(file, image(scene()))).isEmpty();
+    }
+
+    @Test
+    void showsWhatDiffers() throws PlanFileException {
+        var file = saved(EVACUATE, image(scene()));
+        var later =
+                scene().running("m3", "a", "b", "c").add(Guest.running("tmp").on("m2").passing());
+
+        assertThat(objections(file, image(later)))
+                .contains(
+                        "have changed",
+                        "− saved: web · migrate · m3",
+                        "+ now: web · migrate · m1",
+                        "+ now: tmp · delete");
+        assertThat(
+                        application(file)
+                                .plan(image(later), CONTEXT, ENGLISH)
+                                .sheet(ENGLISH)
+                                .approval()
+                                .possible())
+                .isFalse();
+    }
+
+    @Test
+    void noticesAWeakerQuorum() throws PlanFileException {
+        var file = saved(EVACUATE, image(scene()));
+
+        assertThat(objections(file, image(scene().status("Offline", "m1")))).contains("+ now:");
+    }
+
+    @Test
+    void doesNotDeleteALaterInstanceOfTheSameName() throws PlanFileException {
+        var file = saved(new InstanceRequest.Delete(WEB), image(scene()));
+
+        assertThat(objections(file, withWeb("created_at", "2026-11-21T00:00:00Z")))
+                .contains("+ now: web is the instance that was created on 2026-11-21");
+    }
+
+    @Test
+    void doesNotRestartWhatWasRestartedSince() throws PlanFileException {
+        var file =
+                saved(
+                        new InstanceRequest.ChangePower(
+                                PowerChange.Power.RESTART, WEB, false, Instant.EPOCH),
+                        image(scene()));
+
+        assertThat(objections(file, withWeb("last_used_at", "2026-11-21T00:00:00Z")))
+                .contains("last started");
+    }
+
+    @Test
+    void tellsAnotherClusterFromAReplacedCertificate() throws PlanFileException {
+        var file = saved(EVACUATE, image(scene()));
+        var other = Scene.of(Software.INCUS_NEWEST, "x1", "x2");
+
+        assertThat(objections(file, image(other, "b".repeat(64))))
+                .contains("for another cluster", "prod");
+        assertThat(objections(file, image(scene(), "b".repeat(64))))
+                .contains("same members", "certificate was replaced");
+        assertThat(objections(file, image(scene(), ""))).contains("not known");
+    }
+
+    @Test
+    void objectsToAPlanThatWasBegunHoweverItEnded() throws PlanFileException, IOException {
+        var image = image(scene());
+        var file = saved(EVACUATE, image);
+        var applied = new AppliedPlans(folder, CLOCK);
+
+        assertThat(applied.begin(file, false)).isTrue();
+        assertThat(applied.begin(file, false)).as("a second process").isFalse();
+        assertThat(objections(file, image)).contains("already started");
+        applied.end(file, false);
+        assertThat(objections(file, image)).contains("did not finish");
+        applied.end(file, true);
+        assertThat(objections(file, image)).contains("already applied on 2026-11-20 15:42");
+        Files.writeString(
+                folder.resolve("applied-plans").resolve(PlanFormat.id(file)).resolve("result.json"),
+                "{");
+        assertThat(objections(file, image)).contains("already started");
+        assertThat(
+                        new PlanApplication(file, applied, true)
+                                .plan(image, CONTEXT, ENGLISH)
+                                .obstacles())
+                .isEmpty();
+    }
+
+    private static ClusterImage withWeb(String key, Object value) {
+        var image = image(scene());
+        return image.withInstances(
+                image.instances().stream()
+                        .map(one -> {
+                            ObjectNode fields = Json.mapper().valueToTree(one);
+                            fields.set(key, Json.mapper().valueToTree(value));
+                            return one.name().equals("web")
+                                    ? Json.mapper().treeToValue(fields, Instance.class)
+                                    : one;
+                        })
+                        .toList());
+    }
+
+    private PlanApplication application(PlanFile file) {
+        return new PlanApplication(file, new AppliedPlans(folder, CLOCK), false);
+    }
+
+    private String objections(PlanFile file, ClusterImage image) {
+        return application(file).plan(image, CONTEXT, ENGLISH).objections().stream()
+                .map(remark -> ENGLISH.text(remark.sentences()))
+                .collect(Collectors.joining("\n"));
+    }
+}

@@ -1,0 +1,68 @@
+package dev.pileus.model.planfile;
+
+import dev.pileus.api.Json;
+import dev.pileus.api.Server;
+import dev.pileus.model.plan.EvacuationMode;
+import dev.pileus.model.plan.Scene;
+import dev.pileus.model.plan.Software;
+import dev.pileus.model.request.ChangeRequest;
+import dev.pileus.model.request.MemberRequest;
+import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.text.Language;
+import dev.pileus.model.text.Messages;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import tools.jackson.databind.node.ObjectNode;
+
+/// Clusters with a certificate, and plans for them.
+final class SamplePlans {
+    static final Clock CLOCK = Clock.fixed(Instant.parse("2026-11-20T15:42:10Z"), ZoneOffset.UTC);
+    static final Messages ENGLISH = new Messages(Language.ENGLISH, CLOCK);
+    static final Messages JAPANESE = new Messages(Language.JAPANESE, CLOCK);
+    static final PlanningContext CONTEXT = PlanningContext.of("");
+    static final ChangeRequest EVACUATE =
+            new MemberRequest.Evacuate("m2", EvacuationMode.AUTOMATIC);
+
+    private SamplePlans() {}
+
+    static Scene scene() {
+        return Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3")
+                .running("m2", "web")
+                .running("m1", "db", "mail");
+    }
+
+    static ClusterImage image(Scene scene) {
+        return image(scene, "a".repeat(64));
+    }
+
+    static ClusterImage image(Scene scene, String certificate) {
+        var image = scene.image();
+        ObjectNode server = Json.mapper().valueToTree(image.server());
+        server.withObjectProperty("environment").put("certificate_fingerprint", certificate);
+        return new ClusterImage(
+                image.takenAt(),
+                image.link(),
+                Json.mapper().treeToValue(server, Server.class),
+                image.cluster(),
+                image.members(),
+                image.groups(),
+                image.instances(),
+                image.operations(),
+                image.warnings(),
+                image.certificates(),
+                image.unread(),
+                image.definitions(),
+                image.pending());
+    }
+
+    static PlanFile saved(ChangeRequest request, ClusterImage image) throws PlanFileException {
+        return PlanFile.of(
+                request,
+                image,
+                CONTEXT,
+                PlannedCluster.of("prod", "https://m1:8443", image),
+                ENGLISH);
+    }
+}
