@@ -1,6 +1,7 @@
 package dev.pileus.command;
 
 import dev.pileus.client.ThisProgram;
+import dev.pileus.model.store.ClusterImage;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -17,6 +18,8 @@ public final class CommandMain {
             System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
             System.setProperty("slf4j.internal.verbosity", "ERROR");
         }
+        // initializes Jackson on another processor meanwhile
+        Thread.ofPlatform().name("preload").daemon().start(ClusterImage::nothing);
         System.exit(run(CommandEnvironment.ofThisProcess(), arguments));
     }
 
@@ -37,11 +40,6 @@ public final class CommandMain {
         return status;
     }
 
-    /// Returns the description of all commands, for man pages and completion.
-    public static CommandSpec specification() {
-        return commandLine(Subcommands.names()).getCommandSpec();
-    }
-
     private static CommandLine commandLine(List<String> names) {
         var root = CommandSpec.create().name("pileus").mixinStandardHelpOptions(true);
         root.version("Pileus " + ThisProgram.VERSION);
@@ -59,7 +57,11 @@ public final class CommandMain {
         }
         var last = parsed.asCommandLineList().getLast();
         if (last.getCommandSpec().userObject() instanceof ConsoleCommand command) {
-            return command.execute(environment);
+            int status = command.execute(environment);
+            // a report that a full disk has cut off is no success
+            return status == 0 && environment.out().checkError()
+                    ? last.getCommandSpec().exitCodeOnExecutionException()
+                    : status;
         }
         throw new ParameterException(
                 last,

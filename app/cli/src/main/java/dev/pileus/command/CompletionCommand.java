@@ -1,6 +1,5 @@
 package dev.pileus.command;
 
-import picocli.AutoComplete;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -17,9 +16,13 @@ final class CompletionCommand extends ConsoleCommand {
 
     @Override
     protected int run(Invocation invocation) {
+        var root = CommandTree.console();
         invocation
                 .out()
-                .print(AutoComplete.bash("pileus", CommandMain.specification().commandLine()));
+                .print(
+                        shell == Shell.BASH
+                                ? ShellCompletion.bash(root)
+                                : ShellCompletion.zsh(root));
         return 0;
     }
 }

@@ -26,7 +26,8 @@ public final class Printable {
     /// as a line of the command's own.
     public static String lines(String text) {
         return String.join(
-                System.lineSeparator() + "    ", text.lines().map(Printable::line).toList());
+                System.lineSeparator() + "    ",
+                text.stripTrailing().lines().map(Printable::line).toList());
     }
 
     /// Aligns cells in columns, and returns one line per row.

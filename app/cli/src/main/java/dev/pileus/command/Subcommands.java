@@ -9,7 +9,12 @@ final class Subcommands {
     private record Entry(String name, Supplier<Object> factory) {}
 
     /// In the order of the help text.
-    private static final List<Entry> ALL = List.of(new Entry("completion", CompletionCommand::new));
+    private static final List<Entry> ALL =
+            List.of(
+                    new Entry("check", CheckCommand::new),
+                    new Entry("plan", PlanCommand::new),
+                    new Entry("apply", ApplyCommand::new),
+                    new Entry("completion", CompletionCommand::new));
 
     private Subcommands() {}
 

@@ -2,9 +2,13 @@ package dev.pileus.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CommandMainTest {
     @TempDir Path directory;
@@ -29,6 +33,32 @@ class CommandMainTest {
                 .containsExactly(
                         "pileus: Invalid value for option '--lang': 'fr' is not en or ja",
                         "See pileus completion --help");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "pileus",
+                "installers/pileus",
+                "installers/launchers/pileus",
+                "installers/launchers/pileus.cmd"
+            })
+    void everyLauncherStartsEveryCommand(String launcher) throws IOException {
+        var lines = Files.readAllLines(Path.of("../..", launcher));
+
+        assertThat(lines)
+                .filteredOn(line -> line.matches(".*\\bcheck\\b.*\\bcompletion\\).*"))
+                .singleElement()
+                .asString()
+                .contains(Subcommands.names());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"bash", "zsh"})
+    void completesTheWindowAndTheCommands(String shell) {
+        var result = InProcessCommand.in(directory).run("completion", shell);
+
+        assertThat(result.out()).contains("--theme", "'pileus plan evacuate", "prometheus");
     }
 
     @Test

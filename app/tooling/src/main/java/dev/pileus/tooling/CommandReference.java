@@ -1,5 +1,6 @@
 package dev.pileus.tooling;
 
+import dev.pileus.command.ShellCompletion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

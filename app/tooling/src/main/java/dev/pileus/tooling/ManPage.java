@@ -1,7 +1,8 @@
 package dev.pileus.tooling;
 
-import static dev.pileus.tooling.InstalledCommands.oneLine;
+import static dev.pileus.command.CommandTree.oneLine;
 
+import dev.pileus.command.CommandTree;
 import picocli.CommandLine.Model.CommandSpec;
 
 /// Writes the man page of a command and all its subcommands, in roff.
@@ -14,7 +15,8 @@ final class ManPage {
             The directory of the member that the engine's commands act on.
             For pileus\\-engine it defaults to /var/lib/pileus/engine.
             .SH "EXIT STATUS"
-            0 on success. Otherwise 1 or 2, with the reason on standard error.
+            0 on success. Otherwise 1 or 2, with the reason on standard error,
+            unless a command above names its own.
             .SH "SEE ALSO"
             The manual, in Markdown:
             .br
@@ -31,7 +33,7 @@ final class ManPage {
         page.append(".SH SYNOPSIS\n.B %s\n[COMMAND] [OPTION...]\n.SH OPTIONS\n".formatted(name));
         appendArguments(page, root);
         page.append(".SH COMMANDS\n");
-        for (var command : InstalledCommands.withDescendants(root).stream().skip(1).toList()) {
+        for (var command : CommandTree.withDescendants(root).stream().skip(1).toList()) {
             page.append(".SS ").append(escape(command.qualifiedName()));
             command.positionalParameters()
                     .forEach(parameter -> page.append(' ').append(escape(parameter.paramLabel())));
@@ -46,7 +48,7 @@ final class ManPage {
         for (var parameter : command.positionalParameters()) {
             page.append(item("\\fI" + escape(parameter.paramLabel()), parameter.description()));
         }
-        for (var option : InstalledCommands.options(command)) {
+        for (var option : CommandTree.options(command)) {
             if (command.parent() == null || !(option.usageHelp() || option.versionHelp())) {
                 var names = "\\fB" + escape(String.join(", ", option.names()));
                 var value = option.arity().max() == 0 ? "" : " \\fI" + escape(option.paramLabel());

@@ -2,6 +2,8 @@ package dev.pileus.tooling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.command.CommandTree;
+import dev.pileus.command.ShellCompletion;
 import dev.pileus.server.DaemonOptions;
 import dev.pileus.testkit.Command;
 import java.io.IOException;
@@ -63,7 +65,7 @@ class CommandReferenceTest {
     void theEnginesPageNamesEveryCommand() throws IOException {
         var page = Files.readString(Path.of("../../engine/docs/command-line.md"));
 
-        assertThat(InstalledCommands.withDescendants(InstalledCommands.engine()))
+        assertThat(CommandTree.withDescendants(InstalledCommands.engine()))
                 .filteredOn(command -> command.subcommands().isEmpty())
                 .extracting(CommandSpec::qualifiedName)
                 .hasSizeGreaterThan(10)
@@ -78,6 +80,12 @@ class CommandReferenceTest {
         "pileus --lang j, ja",
         "pileus --token a, ''",
         "pileus sa, sandbox",
+        "pileus ch, check",
+        "pileus check --format j, json junit",
+        "pileus plan re, remove restore",
+        "pileus plan evacuate m1 --mode st, stop stateful-stop",
+        "pileus apply plan.yaml --a, --acknowledge --again",
+        "pileus completion z, zsh",
         "pileus sandbox down --d, --delete --dir",
         "pileus engine cluster rec, recover-from-quorum-loss",
         "pileus-engine sql g, global",

@@ -1,9 +1,9 @@
-package dev.pileus.tooling;
+package dev.pileus.command;
 
-import static dev.pileus.tooling.InstalledCommands.children;
-import static dev.pileus.tooling.InstalledCommands.oneLine;
-import static dev.pileus.tooling.InstalledCommands.options;
-import static dev.pileus.tooling.InstalledCommands.withDescendants;
+import static dev.pileus.command.CommandTree.children;
+import static dev.pileus.command.CommandTree.oneLine;
+import static dev.pileus.command.CommandTree.options;
+import static dev.pileus.command.CommandTree.withDescendants;
 import static java.util.stream.Collectors.joining;
 
 import java.nio.file.Path;
@@ -14,10 +14,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /// Writes the scripts that complete a command's subcommands, options and values.
-final class ShellCompletion {
+public final class ShellCompletion {
     private ShellCompletion() {}
 
-    static String bash(CommandSpec root) {
+    public static String bash(CommandSpec root) {
         var cases = new StringBuilder();
         for (var command : withDescendants(root)) {
             var words = new ArrayList<String>();
@@ -34,10 +34,16 @@ final class ShellCompletion {
                     }
                 }
             }
+            var offer = "words=" + quote(String.join(" ", words));
             cases.append(
                     bashCase(
                             quote(command.qualifiedName() + ":") + "*",
-                            "words=" + quote(String.join(" ", words))));
+                            command.positionalParameters().stream()
+                                            .anyMatch(ShellCompletion::isPath)
+                                    ? "if [[ $typed == -* ]]; then "
+                                            + offer
+                                            + "; else compopt -o default; fi"
+                                    : offer));
         }
         return """
         _%1$s() {
@@ -66,7 +72,7 @@ final class ShellCompletion {
                 : "words=" + quote(String.join(" ", choices(option)));
     }
 
-    static String zsh(CommandSpec root) {
+    public static String zsh(CommandSpec root) {
         var cases = new StringBuilder();
         for (var command : withDescendants(root)) {
             var specifications = new ArrayList<String>();
@@ -79,30 +85,36 @@ final class ShellCompletion {
                 }
             }
             command.positionalParameters()
-                    .forEach(parameter -> specifications.add(zshValue(parameter)));
+                    .forEach(parameter ->
+                            specifications.add(
+                                    (parameter.isMultiValue() ? "*" : "") + zshValue(parameter)));
             if (!children(command).isEmpty()) {
                 specifications.add(
                         children(command).stream()
                                 .map(CommandSpec::name)
                                 .collect(joining(" ", ":command:(", ")")));
             }
-            cases.append("    ").append(quote(command.qualifiedName())).append(") _arguments");
-            specifications.forEach(one -> cases.append(" \\\n        ").append(quote(one)));
+            cases.append("        ").append(quote(command.qualifiedName())).append(") _arguments");
+            specifications.forEach(one -> cases.append(" \\\n            ").append(quote(one)));
             cases.append(" ;;\n");
         }
         return """
         #compdef %1$s
-        local subcommand=%1$s
-        while (( CURRENT > 2 )); do
-            case "$subcommand $words[2]" in
-                %2$s) subcommand+=" $words[2]" ;;
-                *) break ;;
-            esac
-            shift words
-            (( CURRENT-- ))
-        done
-        case $subcommand in
-        %3$sesac
+        _%1$s() {
+            local subcommand=%1$s
+            while (( CURRENT > 2 )); do
+                case "$subcommand $words[2]" in
+                    %2$s) subcommand+=" $words[2]" ;;
+                    *) break ;;
+                esac
+                shift words
+                (( CURRENT-- ))
+            done
+            case $subcommand in
+        %3$s    esac
+        }
+        # loaded from fpath, or sourced
+        if [[ $funcstack[1] == _%1$s ]]; then _%1$s "$@"; else compdef _%1$s %1$s; fi
         """
                 .formatted(root.name(), subcommands(root), cases);
     }
@@ -124,13 +136,13 @@ final class ShellCompletion {
                 .collect(joining(" | "));
     }
 
-    /// Returns the allowed values: those of an enum, or of a label such as `global|local`.
+    /// Returns the allowed values: those of a label such as `global|local`, or of an enum.
     private static List<String> choices(ArgSpec argument) {
         var choices = new ArrayList<String>();
-        if (argument.completionCandidates() != null) {
-            argument.completionCandidates().forEach(choices::add);
-        } else if (argument.paramLabel().contains("|")) {
+        if (argument.paramLabel().contains("|")) {
             choices.addAll(List.of(argument.paramLabel().split("\\|", -1)));
+        } else if (argument.completionCandidates() != null) {
+            argument.completionCandidates().forEach(choices::add);
         }
         return choices;
     }

@@ -1,0 +1,165 @@
+package dev.pileus.command;
+
+import dev.pileus.model.change.Consent;
+import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.connections.Target;
+import dev.pileus.model.planfile.AppliedPlans;
+import dev.pileus.model.planfile.PlanApplication;
+import dev.pileus.model.planfile.PlanFile;
+import dev.pileus.model.planfile.PlanFileException;
+import dev.pileus.model.planfile.PlanFormat;
+import dev.pileus.model.planfile.ReopenedPlan;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `pileus apply`: runs a saved plan if it still has the saved consequences.
+@Command(
+        name = "apply",
+        description = {
+            "Computes a saved plan again, and runs it if its consequences are the same.",
+            "Exits with 0 when done, 1 on failure, 3 if the consequences differ or the plan was applied before, and 4 if it is refused or not confirmed."
+        })
+final class ApplyCommand extends ConsoleCommand {
+    /// The exit status when the file no longer fits the cluster.
+    static final int OUTDATED = 3;
+
+    /// The exit status when a guard or the user says no.
+    static final int REFUSED = 4;
+
+    @Parameters(paramLabel = "FILE", description = "a plan from pileus plan, or from the window")
+    Path file = Path.of("");
+
+    @Mixin private final ConnectOptions connect = new ConnectOptions();
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "accept the plan with its cautions without being asked")
+    boolean yes;
+
+    @Option(
+            names = "--acknowledge",
+            description = "confirm the plan's statement, such as that data will be lost")
+    boolean acknowledge;
+
+    @Option(names = "--production", description = "confirm that a production cluster is meant")
+    boolean production;
+
+    @Option(names = "--dry-run", description = "only compare and print the plan")
+    boolean dryRun;
+
+    @Option(names = "--again", description = "run a plan that was applied on this computer before")
+    boolean again;
+
+    /// A statement that the user confirms at the terminal or with an option.
+    private record Question(Phrase text, String option, boolean given) {}
+
+    @Override
+    protected int run(Invocation invocation) throws InterruptedException {
+        try {
+            var saved = PlanFormat.load(file);
+            var application =
+                    new PlanApplication(
+                            saved,
+                            new AppliedPlans(invocation.directory(), invocation.clock()),
+                            again);
+            try (var cluster =
+                    connect.open(invocation, connect.target().orElseGet(() -> address(saved)))) {
+                return apply(application, cluster, invocation);
+            }
+        } catch (PlanFileException unusable) {
+            throw new CommandFailure(unusable.words());
+        }
+    }
+
+    private static Target address(PlanFile saved) {
+        try {
+            return Target.parse(saved.cluster().address());
+        } catch (IllegalArgumentException unusable) {
+            throw new CommandFailure(Phrase.of("command.noTarget"), CommandFailure.USAGE);
+        }
+    }
+
+    private int apply(PlanApplication application, ConnectedCluster cluster, Invocation invocation)
+            throws InterruptedException, PlanFileException {
+        var messages = invocation.messages();
+        var plan = planAgain(application, cluster, invocation);
+        PlanText.lines(plan.sheet(messages), messages).forEach(invocation::println);
+        invocation.println("");
+        var runner = PlanRunner.of(cluster.connection());
+        refuse(runner.refusals(plan, Consent.to(plan).onProduction()), REFUSED);
+        if (dryRun) {
+            invocation.println(Phrase.of("command.apply.same"));
+            return 0;
+        }
+        var open = questions(plan, cluster).stream().filter(one -> !one.given()).toList();
+        ask(open, invocation);
+        var consent =
+                cluster.connection().mark().isProduction()
+                        ? Consent.to(plan).onProduction()
+                        : Consent.to(plan);
+        if (!open.isEmpty()) {
+            // the cluster may have changed while the questions were on the screen
+            plan = planAgain(application, cluster, invocation);
+            refuse(runner.refusals(plan, consent), REFUSED);
+        }
+        var outcome = new TerminalRun(invocation, plan).carryOut(cluster, consent);
+        return outcome.isDone() ? 0 : CommandFailure.FAILED;
+    }
+
+    /// Plans on fresh data, and fails unless the file covers the result.
+    private static ReopenedPlan planAgain(
+            PlanApplication application, ConnectedCluster cluster, Invocation invocation)
+            throws InterruptedException, PlanFileException {
+        var image = ClusterReading.fresh(cluster, invocation);
+        application.file().cluster().verify(image);
+        var context = ClusterReading.context(cluster, application.file().request(), image);
+        var plan = application.plan(image, context, invocation.messages());
+        refuse(plan.objections(), OUTDATED);
+        return plan;
+    }
+
+    private List<Question> questions(PlannedChange plan, ConnectedCluster cluster) {
+        var statement =
+                plan.acknowledgement()
+                        .map(text -> new Question(text, "--acknowledge", acknowledge));
+        var marked =
+                Optional.of(
+                                new Question(
+                                        Phrase.of("plan.production", cluster.name()),
+                                        "--production",
+                                        production))
+                        .filter(_ -> cluster.connection().mark().isProduction());
+        var last = Optional.of(new Question(Phrase.of("command.apply.question"), "--yes", yes));
+        return List.of(statement, marked, last).stream().flatMap(Optional::stream).toList();
+    }
+
+    private static void ask(List<Question> open, Invocation invocation) {
+        if (!open.isEmpty() && !invocation.isInteractive()) {
+            var lines =
+                    open.stream()
+                            .map(one -> Phrase.of("command.apply.option", one.option(), one.text()))
+                            .toList();
+            throw new CommandFailure(
+                    Phrase.of("command.apply.noTerminal", new Phrase.Joined("\n", lines)), REFUSED);
+        }
+        if (!open.stream().allMatch(one -> invocation.confirm(one.text()))) {
+            throw new CommandFailure(Phrase.of("command.apply.declined"), REFUSED);
+        }
+    }
+
+    private static void refuse(List<Remark> reasons, int status) {
+        if (!reasons.isEmpty()) {
+            var first = reasons.getFirst();
+            throw new CommandFailure(
+                    Phrase.of("command.apply.refused", first.headline(), first.detail()), status);
+        }
+    }
+}

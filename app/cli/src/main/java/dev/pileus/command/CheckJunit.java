@@ -1,0 +1,107 @@
+package dev.pileus.command;
+
+import dev.pileus.model.health.CheckCode;
+import dev.pileus.model.health.Finding;
+import dev.pileus.model.health.Severity;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+
+/// Formats a health report as JUnit XML. Errors and warnings are failures, a check that could not
+/// run is an error, and muted findings and checks that do not apply are skipped.
+final class CheckJunit {
+    private final Messages messages;
+    private final StringBuilder cases = new StringBuilder();
+    private int tests;
+
+    private CheckJunit(Messages messages) {
+        this.messages = messages;
+    }
+
+    static String of(CheckResult result, Messages messages) {
+        return new CheckJunit(messages).document(result);
+    }
+
+    private String document(CheckResult result) {
+        var report = result.report();
+        report.findings().forEach(one -> add(one.code(), one.subject(), body(one)));
+        report.unchecked()
+                .forEach(one ->
+                        add(
+                                one.code(),
+                                "",
+                                "<error type=\"unchecked\" message=\""
+                                        + text(one.reason())
+                                        + "\"/>"));
+        report.passed().forEach(code -> add(code, "", ""));
+        report.notApplicable().forEach(one -> add(one.code(), "", skipped(one.reason())));
+        for (var muted : report.muted()) {
+            var finding = muted.finding();
+            var reason =
+                    Phrase.of(
+                            "command.check.muted",
+                            finding.code(),
+                            new Phrase.FullMoment(muted.until()),
+                            finding.headline());
+            add(finding.code(), finding.subject(), skipped(reason));
+        }
+        var counts =
+                "tests=\""
+                        + tests
+                        + "\" failures=\""
+                        + (report.count(Severity.ERROR) + report.count(Severity.WARNING))
+                        + "\" errors=\""
+                        + report.unchecked().size()
+                        + "\"";
+        return """
+        <?xml version="1.0" encoding="UTF-8"?>
+        <testsuites %1$s>
+          <testsuite name="%2$s" %1$s skipped="%3$s" timestamp="%4$s">
+        %5$s  </testsuite>
+        </testsuites>
+        """
+                .formatted(
+                        counts,
+                        escape(("pileus check " + result.target()).strip()),
+                        report.notApplicable().size() + report.muted().size(),
+                        DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(
+                                report.checkedAt()
+                                        .truncatedTo(ChronoUnit.SECONDS)
+                                        .atOffset(ZoneOffset.UTC)),
+                        cases);
+    }
+
+    private String body(Finding finding) {
+        var details = text(finding.message()) + "\n" + text(finding.remedy().advice());
+        return finding.severity() == Severity.NOTE
+                ? "<system-out>" + details + "</system-out>"
+                : "<failure type=\"%s\" message=\"%s\">%s</failure>"
+                        .formatted(finding.severity().word(), text(finding.headline()), details);
+    }
+
+    private String skipped(Phrase reason) {
+        return "<skipped message=\"" + text(reason) + "\"/>";
+    }
+
+    private void add(CheckCode code, String subject, String body) {
+        tests++;
+        cases.append("    <testcase classname=\"pileus.check\" name=\"")
+                .append(escape((code + " " + subject).strip()))
+                .append(body.isEmpty() ? "\"/>\n" : "\">" + body + "</testcase>\n");
+    }
+
+    private String text(Phrase phrase) {
+        return escape(messages.text(phrase));
+    }
+
+    /// XML has no form for most control characters, not even as references.
+    private static String escape(String text) {
+        return Printable.line(text)
+                .replace("&", "&amp;")
+                .replace("<", "&lt;")
+                .replace(">", "&gt;")
+                .replace("\"", "&quot;");
+    }
+}

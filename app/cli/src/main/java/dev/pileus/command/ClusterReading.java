@@ -1,0 +1,55 @@
+package dev.pileus.command;
+
+import dev.pileus.model.connections.OpeningTexts;
+import dev.pileus.model.plan.Doubt;
+import dev.pileus.model.planfile.PlanInputs;
+import dev.pileus.model.request.ChangeRequest;
+import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.status.DoubtTexts;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.FreshImage;
+import dev.pileus.model.store.Intervals;
+import dev.pileus.model.store.Link;
+import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.text.Phrase;
+import java.util.EnumSet;
+
+/// Reads what a plan is computed from. Blocks.
+final class ClusterReading {
+    private ClusterReading() {}
+
+    /// Reads the whole cluster and probes its members.
+    ///
+    /// @throws CommandFailure if the members or the server cannot be read
+    static ClusterImage fresh(ConnectedCluster cluster, Invocation invocation)
+            throws InterruptedException {
+        var image =
+                FreshImage.read(
+                        cluster.connection().api(),
+                        EnumSet.allOf(Part.class),
+                        Intervals.standard().loadTimeout(),
+                        invocation.clock());
+        if (image.link() instanceof Link.Interrupted(var trouble, _)) {
+            throw new CommandFailure(
+                    Phrase.verbatim(
+                            new OpeningTexts(invocation.messages()).of(cluster.name(), trouble)));
+        }
+        require(image, Part.SERVER);
+        return image;
+    }
+
+    /// Fails unless a part of the image was read.
+    static void require(ClusterImage image, Part part) {
+        Doubt.about(image, part)
+                .ifPresent(doubt -> {
+                    throw new CommandFailure(DoubtTexts.of(doubt));
+                });
+    }
+
+    static PlanningContext context(
+            ConnectedCluster cluster, ChangeRequest request, ClusterImage image) {
+        return new PlanInputs(
+                        cluster.connection(), cluster.remote(), cluster.book(), cluster.connector())
+                .contextFor(request, image);
+    }
+}

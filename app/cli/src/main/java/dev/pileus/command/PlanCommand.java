@@ -1,0 +1,170 @@
+package dev.pileus.command;
+
+import dev.pileus.api.Project;
+import dev.pileus.model.plan.EvacuationMode;
+import dev.pileus.model.plan.RestoreMode;
+import dev.pileus.model.request.ChangeRequest;
+import dev.pileus.model.request.InstanceRequest;
+import dev.pileus.model.request.MemberRequest;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.text.Phrase;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
+
+/// `pileus plan`: the changes that can be planned on the command line.
+@Command(
+        name = "plan",
+        description =
+                "Prints what a change would do, or saves it for pileus apply. Changes nothing.",
+        synopsisSubcommandLabel = "COMMAND",
+        subcommands = {
+            PlanCommand.Evacuate.class,
+            PlanCommand.Restore.class,
+            PlanCommand.Remove.class,
+            PlanCommand.Move.class
+        })
+final class PlanCommand {
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            description = "print this text, and exit")
+    boolean help;
+
+    @Command(
+            name = "evacuate",
+            description = "Plans moving or stopping a member's instances for maintenance.")
+    static final class Evacuate extends PlanningCommand {
+        @Parameters(paramLabel = "MEMBER", description = "the member to evacuate")
+        String member = "";
+
+        @Option(
+                names = "--mode",
+                paramLabel = "MODE",
+                converter = Modes.class,
+                completionCandidates = Modes.class,
+                description = "what to do with all instances: ${COMPLETION-CANDIDATES}")
+        EvacuationMode mode = EvacuationMode.AUTOMATIC;
+
+        @Override
+        ChangeRequest request(ConnectedCluster cluster, ClusterImage image) {
+            return new MemberRequest.Evacuate(known(member, image), mode);
+        }
+    }
+
+    @Command(name = "restore", description = "Plans the end of a member's maintenance.")
+    static final class Restore extends PlanningCommand {
+        @Parameters(paramLabel = "MEMBER", description = "the evacuated member")
+        String member = "";
+
+        @Option(
+                names = "--mode",
+                paramLabel = "everything|skip",
+                description = "bring the instances back, or leave them where they are (everything)")
+        RestoreMode mode = RestoreMode.EVERYTHING;
+
+        @Override
+        ChangeRequest request(ConnectedCluster cluster, ClusterImage image) {
+            return new MemberRequest.Restore(known(member, image), mode, "");
+        }
+    }
+
+    @Command(
+            name = "remove",
+            description = "Plans removing a member; by force if it does not answer.")
+    static final class Remove extends PlanningCommand {
+        @Parameters(paramLabel = "MEMBER", description = "the member to remove")
+        String member = "";
+
+        @Override
+        ChangeRequest request(ConnectedCluster cluster, ClusterImage image) {
+            return new MemberRequest.Remove(known(member, image));
+        }
+    }
+
+    @Command(name = "move", description = "Plans moving instances to a member.")
+    static final class Move extends PlanningCommand {
+        @Parameters(paramLabel = "INSTANCE", arity = "1..*", description = "the instances to move")
+        List<String> instances = new ArrayList<>();
+
+        @Option(
+                names = {"--to", "--target"},
+                paramLabel = "MEMBER",
+                required = true,
+                description = "the member that gets them")
+        String member = "";
+
+        @Option(
+                names = "--project",
+                paramLabel = "PROJECT",
+                description =
+                        "the project of the instances (else: that of the connection, or default)")
+        String project = "";
+
+        @Override
+        ChangeRequest request(ConnectedCluster cluster, ClusterImage image) {
+            var chosen =
+                    Stream.of(project, cluster.connection().connection().project())
+                            .filter(name -> !name.isEmpty())
+                            .findFirst()
+                            .orElse(Project.DEFAULT);
+            ClusterReading.require(image, Part.INSTANCES);
+            var keys =
+                    instances.stream()
+                            .distinct()
+                            .map(name -> new InstanceKey(chosen, name))
+                            .toList();
+            for (var key : keys) {
+                if (image.instance(key).isEmpty()) {
+                    throw new CommandFailure(
+                            Phrase.of("command.plan.noInstance", key.name(), chosen));
+                }
+            }
+            return new InstanceRequest.Move(keys, known(member, image));
+        }
+    }
+
+    /// Refuses a mistyped name, which a plan would take for a member that has left.
+    private static String known(String member, ClusterImage image) {
+        if (image.members().isEmpty()) {
+            throw new CommandFailure(Phrase.of("command.plan.standalone"));
+        }
+        if (image.member(member).isEmpty()) {
+            var names = image.members().stream().map(one -> one.name()).toList();
+            throw new CommandFailure(
+                    Phrase.of("command.plan.noMember", member, Phrase.firstOf(names, 10, ", ")));
+        }
+        return member;
+    }
+
+    /// The evacuation modes, spelled as for the stock clients.
+    static final class Modes implements ITypeConverter<EvacuationMode>, Iterable<String> {
+        @Override
+        public EvacuationMode convert(String typed) {
+            return Stream.of(EvacuationMode.values())
+                    .filter(mode -> word(mode).equals(typed))
+                    .findFirst()
+                    .orElseThrow(() ->
+                            new TypeConversionException(
+                                    "'" + typed + "' is not one of " + String.join(", ", this)));
+        }
+
+        @Override
+        public Iterator<String> iterator() {
+            return Stream.of(EvacuationMode.values()).map(Modes::word).iterator();
+        }
+
+        private static String word(EvacuationMode mode) {
+            return mode.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package dev.pileus.command;
+
+import dev.pileus.model.change.Consent;
+import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.PlanSheet;
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.store.Intervals;
+import dev.pileus.model.text.Phrase;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/// Runs one plan, and prints a line whenever the state of one of its rows changes.
+final class TerminalRun implements PlannedChange.Progress {
+    /// How long Ctrl+C waits for the current step, which may have to start an instance again.
+    private static final Duration GRACE = Duration.ofSeconds(45);
+
+    private final Invocation invocation;
+    private final PlannedChange plan;
+    private final Map<Object, String> subjects = new HashMap<>();
+    private final Map<Object, PlanSheet.State> printed = new HashMap<>();
+    private final CountDownLatch finished = new CountDownLatch(1);
+    private volatile boolean stopped;
+
+    TerminalRun(Invocation invocation, PlannedChange plan) {
+        this.invocation = invocation;
+        this.plan = plan;
+        plan.sheet(invocation.messages())
+                .rows()
+                .forEach(row -> subjects.put(row.key(), row.subject()));
+    }
+
+    /// Blocks until the plan has ended, and prints its outcome.
+    Outcome carryOut(ConnectedCluster cluster, Consent consent) {
+        var connection = cluster.connection();
+        var hook = new Thread(this::stop, "stop the plan");
+        Runtime.getRuntime().addShutdownHook(hook);
+        // the server reports no progress of an evacuation but the instances' places
+        try (var live = connection.live(Intervals.standard(), invocation.clock());
+                var _ =
+                        live.subscribe(update -> {
+                            if (update.image().pending().isEmpty()) {
+                                plan.states(update.image()).forEach(this::tell);
+                            }
+                        })) {
+            var outcome = PlanRunner.of(connection).run(plan, consent, this);
+            end(outcome);
+            return outcome;
+        } finally {
+            try {
+                Runtime.getRuntime().removeShutdownHook(hook);
+            } catch (IllegalStateException shuttingDown) {
+                // the hook waits for end()
+            }
+        }
+    }
+
+    private synchronized void end(Outcome outcome) {
+        outcome.states().forEach(this::tell);
+        PlanText.remarks(outcome.remarks(), invocation.messages()).forEach(invocation::println);
+        finished.countDown();
+    }
+
+    private void stop() {
+        stopped = true;
+        invocation.warn(Phrase.of("command.apply.stopping"));
+        try {
+            if (!finished.await(GRACE.toSeconds(), TimeUnit.SECONDS)) {
+                invocation.warn(Phrase.of("command.apply.left"));
+            }
+        } catch (InterruptedException impatient) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
+    public void tell(Phrase what, double share) {
+        // the rows' states say the same
+    }
+
+    @Override
+    public synchronized void tell(Object row, PlanSheet.State state) {
+        var subject = subjects.get(row);
+        if (subject != null && finished.getCount() > 0 && !state.equals(printed.put(row, state))) {
+            invocation.println(subject + ": " + invocation.messages().text(state.text()));
+        }
+    }
+
+    @Override
+    public boolean isStopped() {
+        return stopped;
+    }
+}
