@@ -57,6 +57,20 @@ class PortableLauncherTest {
         assertThat(ended.errors()).contains("needs Java 25 or newer", "JAVA_HOME");
     }
 
+    @Test
+    void startsCommandsWithoutTheWindow() throws IOException {
+        installJava("25");
+
+        assertThat(launch("check").output().lines())
+                .contains("@" + home + "/lib/command.options")
+                .endsWith("dev.pileus.command.CommandMain", "check", "two words");
+    }
+
+    @Test
+    void aCheckWithoutJavaCouldNotCheck() {
+        assertThat(launch("check").exitCode()).isEqualTo(3);
+    }
+
     private void installJava(String version) throws IOException {
         var script =
                 """
@@ -73,13 +87,17 @@ class PortableLauncherTest {
     }
 
     private Command.Result launch() {
+        return launch("--connect");
+    }
+
+    private Command.Result launch(String first) {
         var environment =
                 Map.of(
                         "PATH",
                         System.getenv("PATH"),
                         "JAVA_HOME",
                         folder.resolve("a jdk").toString());
-        return Command.of("sh", folder.resolve("link").toString(), "--connect", "two words")
+        return Command.of("sh", folder.resolve("link").toString(), first, "two words")
                 .in(environment)
                 .run();
     }
