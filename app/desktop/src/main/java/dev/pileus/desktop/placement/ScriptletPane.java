@@ -37,7 +37,8 @@ final class ScriptletPane {
     private static final Duration PAUSE = Duration.millis(300);
 
     private static final int LINE_HEIGHT = 19;
-    private static final int FEWEST_LINES = 7;
+    private static final int PADDING = 14;
+    private static final int FEWEST_LINES = 6;
     private static final int MOST_LINES = 18;
 
     private final ClusterContext context;
@@ -151,7 +152,7 @@ final class ScriptletPane {
             source = value;
         }
         int lines = Math.clamp(value.lines().count() + 1, FEWEST_LINES, MOST_LINES);
-        scroll.setPrefHeight(lines * LINE_HEIGHT + LINE_HEIGHT);
+        scroll.setPrefHeight(lines * LINE_HEIGHT + PADDING);
         scroll.setMinHeight(Region.USE_PREF_SIZE);
         Form.show(!value.isEmpty(), remove);
         pause.playFromStart();

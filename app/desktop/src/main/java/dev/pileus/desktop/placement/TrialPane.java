@@ -69,7 +69,7 @@ final class TrialPane {
                 .addListener((_, _, row) -> lines.accept(row == null ? 0 : row.line()));
         logPart = logPart();
         remarks.setId("placement-remarks");
-        result = new VBox(12, table, remarks, logPart);
+        result = new VBox(12, remarks, table, logPart);
         Form.show(false, result);
         trials =
                 new LatestTask<>(

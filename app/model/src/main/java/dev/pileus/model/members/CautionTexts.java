@@ -104,12 +104,15 @@ public final class CautionTexts {
     private static Remark scriptlet(String member, Caution.ScriptletFailure failure) {
         var details = new ArrayList<Phrase>();
         details.add(
-                failure.stoppedByFailure().isEmpty()
-                        ? Phrase.of("plan.caution.nowhere.fails", member)
-                        : Phrase.of(
-                                "plan.caution.nowhere.failsStopped",
-                                member,
-                                InstanceTexts.names(failure.stoppedByFailure())));
+                Phrase.of(
+                        failure.othersMove() ? "placement.caution.goesOn" : "placement.caution.ends",
+                        member));
+        if (!failure.stoppedByFailure().isEmpty()) {
+            details.add(
+                    Phrase.of(
+                            "placement.caution.leftStopped",
+                            InstanceTexts.names(failure.stoppedByFailure())));
+        }
         failure.doubt().map(ScriptletTexts::explained).ifPresent(details::add);
         return new Remark(
                 Tone.DANGER,
@@ -117,7 +120,7 @@ public final class CautionTexts {
                         failure.doubt().isEmpty()
                                 ? "placement.caution.fails"
                                 : "placement.caution.mayFail",
-                        failure.instance().title(),
+                        InstanceTexts.names(failure.instances()),
                         ScriptletTexts.of(failure.result())),
                 new Phrase.Joined(" ", details));
     }

@@ -92,18 +92,22 @@ public sealed interface Caution {
         }
     }
 
-    /// The placement scriptlet fails for an instance, which ends the evacuation.
+    /// The placement scriptlet fails for instances, and the evacuation with it.
     ///
+    /// @param result of the first instance
     /// @param doubt why it may not fail after all; empty if it does
+    /// @param othersMove whether the server still migrates the remaining instances
     /// @param stoppedByFailure instances that end up stopped on the member and must be started
     ///   manually
     record ScriptletFailure(
-            InstanceKey instance,
+            List<InstanceKey> instances,
             ScriptletResult result,
             Optional<Uncertainty> doubt,
+            boolean othersMove,
             List<InstanceKey> stoppedByFailure)
             implements Caution {
         public ScriptletFailure {
+            instances = List.copyOf(instances);
             stoppedByFailure = List.copyOf(stoppedByFailure);
         }
     }

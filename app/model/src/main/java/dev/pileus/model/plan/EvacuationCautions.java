@@ -22,6 +22,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.LinkedHashMap;
+import dev.pileus.model.scriptlet.ScriptletVerdict;
 
 /// Collects the warnings for an evacuation plan, the most serious first.
 final class EvacuationCautions {
@@ -38,7 +40,8 @@ final class EvacuationCautions {
             EvacuationForecaster inputs, List<InstanceForecast> forecasts, QuorumForecast quorum) {
         var reader = new EvacuationCautions(inputs, forecasts);
         reader.failures();
-        reader.scriptlet();
+        reader.scriptletFailures();
+        reader.scriptletDoubts();
         reader.targets();
         reader.downtime();
         reader.members();
@@ -74,32 +77,43 @@ final class EvacuationCautions {
         }
     }
 
-    /// Names one failure, a certain one if there is any. A list of possible members needs no
-    /// caution, as without a scriptlet.
-    private void scriptlet() {
-        var failures = new ArrayList<Caution.ScriptletFailure>();
-        var doubts = new EnumMap<Uncertainty, List<InstanceKey>>(Uncertainty.class);
-        var stopped = meanwhile(UserImpact.STOPPED_BY_FAILURE);
-        for (var one : forecasts) {
-            one.scriptlet()
-                    .ifPresent(verdict -> {
-                        if (verdict.result() instanceof ScriptletResult.Fails) {
-                            failures.add(
-                                    new Caution.ScriptletFailure(
-                                            one.key(), verdict.result(), verdict.doubt(), stopped));
-                        } else if (!(one.destination() instanceof Destination.OneOf)) {
-                            verdict.doubt()
-                                    .ifPresent(why ->
-                                            doubts.computeIfAbsent(why, _ -> new ArrayList<>())
-                                                    .add(one.key()));
-                        }
-                    });
+    /// Names the certain failures or, if there are none, the possible ones.
+    private void scriptletFailures() {
+        for (boolean certain : List.of(true, false)) {
+            var failing = new LinkedHashMap<InstanceKey, ScriptletVerdict>();
+            forecasts.forEach(one ->
+                    one.scriptlet()
+                            .filter(verdict -> verdict.result() instanceof ScriptletResult.Fails)
+                            .filter(verdict -> verdict.doubt().isEmpty() == certain)
+                            .ifPresent(verdict -> failing.put(one.key(), verdict)));
+            if (!failing.isEmpty()) {
+                var first = failing.firstEntry().getValue();
+                cautions.add(
+                        new Caution.ScriptletFailure(
+                                List.copyOf(failing.keySet()),
+                                first.result(),
+                                first.doubt(),
+                                inputs.rules().migratesAfterFailure(),
+                                meanwhile(UserImpact.STOPPED_BY_FAILURE)));
+                return;
+            }
         }
-        failures.stream()
-                .min(Comparator.comparing(failure -> failure.doubt().isPresent()))
-                .ifPresent(cautions::add);
-        doubts.forEach(
-                (why, instances) -> cautions.add(new Caution.ScriptletDoubt(instances, why)));
+    }
+
+    /// A list of possible members needs no caution, as without a scriptlet.
+    private void scriptletDoubts() {
+        for (var why : Uncertainty.values()) {
+            var unsure =
+                    which(one ->
+                            !(one.destination() instanceof Destination.OneOf)
+                                    && one.scriptlet()
+                                            .filter(it -> !(it.result() instanceof ScriptletResult.Fails))
+                                            .flatMap(ScriptletVerdict::doubt)
+                                            .equals(Optional.of(why)));
+            if (!unsure.isEmpty()) {
+                cautions.add(new Caution.ScriptletDoubt(unsure, why));
+            }
+        }
     }
 
     private void targets() {

@@ -76,7 +76,7 @@ final class EvacuationSimulation {
                     afterFailure(instance, decision));
         }
         if (RefusedActions.isCertain(instance, decision.action())) {
-            failed = true;
+            failed = !rules.migratesAfterFailure();
             return forecast(
                     instance, decision, new Destination.StaysHere(), UserImpact.LEFT_RUNNING);
         }
@@ -104,7 +104,7 @@ final class EvacuationSimulation {
                 forecast(instance, decision, destination, impact(instance, decision, destination))
                         .judged(prediction.scriptlet());
         if (destination instanceof Destination.ScriptletFails) {
-            failed = true;
+            failed = !rules.migratesAfterFailure();
             goesOn &= !rules.placesScriptedInTurn();
         } else if (prediction.scriptlet().filter(ScriptletVerdict::mayFail).isPresent()) {
             return forecast.unpredictable();

@@ -88,6 +88,12 @@ record ServerRules(
         return noTarget != NoTargetRule.SKIPS;
     }
 
+    /// Returns whether the remaining instances still migrate after one has failed. The evacuation
+    /// then fails at its end (seen on Incus 7.0.2).
+    boolean migratesAfterFailure() {
+        return noTarget == NoTargetRule.STOPS_IN_PLACE && worksInParallel;
+    }
+
     /// Returns how many instances a member with this many hardware threads handles at once.
     int atOnce(int processors) {
         return worksInParallel ? Math.max(1, processors / 16) : 1;

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import dev.pileus.model.plan.Destination;
 
 /// The gates on evacuating and restoring: that the instances can move, that they fit, and that the
 /// plan warns of nothing new.
@@ -94,7 +95,8 @@ final class CapacityRules {
                     evacuation.instances().stream()
                             .filter(one ->
                                     one.meanwhile() == UserImpact.LEFT_RUNNING
-                                            || one.meanwhile() == UserImpact.STOPPED_BY_FAILURE)
+                                            || one.meanwhile() == UserImpact.STOPPED_BY_FAILURE
+                                            || one.destination() instanceof Destination.ScriptletFails)
                             .map(one -> one.key().title())
                             .toList();
             if (!stuck.isEmpty()) {
@@ -137,6 +139,8 @@ final class CapacityRules {
                     case Caution.Refused one -> one.instances();
                     case Caution.OriginElsewhere one -> one.instances();
                     case Caution.NotPredictable one -> one.instances();
+                    case Caution.ScriptletFailure one -> one.instances();
+                    case Caution.ScriptletDoubt one -> one.instances();
                     default -> List.of();
                 };
         var kind = caution.getClass().getSimpleName();

@@ -33,6 +33,9 @@ import org.junit.jupiter.api.Test;
 class ScriptletForecastIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
+    /// A container that has only just started may miss the request to shut down.
+    private static final String QUICK_STOP = "boot.host_shutdown_timeout=2";
+
     /// Sees earlier moves in the instances and counts of members.
     private static final String APART =
             """
@@ -62,7 +65,7 @@ class ScriptletForecastIT {
     class OnIncus {
         @Test
         void evacuatesAsPredicted(IncusCluster cluster) throws InterruptedException {
-            check(cluster);
+            check(cluster, new MovesTo("m3"));
         }
     }
 
@@ -71,7 +74,7 @@ class ScriptletForecastIT {
     class OnIncus6 {
         @Test
         void evacuatesAsPredicted(Incus6Cluster cluster) throws InterruptedException {
-            check(cluster);
+            check(cluster, new Destination.NotReached());
         }
     }
 
@@ -80,15 +83,16 @@ class ScriptletForecastIT {
     class OnOurEngine {
         @Test
         void evacuatesAsPredicted(PileusCluster cluster) throws InterruptedException {
-            check(cluster);
+            check(cluster, new Destination.NotReached());
         }
     }
 
-    private static void check(RealCluster cluster) throws InterruptedException {
+    /// @param afterFailure where the instance goes that follows a refused one
+    private static void check(RealCluster cluster, Destination afterFailure) throws InterruptedException {
         try (var server = Peers.overSocket(cluster, "m2")) {
-            cluster.launch("a1", "m1", "-c", "user.service=web", "-c", "user.members=m3");
-            cluster.launch("a2", "m1", "-c", "user.service=db");
-            cluster.launch("a3", "m1", "-c", "user.service=web");
+            cluster.launch("a1", "m1", "-c", "user.service=web", "-c", "user.members=m3", "-c", QUICK_STOP);
+            cluster.launch("a2", "m1", "-c", QUICK_STOP, "-c", "user.service=db");
+            cluster.launch("a3", "m1", "-c", QUICK_STOP, "-c", "user.service=web");
             // every example is accepted, and survives a placement
             for (var example : ScriptletExample.values()) {
                 cluster.client("config", "set", ScriptletSetup.KEY + "=" + example.source());
@@ -105,7 +109,7 @@ class ScriptletForecastIT {
             assertThat(destinations(preferred)).startsWith(new MovesTo("m3"), new MovesTo("m2"));
             evacuateAndRestore(server, preferred);
 
-            failsAsPredicted(server, plan(cluster, server, REFUSING));
+            failsAsPredicted(server, plan(cluster, server, REFUSING), afterFailure);
         } finally {
             cluster.client("config", "unset", ScriptletSetup.KEY);
             cluster.tidy();
@@ -123,12 +127,11 @@ class ScriptletForecastIT {
         assertThat(new MaintenanceRun(server).carryOut(restore).isDone()).isTrue();
     }
 
-    private static void failsAsPredicted(ServerApi server, EvacuationPlan plan) {
+    private static void failsAsPredicted(ServerApi server, EvacuationPlan plan, Destination afterFailure) {
         assertThat(destinations(plan))
                 .containsExactly(
                         new MovesTo("m3"),
-                        new Destination.ScriptletFails(),
-                        new Destination.NotReached());
+                        new Destination.ScriptletFails(), afterFailure);
         var failure =
                 (ScriptletResult.Fails) plan.instances().get(1).scriptlet().orElseThrow().result();
 
@@ -137,7 +140,7 @@ class ScriptletForecastIT {
         assertThat(result.ending().toString()).contains(failure.message());
         assertThat(result.instances())
                 .map(InstanceResult::location)
-                .containsExactly("m3", "m1", "m1");
+                .containsExactly("m3", "m1", afterFailure instanceof MovesTo(var member) ? member : "m1");
         var after = Witness.image(server);
         for (var one : plan.instances()) {
             assertThat(after.instance(one.key()).orElseThrow().isUp())

@@ -179,8 +179,16 @@ class ScriptedPlansTest {
     }
 
     @Test
-    void incusStopsInstancesAlthoughTheScriptletFails() {
+    void incus7MovesTheOthersAfterTheScriptletHasFailed() {
         var image = image(three(Software.INCUS_NEWEST), REFUSES_B);
+
+        assertThat(targets(image)).containsExactly(new MovesTo("m3"), new ScriptletFails(), new MovesTo("m3"));
+        assertThat(cautions(image)).contains("still handles the other", "until you start them: b.");
+    }
+
+    @Test
+    void incus6StopsTheOthersAfterTheScriptletHasFailed() {
+        var image = image(three(Software.INCUS_6_0_4), REFUSES_B);
 
         assertThat(targets(image))
                 .containsExactly(new MovesTo("m3"), new ScriptletFails(), new NotReached());
