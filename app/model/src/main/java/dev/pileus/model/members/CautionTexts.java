@@ -105,7 +105,9 @@ public final class CautionTexts {
         var details = new ArrayList<Phrase>();
         details.add(
                 Phrase.of(
-                        failure.othersMove() ? "placement.caution.goesOn" : "placement.caution.ends",
+                        failure.othersMove()
+                                ? "placement.caution.goesOn"
+                                : "placement.caution.ends",
                         member));
         if (!failure.stoppedByFailure().isEmpty()) {
             details.add(

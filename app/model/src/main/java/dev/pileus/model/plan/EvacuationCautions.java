@@ -8,22 +8,20 @@ import dev.pileus.model.plan.Caution.Refusal;
 import dev.pileus.model.plan.LeftoverInstances.Origins;
 import dev.pileus.model.plan.Quorum.QuorumForecast;
 import dev.pileus.model.scriptlet.ScriptletResult;
+import dev.pileus.model.scriptlet.ScriptletVerdict;
 import dev.pileus.model.scriptlet.Uncertainty;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.UnreadPart.Part;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.LinkedHashMap;
-import dev.pileus.model.scriptlet.ScriptletVerdict;
 
 /// Collects the warnings for an evacuation plan, the most serious first.
 final class EvacuationCautions {
@@ -107,7 +105,8 @@ final class EvacuationCautions {
                     which(one ->
                             !(one.destination() instanceof Destination.OneOf)
                                     && one.scriptlet()
-                                            .filter(it -> !(it.result() instanceof ScriptletResult.Fails))
+                                            .filter(it ->
+                                                    !(it.result() instanceof ScriptletResult.Fails))
                                             .flatMap(ScriptletVerdict::doubt)
                                             .equals(Optional.of(why)));
             if (!unsure.isEmpty()) {

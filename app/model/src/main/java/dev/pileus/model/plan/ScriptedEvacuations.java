@@ -1,5 +1,6 @@
 package dev.pileus.model.plan;
 
+import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Operation;
 import dev.pileus.model.store.ClusterImage;
@@ -11,8 +12,10 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /// Remembers the newest forecasts under a scriptlet. Plans are computed again for every image and
 /// every drag, but few images differ in what a scriptlet can see. Thread-safe.
@@ -80,7 +83,17 @@ final class ScriptedEvacuations {
                         .toList(),
                 image.members().stream().map(MemberImage::member).toList(),
                 image.definitions(),
-                image.instances());
+                image.instancesOn(forecaster.member()),
+                forecaster.scriptlet().mayListInstances() ? image.instances() : counts(image));
+    }
+
+    /// Returns the number of instances by member and project.
+    private static Map<String, Map<String, Long>> counts(ClusterImage image) {
+        return image.instances().stream()
+                .collect(
+                        Collectors.groupingBy(
+                                Instance::location,
+                                Collectors.groupingBy(Instance::project, Collectors.counting())));
     }
 
     private static List<MemberReport> reports(ClusterImage image) {

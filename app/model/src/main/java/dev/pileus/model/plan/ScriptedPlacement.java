@@ -43,6 +43,9 @@ final class ScriptedPlacement {
     /// Whether it can have taken no other.
     private boolean complete = true;
 
+    /// Whether an earlier instance has gone to a member that is not even likely.
+    private boolean lost;
+
     /// The runs for one instance.
     private final class Attempts {
         private final PlacementRequest request;
@@ -67,7 +70,25 @@ final class ScriptedPlacement {
             return Collections.disjoint(basis, Set.of(Basis.MEMBERS, Basis.INSTANCES));
         }
 
+        /// Among many candidates any dependence on their order is a doubt anyway, so that only
+        /// counts are worth a run for each pace.
         void tryOthers() {
+            if (hasLooseTies() && basis.contains(Basis.CHANGING_FIGURES)) {
+                return;
+            }
+            if (!hasLooseTies() || basis.contains(Basis.PENDING) || courses.size() > 1) {
+                tryPaces();
+            }
+            var course = likeliest.moves();
+            if (hasLooseTies()) {
+                run(likeliest.in(Order.TIES_REVERSED)).ifPresent(run -> add(course, run));
+            }
+            if (atOnce > 1) {
+                run(start.after(course.without(atOnce - 1), 0)).ifPresent(run -> add(course, run));
+            }
+        }
+
+        private void tryPaces() {
             for (var course : courses) {
                 var orders = new HashSet<List<String>>();
                 for (int pace : paces(course)) {
@@ -77,13 +98,6 @@ final class ScriptedPlacement {
                         run(now).ifPresent(run -> add(course, run));
                     }
                 }
-            }
-            var course = likeliest.moves();
-            if (hasLooseTies()) {
-                run(likeliest.in(Order.TIES_REVERSED)).ifPresent(run -> add(course, run));
-            }
-            if (atOnce > 1) {
-                run(start.after(course.without(atOnce - 1), 0)).ifPresent(run -> add(course, run));
             }
         }
 
@@ -147,6 +161,11 @@ final class ScriptedPlacement {
                             .anyMatch(run -> !run.target().equals(first.target()));
         }
 
+        /// Returns whether the runs say too little even for a likely result.
+        boolean isGuess() {
+            return !basis.contains(Basis.CHANGING_FIGURES) && (skipped || lost);
+        }
+
         Stream<Run> runs() {
             return byCourse.values().stream().flatMap(List::stream);
         }
@@ -206,6 +225,7 @@ final class ScriptedPlacement {
         var doubt = prediction.scriptlet().flatMap(ScriptletVerdict::doubt);
         complete &=
                 next.size() <= MOST_COURSES && doubt.stream().allMatch(Uncertainty.PACE::equals);
+        lost |= prediction.destination() instanceof Destination.NotPredictable;
         if (!next.isEmpty()) {
             courses = List.copyOf(next.subList(0, Math.min(next.size(), MOST_COURSES)));
         }
@@ -242,6 +262,9 @@ final class ScriptedPlacement {
                         .findFirst()
                         .orElse(attempts.first);
         var verdict = new ScriptletVerdict(shown.result(), doubt, shown.log());
+        if (doubt.isPresent() && attempts.isGuess()) {
+            return new PlacementPrediction(Destination.unknownScripted(), Optional.of(verdict));
+        }
         if (outcomes.size() == 1) {
             return new PlacementPrediction(only(shown, doubt, members), Optional.of(verdict));
         }

@@ -4,6 +4,7 @@ import dev.pileus.model.health.Headroom;
 import dev.pileus.model.members.CautionTexts;
 import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.plan.Caution;
+import dev.pileus.model.plan.Destination;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.RestoreMode;
 import dev.pileus.model.plan.UserImpact;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import dev.pileus.model.plan.Destination;
 
 /// The gates on evacuating and restoring: that the instances can move, that they fit, and that the
 /// plan warns of nothing new.
@@ -96,7 +96,8 @@ final class CapacityRules {
                             .filter(one ->
                                     one.meanwhile() == UserImpact.LEFT_RUNNING
                                             || one.meanwhile() == UserImpact.STOPPED_BY_FAILURE
-                                            || one.destination() instanceof Destination.ScriptletFails)
+                                            || one.destination()
+                                                    instanceof Destination.ScriptletFails)
                             .map(one -> one.key().title())
                             .toList();
             if (!stuck.isEmpty()) {

@@ -75,10 +75,10 @@ public final class ScriptletSession {
         }
     }
 
-    /// Returns whether half of the allowance is left, so that less likely cases can be tried
+    /// Returns whether a quarter of the allowance is left, so that less likely cases can be tried
     /// without starving the likeliest ones.
     public boolean hasStepsToSpare() {
-        return stepsLeft() > setup.steps() / 2;
+        return stepsLeft() > setup.steps() / 4;
     }
 
     /// Returns the members in the order in which the server would offer them.

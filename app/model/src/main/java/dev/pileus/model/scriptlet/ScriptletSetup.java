@@ -12,7 +12,7 @@ public record ScriptletSetup(String source, long steps, boolean keepsLog) {
     /// The server setting that holds the scriptlet.
     public static final String KEY = "instances.placement.scriptlet";
 
-    /// About a tenth of a second, since plans are computed on the thread of the window.
+    /// A few tenths of a second at worst, since plans are computed on the thread of the window.
     private static final long PLAN_STEPS = 2_000_000;
 
     /// A few seconds, which is as long as servers wait for one instance of an evacuation.
@@ -40,6 +40,11 @@ public record ScriptletSetup(String source, long steps, boolean keepsLog) {
     /// Returns whether the scriptlet may ask for the state or the resources of members.
     public boolean mayAskMembers() {
         return source.contains("get_cluster_member_");
+    }
+
+    /// Returns whether the scriptlet may see more of other instances than their number.
+    public boolean mayListInstances() {
+        return source.replace("get_instances_count", "").contains("get_instances");
     }
 
     /// Returns this setup with an equal part of the allowance for each of several forecasts.

@@ -88,9 +88,18 @@ class ScriptletForecastIT {
     }
 
     /// @param afterFailure where the instance goes that follows a refused one
-    private static void check(RealCluster cluster, Destination afterFailure) throws InterruptedException {
+    private static void check(RealCluster cluster, Destination afterFailure)
+            throws InterruptedException {
         try (var server = Peers.overSocket(cluster, "m2")) {
-            cluster.launch("a1", "m1", "-c", "user.service=web", "-c", "user.members=m3", "-c", QUICK_STOP);
+            cluster.launch(
+                    "a1",
+                    "m1",
+                    "-c",
+                    "user.service=web",
+                    "-c",
+                    "user.members=m3",
+                    "-c",
+                    QUICK_STOP);
             cluster.launch("a2", "m1", "-c", QUICK_STOP, "-c", "user.service=db");
             cluster.launch("a3", "m1", "-c", QUICK_STOP, "-c", "user.service=web");
             // every example is accepted, and survives a placement
@@ -127,11 +136,10 @@ class ScriptletForecastIT {
         assertThat(new MaintenanceRun(server).carryOut(restore).isDone()).isTrue();
     }
 
-    private static void failsAsPredicted(ServerApi server, EvacuationPlan plan, Destination afterFailure) {
+    private static void failsAsPredicted(
+            ServerApi server, EvacuationPlan plan, Destination afterFailure) {
         assertThat(destinations(plan))
-                .containsExactly(
-                        new MovesTo("m3"),
-                        new Destination.ScriptletFails(), afterFailure);
+                .containsExactly(new MovesTo("m3"), new Destination.ScriptletFails(), afterFailure);
         var failure =
                 (ScriptletResult.Fails) plan.instances().get(1).scriptlet().orElseThrow().result();
 
@@ -140,7 +148,8 @@ class ScriptletForecastIT {
         assertThat(result.ending().toString()).contains(failure.message());
         assertThat(result.instances())
                 .map(InstanceResult::location)
-                .containsExactly("m3", "m1", afterFailure instanceof MovesTo(var member) ? member : "m1");
+                .containsExactly(
+                        "m3", "m1", afterFailure instanceof MovesTo(var member) ? member : "m1");
         var after = Witness.image(server);
         for (var one : plan.instances()) {
             assertThat(after.instance(one.key()).orElseThrow().isUp())

@@ -182,7 +182,8 @@ class ScriptedPlansTest {
     void incus7MovesTheOthersAfterTheScriptletHasFailed() {
         var image = image(three(Software.INCUS_NEWEST), REFUSES_B);
 
-        assertThat(targets(image)).containsExactly(new MovesTo("m3"), new ScriptletFails(), new MovesTo("m3"));
+        assertThat(targets(image))
+                .containsExactly(new MovesTo("m3"), new ScriptletFails(), new MovesTo("m3"));
         assertThat(cautions(image)).contains("still handles the other", "until you start them: b.");
     }
 
@@ -285,7 +286,9 @@ class ScriptedPlansTest {
         assertThat(targets(image(scene, script("set_target('m7')"))))
                 .hasSize(20)
                 .containsOnly(new MovesTo("m7"));
-        assertThat(targets(image(scene, named))).allMatch(to -> to.targets().equals(List.of("m7")));
+        assertThat(targets(image(scene, named))).containsOnly(new MovesTo("m7"));
+        assertThat(targets(image(scene, FIRST))).containsOnly(UNKNOWN);
+        assertThat(targets(image(scene, script("pass")))).containsOnly(UNKNOWN);
         assertThat(targets(image(scene, free))).containsOnly(new Probably("m1000"));
         assertThat(cautions(image(scene, free))).contains("the server may stop it");
     }
