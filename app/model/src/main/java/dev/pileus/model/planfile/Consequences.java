@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 /// out what changes without changing the effect: the leader, reasons, totals and stock commands.
 final class Consequences {
     private static final Messages SYMBOLS = Messages.symbolic();
+    private static final String PROBABLY = "placement.to.probably";
 
     private Consequences() {}
 
@@ -92,9 +93,14 @@ final class Consequences {
     }
 
     private static String row(PlanSheet.Row row) {
-        return Stream.of(row.subject(), row.action(), row.place(), row.meanwhile())
+        return Stream.of(row.subject(), row.action(), withoutGuess(row.place()), row.meanwhile())
                 .filter(cell -> !cell.isEmpty())
                 .collect(Collectors.joining(" · "));
+    }
+
+    /// Drops the member that a scriptlet probably chooses, which changes with load and free memory.
+    private static String withoutGuess(String place) {
+        return place.startsWith(PROBABLY + "[") ? PROBABLY : place;
     }
 
     private static Stream<Instance> subjects(ChangeRequest request, ClusterImage image) {

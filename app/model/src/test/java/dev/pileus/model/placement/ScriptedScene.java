@@ -25,19 +25,19 @@ import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Turns scenes into images of servers that run scriptlets, and whose members report figures.
-final class ScriptedScene {
-    static final Messages ENGLISH = new Messages(Language.ENGLISH, Clock.systemUTC());
+public final class ScriptedScene {
+    public static final Messages ENGLISH = new Messages(Language.ENGLISH, Clock.systemUTC());
 
     private ScriptedScene() {}
 
     /// Returns a scriptlet whose function has these lines, the first of them as line 2.
-    static String script(String... lines) {
+    public static String script(String... lines) {
         return "def instance_placement(request, candidate_members):\n    "
                 + String.join("\n    ", lines)
                 + "\n";
     }
 
-    static ClusterImage image(Scene scene, String scriptlet) {
+    public static ClusterImage image(Scene scene, String scriptlet) {
         return image(scene, scriptlet, 4);
     }
 
