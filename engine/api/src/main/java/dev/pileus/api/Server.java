@@ -41,6 +41,21 @@ public record Server(
         return apiExtensions.contains(extension);
     }
 
+    /// Returns a copy that names the caller by the fingerprint of its certificate.
+    public Server withTlsUser(String fingerprint) {
+        return new Server(
+                config,
+                apiExtensions,
+                apiStatus,
+                apiVersion,
+                auth,
+                isPublic,
+                authMethods,
+                fingerprint,
+                "tls",
+                environment);
+    }
+
     public Product product() {
         return Product.of(environment.server());
     }

@@ -1,20 +1,31 @@
 package dev.pileus.client;
 
+import dev.pileus.trust.ClientIdentity;
+import dev.pileus.trust.Fingerprint;
 import dev.pileus.trust.ServerTrust;
+import java.util.Optional;
 
 /// A connection to one server or cluster. Opening it sends nothing; closing it ends all requests
 /// and streams. Thread-safe.
 public final class ServerClient extends ServerApi implements AutoCloseable {
     private final HttpClients wire;
+    private final Optional<Fingerprint> certificate;
 
     private ServerClient(HttpClients wire, ClientSettings settings) {
         super(new Calls(new Transport(wire, addresses(settings)), settings.timeouts()));
         this.wire = wire;
+        certificate = Optional.ofNullable(settings.identity()).map(ClientIdentity::fingerprint);
     }
 
     public static ServerClient open(ClientSettings settings) {
         return new ServerClient(
                 new HttpClients(settings.trust(), settings.identity(), settings.proxy()), settings);
+    }
+
+    /// Returns the fingerprint of the certificate that this client presents; empty if it has none
+    /// or uses a unix socket.
+    public Optional<Fingerprint> certificate() {
+        return certificate.filter(_ -> firstEndpoint() instanceof Endpoint.Https);
     }
 
     /// Sets read-only mode, in which modifying requests fail locally with 403 and are not sent.

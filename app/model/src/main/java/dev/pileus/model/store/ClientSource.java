@@ -26,6 +26,7 @@ import dev.pileus.client.EventStream.EventReceiver;
 import dev.pileus.client.Failure;
 import dev.pileus.client.MemberCalls;
 import dev.pileus.client.ServerApi;
+import dev.pileus.client.ServerClient;
 import dev.pileus.client.Timeouts;
 import dev.pileus.model.server.AccessList;
 import dev.pileus.model.server.Capabilities;
@@ -59,7 +60,16 @@ public final class ClientSource implements ClusterSource {
     public Server server() {
         var server = explained(() -> api.server().get());
         capabilities = Capabilities.of(server);
-        return server;
+        return server.isTrusted() && server.authUserName().isEmpty()
+                ? namingCaller(server)
+                : server;
+    }
+
+    /// Adds the fingerprint of the client's certificate as the user name, which LXD 5.0 omits.
+    private Server namingCaller(Server server) {
+        return api instanceof ServerClient client
+                ? client.certificate().map(own -> server.withTlsUser(own.hex())).orElse(server)
+                : server;
     }
 
     /// Returns the capabilities at the newest read of the server, which an upgrade changes.
