@@ -35,7 +35,11 @@ class BundlesTest {
 
     /// Configuration keys and file names that begin like message keys.
     private static final Set<String> NOT_MESSAGES =
-            Set.of("instances.placement.scriptlet", "placement.group", "sandbox.properties");
+            Set.of(
+                    "instances.placement.scriptlet",
+                    "placement.group",
+                    "sandbox.properties",
+                    "settings.json");
 
     private static final Pattern LITERAL = Pattern.compile("\"([a-z]+\\.[A-Za-z0-9.-]*)\"");
     private static final Pattern FXML_KEY = Pattern.compile("\"%([^\"]+)\"");

@@ -6,11 +6,23 @@ import dev.pileus.api.Server;
 import dev.pileus.api.Server.ServerEnvironment.StorageDriver;
 import dev.pileus.api.StoragePool;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /// Answers what a server can do, from its API extensions, its storage drivers and its product. The
 /// product decides only where no extension does. Cheap to create.
 public final class Capabilities {
+    /// The API extensions that brought server keys, by the beginning of the keys.
+    private static final Map<String, String> SETTING_EXTENSIONS =
+            Map.of(
+                    "cluster.rebalance.", "cluster_rebalance",
+                    "cluster.healing_threshold", "cluster_healing",
+                    "instances.placement.scriptlet", "instances_placement_scriptlet",
+                    "candid.", "candid_config",
+                    "rbac.", "rbac",
+                    "maas.", "maas_network",
+                    "network.ovn.", "network_type_ovn");
+
     private final Server server;
 
     private Capabilities(Server server) {
@@ -175,14 +187,9 @@ public final class Capabilities {
     /// Returns whether the server has a key, for those that came with an API extension; true for
     /// any other key.
     public boolean hasSetting(String key) {
-        if (key.startsWith("cluster.rebalance.")) {
-            return server.has("cluster_rebalance");
-        }
-        return switch (key) {
-            case "cluster.healing_threshold" -> server.has("cluster_healing");
-            case "instances.placement.scriptlet" -> server.has("instances_placement_scriptlet");
-            default -> true;
-        };
+        return SETTING_EXTENSIONS.entrySet().stream()
+                .filter(needed -> key.startsWith(needed.getKey()))
+                .allMatch(needed -> server.has(needed.getValue()));
     }
 
     /// Returns whether healing leaves a member alone that answers a ping (Incus 6.0.2, 6.3).

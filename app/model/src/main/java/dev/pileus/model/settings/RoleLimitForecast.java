@@ -65,7 +65,7 @@ public record RoleLimitForecast(
         /// Returns the role afterwards, such as "voter", or "unknown: voter or stand-by".
         public Phrase afterwards() {
             var titles = possible.stream().sorted().map(Role::title).toArray();
-            return Phrase.of("settings.role.oneOf" + titles.length, titles);
+            return Phrase.of("settings.role.oneOf." + titles.length, titles);
         }
     }
 

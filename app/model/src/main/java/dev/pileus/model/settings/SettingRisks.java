@@ -60,7 +60,7 @@ public record SettingRisks(ClusterImage image, List<SettingChange> changes) {
     }
 
     /// Returns the cautions about single keys, such as those that can lock clients out.
-    public List<Remark> keys() {
+    private List<Remark> keys() {
         return changes.stream()
                 .flatMap(change -> KeyCautions.of(change).stream())
                 .distinct()

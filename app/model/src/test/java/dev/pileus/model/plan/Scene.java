@@ -32,6 +32,7 @@ import java.util.Set;
 /// A cluster as a test wants it, member by member and instance by instance.
 public final class Scene {
     private final Software software;
+    private final List<String> extensions = new ArrayList<>();
     private final Map<String, String> serverConfig = new HashMap<>();
     private final Map<String, Map<String, Object>> members = new LinkedHashMap<>();
     private final List<Instance> instances = new ArrayList<>();
@@ -44,6 +45,7 @@ public final class Scene {
     private Link link = new Link.Connected("https://m1:8443", true);
     private boolean clustered = true;
     private boolean restricted;
+    private boolean showsAddresses;
     private final Map<String, Reachability> reachability = new HashMap<>();
     private final Map<String, String> otherLeaders = new HashMap<>();
     private final Set<UnreadPart.Part> pending = new HashSet<>();
@@ -52,6 +54,7 @@ public final class Scene {
 
     private Scene(Software software) {
         this.software = software;
+        extensions.addAll(software.extensions());
     }
 
     /// The first member leads, up to three vote, two more are stand-bys.
@@ -84,6 +87,17 @@ public final class Scene {
         member.put("failure_domain", "default");
         member.put("groups", List.of("default"));
         return member;
+    }
+
+    /// Has the server say that it is clustered, and show its address as it does to administrators.
+    public Scene administered() {
+        showsAddresses = true;
+        return config("cluster.https_address", "m1:8443");
+    }
+
+    public Scene extension(String... names) {
+        extensions.addAll(List.of(names));
+        return this;
     }
 
     public Scene standalone() {
@@ -279,13 +293,13 @@ public final class Scene {
                 .convertValue(
                         Map.of(
                                 "config", serverConfig,
-                                "api_extensions", software.extensions(),
+                                "api_extensions", extensions,
                                 "environment",
                                         Map.of(
                                                 "server",
                                                 software.server(),
                                                 "server_clustered",
-                                                restricted)),
+                                                restricted || showsAddresses)),
                         Server.class);
     }
 }

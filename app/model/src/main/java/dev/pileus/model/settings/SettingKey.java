@@ -8,14 +8,14 @@ import java.util.ArrayList;
 /// @param type as in the server's metadata, such as `bool`; empty if it is not known
 /// @param defaultText the default value, or words that describe it; may be empty
 /// @param local whether each member has its own value
-public record ServerKey(
+public record SettingKey(
         String name, String type, String defaultText, boolean local, Phrase summary) {
 
     private static final int LONGEST_PROMPT = 24;
 
     /// Returns a key for which the console has a description of its own.
-    public static ServerKey builtIn(String name) {
-        return new ServerKey(
+    public static SettingKey builtIn(String name) {
+        return new SettingKey(
                 name,
                 SettingValues.typeOf(name),
                 ServerKeys.defaultOf(name),

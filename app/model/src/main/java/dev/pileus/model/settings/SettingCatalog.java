@@ -1,0 +1,147 @@
+package dev.pileus.model.settings;
+
+import dev.pileus.api.ConfigKeys;
+import dev.pileus.model.server.Capabilities;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// The keys that a server accepts.
+///
+/// @param keys by name; a name may be a template, such as `logging.NAME.types`
+/// @param described whether the server has described them; otherwise they are those of LXD 5.0
+public record SettingCatalog(Map<String, SettingKey> keys, boolean described) {
+
+    private static final String USER = "user.";
+    private static final Pattern PLACEHOLDER = Pattern.compile("[A-Z]{2,}|\\*|\\{\\w+}|<\\w+>");
+
+    private static final List<String> OF_LXD_5_0 =
+            List.of(
+                    """
+                    backups.compression_algorithm candid.api.key candid.api.url candid.domains
+                    candid.expiry cluster.https_address cluster.images_minimal_replica
+                    cluster.join_token_expiry cluster.max_standby cluster.max_voters
+                    cluster.offline_threshold core.bgp_address core.bgp_asn core.bgp_routerid
+                    core.debug_address core.dns_address core.https_address
+                    core.https_allowed_credentials core.https_allowed_headers
+                    core.https_allowed_methods core.https_allowed_origin core.https_trusted_proxy
+                    core.metrics_address core.metrics_authentication core.proxy_http core.proxy_https
+                    core.proxy_ignore_hosts core.remote_token_expiry core.shutdown_timeout
+                    core.trust_ca_certificates core.trust_password images.auto_update_cached
+                    images.auto_update_interval images.compression_algorithm
+                    images.default_architecture images.remote_cache_expiry maas.api.key maas.api.url
+                    maas.machine network.ovn.integration_bridge network.ovn.northbound_connection
+                    rbac.agent.private_key rbac.agent.public_key rbac.agent.url rbac.agent.username
+                    rbac.api.expiry rbac.api.key rbac.api.url storage.backups_volume
+                    storage.images_volume
+                    """
+                            .split("\\s+"));
+
+    public SettingCatalog {
+        keys = Map.copyOf(keys);
+    }
+
+    /// Returns the keys in a server's metadata or, if it has none, those of LXD 5.0 that its API
+    /// extensions allow.
+    public static SettingCatalog of(ConfigKeys metadata, Capabilities server) {
+        var keys = new TreeMap<String, SettingKey>();
+        metadata.configs().getOrDefault("server", Map.of()).values().stream()
+                .flatMap(group -> group.keys().stream())
+                .forEach(entry -> entry.forEach((name, told) -> keys.put(name, key(name, told))));
+        boolean described = !keys.isEmpty();
+        if (!described) {
+            OF_LXD_5_0.stream()
+                    .filter(server::hasSetting)
+                    .forEach(name -> keys.put(name, SettingKey.builtIn(name)));
+        }
+        return new SettingCatalog(keys, described);
+    }
+
+    /// Prefers the scope that the console knows, since the metadata has some wrong.
+    private static SettingKey key(String name, ConfigKeys.Key told) {
+        var usual = told.defaultValue().isEmpty() ? told.defaultText() : told.defaultValue();
+        return new SettingKey(
+                name,
+                told.type(),
+                usual.equals("-") ? "" : usual.replace("`", ""),
+                ServerKeys.isLocal(name)
+                        || (told.scope().equals("local") && !ServerKeys.isGlobal(name)),
+                Phrase.verbatim(told.summary().replace("`", "")));
+    }
+
+    /// Returns the keys and templates of the catalog together with further keys, by name.
+    ///
+    /// @param others such as those that are set; they need not be known
+    public List<SettingKey> with(Collection<String> others) {
+        var all = new TreeMap<>(keys);
+        others.forEach(
+                name -> all.computeIfAbsent(name, _ -> find(name).orElseGet(() -> unknown(name))));
+        return List.copyOf(all.values());
+    }
+
+    /// Returns the key of a name that the server accepts: a listed one, one of the user, or one
+    /// that fits a template.
+    public Optional<SettingKey> find(String name) {
+        if (!SettingValues.isKey(name)) {
+            return Optional.empty();
+        }
+        if (name.startsWith(USER) && !name.contains("*")) {
+            return Optional.of(
+                    keys.getOrDefault(
+                            name,
+                            new SettingKey(
+                                    name, "string", "", false, Phrase.of("settings.keys.user"))));
+        }
+        return isTemplate(name)
+                ? Optional.empty()
+                : Optional.ofNullable(keys.get(name))
+                        .or(() ->
+                                keys.values().stream()
+                                        .filter(key ->
+                                                isTemplate(key.name()) && fits(name, key.name()))
+                                        .findFirst()
+                                        .map(key ->
+                                                new SettingKey(
+                                                        name,
+                                                        key.type(),
+                                                        key.defaultText(),
+                                                        key.local(),
+                                                        key.summary())));
+    }
+
+    /// Returns whether a name of the catalog has a part that the user must choose.
+    public boolean isTemplate(SettingKey key) {
+        return keys.containsKey(key.name()) && isTemplate(key.name());
+    }
+
+    private static boolean isTemplate(String name) {
+        return PLACEHOLDER.matcher(name).find();
+    }
+
+    private static boolean fits(String name, String template) {
+        return name.matches(
+                Arrays.stream(PLACEHOLDER.split(template, -1))
+                        .map(Pattern::quote)
+                        .collect(Collectors.joining("[^.]+")));
+    }
+
+    private static SettingKey unknown(String name) {
+        return new SettingKey(
+                name, "", "", ServerKeys.isLocal(name), Phrase.of("settings.keys.unknown"));
+    }
+
+    /// Returns whether every word of a search is in the name or the description of a key.
+    public static boolean matches(SettingKey key, String search, Messages messages) {
+        var text = (key.name() + " " + messages.text(key.summary())).toLowerCase(Locale.ROOT);
+        return Arrays.stream(search.toLowerCase(Locale.ROOT).split("[\\s\u3000]+"))
+                .allMatch(text::contains);
+    }
+}

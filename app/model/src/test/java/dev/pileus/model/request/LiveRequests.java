@@ -1,0 +1,108 @@
+package dev.pileus.model.request;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.pileus.client.ServerClient;
+import dev.pileus.model.change.Consent;
+import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.PlanSheet;
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.connections.SavedConnection.ConnectionMark;
+import dev.pileus.model.store.ClientSource;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Intervals;
+import dev.pileus.model.store.LiveCluster;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.testkit.RealCluster;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/// Plans and runs requests on a real cluster, as a console does. Closes its client.
+final class LiveRequests implements AutoCloseable, PlannedChange.Progress {
+
+    static final Duration TIMEOUT = Duration.ofSeconds(90);
+
+    final ServerClient client;
+    private final LiveCluster live;
+
+    LiveRequests(ServerClient client) throws InterruptedException {
+        this.client = client;
+        live =
+                LiveCluster.open(
+                        new ClientSource(client), Intervals.standard(), InstantSource.system());
+        assertThat(live.awaitFirst(TIMEOUT)).isTrue();
+    }
+
+    ClusterImage image() {
+        return live.image();
+    }
+
+    ClusterImage awaitImage(Predicate<ClusterImage> wanted) {
+        return await().atMost(TIMEOUT)
+                .pollInterval(Duration.ofMillis(250))
+                .until(
+                        () -> {
+                            live.refresh();
+                            return live.image();
+                        },
+                        wanted);
+    }
+
+    /// Plans with the stock clients' own name for the server behind their socket.
+    PlannedChange plan(ChangeRequest request) {
+        return request.plan(image(), PlanningContext.of("local"));
+    }
+
+    Outcome attempt(PlannedChange plan) {
+        return new PlanRunner(client, () -> ConnectionMark.NONE).run(plan, Consent.to(plan), this);
+    }
+
+    Outcome run(PlannedChange plan) {
+        var outcome = attempt(plan);
+        assertThat(outcome.isDone()).as(said(outcome.remarks())).isTrue();
+        return outcome;
+    }
+
+    Outcome run(ChangeRequest request) {
+        return run(plan(request));
+    }
+
+    void undo(Outcome outcome) {
+        run(outcome.followUp().orElseThrow().change().apply(image()));
+    }
+
+    /// Gives the commands of a plan to the stock client. No argument may hold a space.
+    void type(RealCluster cluster, ChangeRequest request) {
+        for (var line : plan(request).sheet(PlanCase.ENGLISH).commands().lines().toList()) {
+            cluster.client(line.substring(line.indexOf(' ') + 1).replace("'", "").split(" "));
+        }
+    }
+
+    static String said(List<Remark> remarks) {
+        return remarks.stream()
+                .map(one -> PlanCase.ENGLISH.text(one.sentences()))
+                .collect(Collectors.joining(" "));
+    }
+
+    @Override
+    public void tell(Phrase what, double share) {
+        // not shown
+    }
+
+    @Override
+    public void tell(Object row, PlanSheet.State state) {
+        // not shown
+    }
+
+    @Override
+    public void close() {
+        live.close();
+        client.close();
+    }
+}
