@@ -26,6 +26,22 @@ public final class CertificateCalls {
         return calls.send(certificates("GET").query("recursion", "1")).listOf(Certificate.class);
     }
 
+    public Versioned<Certificate> get(String fingerprint) {
+        return calls.send(ApiRequest.of("GET", "certificates", fingerprint))
+                .versioned(Certificate.class);
+    }
+
+    /// Restricts a client to projects, or lifts its restriction.
+    ///
+    /// @param etag of the entry; a concurrent change fails with 412
+    public void restrict(
+            String fingerprint, boolean restricted, List<String> projects, String etag) {
+        calls.change(
+                ApiRequest.of("PATCH", "certificates", fingerprint)
+                        .ifMatch(etag)
+                        .body(Map.of("restricted", restricted, "projects", projects)));
+    }
+
     /// Trusts another client's certificate. Refused with 409 when it is trusted already.
     ///
     /// @param name the display name

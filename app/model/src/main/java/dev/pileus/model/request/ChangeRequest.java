@@ -7,7 +7,8 @@ import dev.pileus.model.store.Entity;
 /// What the user wants to change. A request holds only names and values, so it can be planned again
 /// for every new image of the cluster.
 public sealed interface ChangeRequest
-        permits ClusterRequest,
+        permits AccessRequest,
+                ClusterRequest,
                 ConfigChange,
                 DefinitionChange,
                 GroupRequest,

@@ -1,0 +1,80 @@
+package dev.pileus.model.request;
+
+import dev.pileus.model.access.ClientRestriction;
+import dev.pileus.model.access.ClientRevocation;
+import dev.pileus.model.access.ClientScope;
+import dev.pileus.model.access.TrustTokenPlan;
+import dev.pileus.model.access.TrustTokenRevocation;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
+
+/// A change of which clients the cluster trusts, and with which projects.
+public sealed interface AccessRequest extends ChangeRequest {
+
+    @Override
+    default boolean needsAdministrator() {
+        return true;
+    }
+
+    /// Issues a token with which one client becomes trusted under this name.
+    record IssueToken(String name, ClientScope scope) implements AccessRequest {
+
+        @Override
+        public Entity subject() {
+            return new Entity.Certificate(name);
+        }
+
+        @Override
+        public TrustTokenPlan draft(ClusterImage image, PlanningContext context) {
+            return TrustTokenPlan.of(image, name, scope, context.commands(image));
+        }
+    }
+
+    /// Revokes an unused trust token.
+    ///
+    /// @param operation the id of the operation that holds the token
+    record RevokeTrustToken(String operation, String name) implements AccessRequest {
+
+        @Override
+        public Entity subject() {
+            return new Entity.Operation(operation);
+        }
+
+        @Override
+        public TrustTokenRevocation draft(ClusterImage image, PlanningContext context) {
+            return TrustTokenRevocation.of(image, operation, name, context.commands(image));
+        }
+    }
+
+    /// Changes what a client may use, unless that is no longer `before`.
+    record RestrictClient(String fingerprint, ClientScope before, ClientScope after)
+            implements AccessRequest {
+
+        @Override
+        public Entity subject() {
+            return new Entity.Certificate(fingerprint);
+        }
+
+        @Override
+        public ClientRestriction draft(ClusterImage image, PlanningContext context) {
+            return ClientRestriction.of(
+                    image,
+                    new ClientRestriction.Change(fingerprint, before, after),
+                    context.commands(image));
+        }
+    }
+
+    /// Removes a client from the trust store. The certificates of servers are refused.
+    record RevokeClient(String fingerprint) implements AccessRequest {
+
+        @Override
+        public Entity subject() {
+            return new Entity.Certificate(fingerprint);
+        }
+
+        @Override
+        public ClientRevocation draft(ClusterImage image, PlanningContext context) {
+            return ClientRevocation.of(image, fingerprint, context.commands(image));
+        }
+    }
+}
