@@ -3,6 +3,7 @@ package dev.pileus.desktop.members.join;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
+import dev.pileus.desktop.clustersettings.SettingsTab;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.shell.Notice;
 import dev.pileus.model.change.Consent;
@@ -59,6 +60,10 @@ public final class InvitationService {
         this.server = context.server();
         this.joins = new JoinRunner(new PlanRunner(server, context.connection()::mark));
         context.lifetime().follow(context.cluster().image(), this::describeNewcomers);
+    }
+
+    void showDatabaseSettings() {
+        SettingsTab.DATABASE.show(context.shell());
     }
 
     /// Returns a task that starts another server in the cluster's sandbox; empty if the cluster

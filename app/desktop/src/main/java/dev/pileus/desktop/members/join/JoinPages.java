@@ -30,6 +30,7 @@ import java.util.Set;
 import javafx.beans.property.BooleanProperty;
 import javafx.collections.FXCollections;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 
 /// Draws the pages of the wizard that adds a member.
 final class JoinPages {
@@ -348,12 +349,21 @@ final class JoinPages {
         int most = Quorum.maxVoters(image);
         boolean couldMore = others + 1 >= most + 2;
 
-        return form().verdict(
-                        Tone.ACCENT,
-                        QuorumTexts.change(before, after).headline(),
-                        couldMore
-                                ? Phrase.of("join.moreVoters", most + 2, (most + 1) / 2)
-                                : Phrase.verbatim(""))
-                .node();
+        var form =
+                form().verdict(
+                                Tone.ACCENT,
+                                QuorumTexts.change(before, after).headline(),
+                                couldMore
+                                        ? Phrase.of("join.moreVoters", most + 2, (most + 1) / 2)
+                                        : Phrase.verbatim(""));
+        // leaving earlier would interrupt a join that the wizard carries out
+        if (couldMore && arrived) {
+            var settings = new Button(messages.text("join.moreVoters.open"));
+            settings.setId("join-more-voters");
+            settings.getStyleClass().add("link");
+            settings.setOnAction(_ -> workflow.showDatabaseSettings());
+            form.add(settings);
+        }
+        return form.node();
     }
 }

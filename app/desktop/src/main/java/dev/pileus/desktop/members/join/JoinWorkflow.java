@@ -78,6 +78,12 @@ final class JoinWorkflow extends WizardWorkflow<JoinPage> {
         super.close();
     }
 
+    /// Closes the wizard and shows the limits of voters.
+    void showDatabaseSettings() {
+        leave.run();
+        service.showDatabaseSettings();
+    }
+
     private void lookWhatBecame() {
         if (page() instanceof JoinPage.Join join) {
             life.set(join.progress().life(image()));
