@@ -162,6 +162,11 @@ final class LiveConsole extends TestWindow {
                         .toList());
     }
 
+    /// Reads the cluster again, for a server that sends no events.
+    void refresh() {
+        Desktop.act(() -> Objects.requireNonNull(opened).refresh());
+    }
+
     Console console() {
         return console;
     }

@@ -42,8 +42,10 @@ public final class ClusterSettingsView {
         return this;
     }
 
-    /// Adds the view, and an action for each tab, until the connection ends.
+    /// Adds the view, an action for each tab, and the actions on clients, until the connection
+    /// ends.
     public void offer() {
+        new AccessActions(context).offer();
         var views = context.shell().views();
         views.add(
                 new View(

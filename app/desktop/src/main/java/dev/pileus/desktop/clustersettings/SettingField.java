@@ -5,8 +5,8 @@ import static dev.pileus.desktop.clustersettings.SettingsForm.label;
 import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.settings.SecretValues;
-import dev.pileus.model.settings.ServerKey;
 import dev.pileus.model.settings.ServerKeys;
+import dev.pileus.model.settings.SettingKey;
 import dev.pileus.model.settings.SettingValues;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -24,6 +24,7 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /// The input for one key, with its description and, below it, the stored value or what is wrong.
@@ -36,7 +37,7 @@ final class SettingField {
 
     private final SettingsEditor editor;
     private final String member;
-    private final ServerKey key;
+    private final SettingKey key;
     private final Messages messages;
     private final TextInputControl input;
     private final Label note = label("", "settings-note");
@@ -47,7 +48,7 @@ final class SettingField {
     SettingField(
             SettingsEditor editor,
             String member,
-            ServerKey key,
+            SettingKey key,
             Messages messages,
             Lifetime lifetime) {
         this.editor = editor;
@@ -63,7 +64,7 @@ final class SettingField {
         input.textProperty().addListener(_ -> edited());
     }
 
-    private static TextInputControl input(ServerKey key, String value) {
+    private static TextInputControl input(SettingKey key, String value) {
         if (!key.takesLines() && !value.contains("\n")) {
             return SecretValues.isSecret(key.name()) || SecretValues.isSecret(key.name(), value)
                     ? new PasswordField()
@@ -85,28 +86,44 @@ final class SettingField {
 
     /// Returns the row of a topic's tab, with the key's name beside a title.
     Node titled(Phrase title) {
-        var name = label(messages.text(title), "settings-name");
-        return row(name, label(key.name(), "settings-key", "mono"), NARROW);
+        input.setAccessibleText(messages.text(title));
+        var heading = heading(messages.text(title), label(key.name(), "settings-key", "mono"));
+        return row(new VBox(2, heading, summary(key, messages), note), input, NARROW);
     }
 
-    /// Returns the row of the list of all keys, with the type, default and scope beside the name.
+    /// Returns the row of the list of all keys, with the type, default and scope.
     Node listed() {
-        return row(
-                label(key.name(), "settings-name"),
-                label(messages.text(key.facts()), "settings-key"),
-                WIDE);
+        input.setAccessibleText(key.name());
+        var words = words(key, messages);
+        words.getChildren().add(note);
+        return row(words, input, WIDE);
     }
 
-    private Node row(Label name, Label beside, int width) {
-        name.setLabelFor(input);
-        input.setAccessibleText(name.getText());
-        var words =
-                new VBox(
-                        2,
-                        new FlowPane(10, 0, name, beside),
-                        label(messages.text(key.summary()), "quiet-text"),
-                        note);
+    /// Returns the row of a listed key that has something else in place of its input.
+    static Node listed(SettingKey key, Region instead, Messages messages) {
+        return row(words(key, messages), instead, WIDE);
+    }
+
+    private static VBox words(SettingKey key, Messages messages) {
+        return new VBox(
+                2,
+                label(key.name(), "settings-name"),
+                summary(key, messages),
+                label(messages.text(key.facts()), "settings-key"));
+    }
+
+    private static Node heading(String title, Label beside) {
+        return new FlowPane(10, 0, label(title, "settings-name"), beside);
+    }
+
+    private static Node summary(SettingKey key, Messages messages) {
+        return label(messages.text(key.summary()), "quiet-text");
+    }
+
+    private static Node row(VBox words, Region input, int width) {
         words.setMinWidth(0);
+        // a row computes its height from the preferred widths, and shrinks the words to fit
+        words.setPrefWidth(SettingsForm.WIDEST);
         HBox.setHgrow(words, Priority.ALWAYS);
         input.setMinWidth(width);
         input.setPrefWidth(width);
@@ -142,16 +159,15 @@ final class SettingField {
         var edit = state.draft().find(member, key.name());
         var problem = edit.flatMap(state::problem);
         Optional<Phrase> said =
-                problem.or(() ->
-                        edit.map(_ ->
-                                Phrase.of(
-                                        "settings.stored",
-                                        SecretValues.shown(
-                                                key.name(), state.stored(member, key.name())))));
+                problem.or(() -> edit.map(_ -> stored(state.stored(member, key.name()))));
         note.setText(said.map(messages::text).orElse(""));
         note.pseudoClassStateChanged(INVALID, problem.isPresent());
         Form.show(said.isPresent(), note);
         input.pseudoClassStateChanged(EDITED, edit.isPresent() && problem.isEmpty());
         input.pseudoClassStateChanged(INVALID, problem.isPresent());
+    }
+
+    private Phrase stored(String value) {
+        return Phrase.of("settings.stored", SecretValues.shown(key.name(), value));
     }
 }

@@ -4,7 +4,7 @@ import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.plan.RemarkBox;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.wizards.Form;
-import dev.pileus.model.settings.ServerKey;
+import dev.pileus.model.settings.SettingKey;
 import dev.pileus.model.settings.SettingRisks;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
@@ -16,6 +16,7 @@ import java.util.function.Function;
 import javafx.beans.binding.Bindings;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.Region;
@@ -24,7 +25,7 @@ import javafx.scene.layout.VBox;
 /// Builds one tab from fields and remarks, top to bottom.
 final class SettingsForm {
 
-    private static final int WIDEST = 900;
+    static final int WIDEST = 900;
 
     private final SettingsEditor editor;
     private final ObservableValue<ClusterImage> image;
@@ -61,7 +62,7 @@ final class SettingsForm {
         return add(content.open(messages, lifetime));
     }
 
-    private SettingsForm add(Node node) {
+    SettingsForm add(Node node) {
         page.getChildren().add(node);
         return this;
     }
@@ -77,7 +78,7 @@ final class SettingsForm {
                 new SettingField(
                                 editor,
                                 SettingsEditor.CLUSTER,
-                                ServerKey.builtIn(key),
+                                SettingKey.builtIn(key),
                                 messages,
                                 lifetime)
                         .titled(title));
@@ -124,5 +125,15 @@ final class SettingsForm {
         label.setMinHeight(Region.USE_PREF_SIZE);
         label.getStyleClass().addAll(styleClasses);
         return label;
+    }
+
+    static Button link(String id, String text, Runnable action) {
+        var button = new Button(text);
+        button.setId(id);
+        button.setMnemonicParsing(false);
+        button.setMinWidth(Region.USE_PREF_SIZE);
+        button.getStyleClass().add("link");
+        button.setOnAction(_ -> action.run());
+        return button;
     }
 }

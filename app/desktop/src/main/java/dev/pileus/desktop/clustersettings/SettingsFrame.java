@@ -58,7 +58,16 @@ final class SettingsFrame {
         card.getStyleClass().add("settings-card");
         card.setMinHeight(0);
         VBox.setVgrow(card, Priority.ALWAYS);
-        var root = new VBox(title, card);
+        title.setMaxWidth(Double.MAX_VALUE);
+        HBox.setHgrow(title, Priority.ALWAYS);
+        var help =
+                SettingsForm.link(
+                        "settings-help",
+                        messages.text("settings.help"),
+                        () -> pages.showGuide(chosen.get()));
+        var head = new HBox(title, help);
+        head.setAlignment(Pos.CENTER_LEFT);
+        var root = new VBox(head, card);
         root.setId("settings");
         root.setMinWidth(0);
         root.getStyleClass().add("table-view-page");

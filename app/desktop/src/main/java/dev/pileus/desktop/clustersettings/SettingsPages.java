@@ -20,6 +20,7 @@ final class SettingsPages {
     private final ClusterContext context;
     private final SettingsEditor editor;
     private final Optional<Content> scriptlet;
+    private final KeyBrowser keys;
 
     /// All that decides which fields a tab has, so that other updates leave the fields alone.
     ///
@@ -54,10 +55,15 @@ final class SettingsPages {
         this.context = context;
         this.editor = editor;
         this.scriptlet = scriptlet;
+        keys = new KeyBrowser(context, editor);
     }
 
     SettingsEditor editor() {
         return editor;
+    }
+
+    void showGuide(SettingsTab tab) {
+        context.shell().showGuide((tab == SettingsTab.ACCESS ? "access" : "settings") + ".md");
     }
 
     ObservableValue<Page> wanted(SettingsTab tab) {
@@ -79,8 +85,8 @@ final class SettingsPages {
             case PLACEMENT ->
                     (page.clustered() ? placement(page, form) : form.notice("standalone")).node();
             case IMAGES -> images(page, form).node();
-            case ACCESS -> tokens(page, form).node();
-            case KEYS -> form.node();
+            case ACCESS -> tokens(page, new AccessPage(context, messages).addTo(form)).node();
+            case KEYS -> new KeysPage(context, editor, keys, messages, lifetime).node();
         };
     }
 

@@ -34,9 +34,14 @@ final class HelpDialog {
 
     /// @param files reads a file of the guide
     static Content guide(Shell shell, Function<String, Optional<String>> files) {
+        return guide(shell, files, GuideView.CONTENTS);
+    }
+
+    static Content guide(Shell shell, Function<String, Optional<String>> files, String page) {
         return (messages, _) -> {
             var scroll = new ScrollPane();
             var view = new GuideView(messages, files, () -> scroll.setVvalue(0));
+            view.show(page);
             scroll.setContent(view);
             var contents = new Button(messages.text("shell.help.contents"));
             contents.setId("help-contents");

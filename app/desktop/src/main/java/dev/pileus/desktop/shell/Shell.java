@@ -216,6 +216,11 @@ public final class Shell {
         notices.add(notice);
     }
 
+    /// Shows a page of the guide, such as `map.md`, in a dialog.
+    public void showGuide(String page) {
+        dialog.set(Optional.of(HelpDialog.guide(this, GuideView::packaged, page)));
+    }
+
     /// Shows a problem in a dialog.
     public void explain(Problem problem) {
         dialog.set(

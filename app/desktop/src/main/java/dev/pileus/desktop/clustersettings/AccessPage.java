@@ -1,0 +1,160 @@
+package dev.pileus.desktop.clustersettings;
+
+import static dev.pileus.desktop.clustersettings.SettingsForm.label;
+import static dev.pileus.desktop.clustersettings.SettingsForm.link;
+
+import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.desktop.shell.View;
+import dev.pileus.desktop.wizards.CopyBox;
+import dev.pileus.model.access.OpenToken;
+import dev.pileus.model.access.TrustedClient;
+import dev.pileus.model.plan.Doubt;
+import dev.pileus.model.request.AccessRequest;
+import dev.pileus.model.status.DoubtTexts;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+
+/// Draws the trusted clients and the open tokens, each with its actions.
+final class AccessPage {
+
+    /// The most rows of a list; the Certificates view has all.
+    private static final int MOST_ROWS = 30;
+
+    private final ClusterContext context;
+    private final Messages messages;
+
+    /// @param doubt why the list may be incomplete
+    private record Listing<T>(List<T> items, Optional<Phrase> doubt) {
+
+        static <T> Listing<T> of(List<T> items, ClusterImage image, Part part) {
+            return new Listing<>(items, Doubt.about(image, part).map(DoubtTexts::of));
+        }
+    }
+
+    private record TokenRow(OpenToken open, Phrase expiry) {}
+
+    AccessPage(ClusterContext context, Messages messages) {
+        this.context = context;
+        this.messages = messages;
+    }
+
+    SettingsForm addTo(SettingsForm form) {
+        var issue = new Button(messages.text(AccessActions.ISSUE));
+        issue.setId("access-issue");
+        issue.setMinWidth(Region.USE_PREF_SIZE);
+        issue.setOnAction(_ -> context.shell().actions().run(AccessActions.ISSUE));
+        var heading = label(messages.text("access.clients"), "settings-heading");
+        heading.setMaxWidth(Double.MAX_VALUE);
+        HBox.setHgrow(heading, Priority.ALWAYS);
+        var head = new HBox(12, heading, issue);
+        head.setAlignment(Pos.CENTER_LEFT);
+        return form.add(head)
+                .changing(
+                        "access-clients",
+                        risks ->
+                                Listing.of(
+                                        TrustedClient.in(risks.image()),
+                                        risks.image(),
+                                        Part.CERTIFICATES),
+                        clients -> draw(clients, "access.clients.none", this::client))
+                .heading(Phrase.of("access.tokens"))
+                .changing(
+                        "access-tokens",
+                        risks -> Listing.of(tokens(risks.image()), risks.image(), Part.OPERATIONS),
+                        tokens -> draw(tokens, "access.tokens.none", this::token));
+    }
+
+    private static List<TokenRow> tokens(ClusterImage image) {
+        return OpenToken.in(image).stream()
+                .map(open -> new TokenRow(open, open.expiry(image.takenAt())))
+                .toList();
+    }
+
+    private <T> List<Node> draw(Listing<T> listing, String none, Function<T, Node> row) {
+        var nodes = new ArrayList<Node>();
+        listing.doubt().ifPresent(why -> nodes.add(label(messages.text(why), "table-caution")));
+        if (listing.items().isEmpty() && listing.doubt().isEmpty()) {
+            nodes.add(label(messages.text(none), "quiet-text"));
+        }
+        listing.items().stream().limit(MOST_ROWS).map(row).forEach(nodes::add);
+        if (listing.items().size() > MOST_ROWS) {
+            var title = messages.text("access.all", listing.items().size());
+            nodes.add(
+                    link(
+                            "access-all",
+                            title,
+                            () -> context.shell().views().show(View.Place.CERTIFICATES)));
+        }
+        return nodes;
+    }
+
+    private Node client(TrustedClient client) {
+        var name =
+                new FlowPane(
+                        10,
+                        0,
+                        label(client.name(), "settings-name"),
+                        label(client.shortFingerprint(), "settings-key", "mono"));
+        if (client.own()) {
+            name.getChildren().add(label(messages.text("access.own"), "pill", "tone-accent"));
+        }
+        var entity = new Entity.Certificate(client.entry().fingerprint());
+        var actions = context.shell().actions();
+        var id = client.shortFingerprint();
+        return row(
+                client.name(),
+                name,
+                client.rights(),
+                link(
+                        "access-restrict-" + id,
+                        messages.text(AccessActions.RESTRICT),
+                        () -> actions.run(AccessActions.RESTRICT, entity)),
+                link(
+                        "access-revoke-" + id,
+                        messages.text(AccessActions.REVOKE),
+                        () -> actions.run(AccessActions.REVOKE, entity)));
+    }
+
+    private Node token(TokenRow token) {
+        var open = token.open();
+        var copy = CopyBox.button(messages, Phrase.of("access.copy"), open.token().encode());
+        copy.setId("access-copy-" + open.operation());
+        var request = new AccessRequest.RevokeTrustToken(open.operation(), open.name());
+        return row(
+                open.name(),
+                label(open.name(), "settings-name"),
+                new Phrase.Joined(" · ", List.of(open.scope().title(), token.expiry())),
+                copy,
+                link(
+                        "access-revoke-" + open.operation(),
+                        messages.text(AccessActions.REVOKE),
+                        () -> context.plans().propose(request)));
+    }
+
+    private Node row(String subject, Node name, Phrase facts, Button change, Button revoke) {
+        var words = new VBox(2, name, label(messages.text(facts), "quiet-text"));
+        words.setMinWidth(0);
+        HBox.setHgrow(words, Priority.ALWAYS);
+        revoke.getStyleClass().add("revoking");
+        List.of(change, revoke)
+                .forEach(button -> button.setAccessibleText(button.getText() + " " + subject));
+        var row = new HBox(4, words, change, revoke);
+        row.getStyleClass().add("access-row");
+        return row;
+    }
+}
