@@ -2,10 +2,12 @@ package dev.pileus.model.health;
 
 import dev.pileus.api.TrustToken;
 import dev.pileus.client.CertificateCalls;
+import dev.pileus.model.request.AccessRequest;
 import dev.pileus.model.store.UnreadPart.Part;
 import dev.pileus.model.text.Phrase;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /// Finds open trust tokens without an expiry, which servers issue while `core.remote_token_expiry`
 /// is not set.
@@ -19,20 +21,25 @@ final class TokenForeverCheck implements HealthCheck {
         run.image().members().stream()
                 .filter(member -> member.reachability().hasFailed())
                 .forEach(member -> run.couldNotAsk(member.name()));
-        run.image().operations().stream()
-                .flatMap(operation -> CertificateCalls.openToken(operation).stream())
-                .filter(token -> token.expiresAt().equals(TrustToken.NEVER))
-                .collect(
-                        Collectors.groupingBy(
-                                TrustToken::clientName, TreeMap::new, Collectors.counting()))
-                .forEach((client, count) ->
-                        run.found(
-                                Severity.WARNING,
-                                client,
-                                count,
-                                Phrase.of("health.token", client, count),
-                                Phrase.of("health.token.evidence"),
-                                Remedy.open(
-                                        Phrase.of("health.token.advice"), Remedy.Page.SETTINGS)));
+        var byClient = new TreeMap<String, List<String>>();
+        for (var operation : run.image().operations()) {
+            CertificateCalls.openToken(operation)
+                    .filter(token -> token.expiresAt().equals(TrustToken.NEVER))
+                    .ifPresent(token ->
+                            byClient.computeIfAbsent(token.clientName(), _ -> new ArrayList<>())
+                                    .add(operation.id()));
+        }
+        byClient.forEach((client, operations) ->
+                run.found(
+                        Severity.WARNING,
+                        client,
+                        operations.size(),
+                        Phrase.of("health.token", client, operations.size()),
+                        Phrase.of("health.token.evidence"),
+                        Remedy.propose(
+                                Phrase.of("health.token.advice"),
+                                Phrase.of("health.token.revoke"),
+                                new AccessRequest.RevokeTrustToken(
+                                        operations.getFirst(), client))));
     }
 }

@@ -11,6 +11,7 @@ import dev.pileus.api.Operation;
 import dev.pileus.api.StatusCode;
 import dev.pileus.model.plan.RestoreMode;
 import dev.pileus.model.plan.Software;
+import dev.pileus.model.request.AccessRequest;
 import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.request.SettingsRequest;
 import dev.pileus.model.store.Reachability;
@@ -181,6 +182,10 @@ class ClusterChecksTest {
         assertThat(cluster.outcome(code)).isEqualTo("passed");
         cluster.scene.operation(token("ever", Map.of()));
         assertThat(cluster.outcome(code)).isEqualTo("warning ever");
+        assertThat(cluster.finding(code).remedy().step())
+                .isEqualTo(
+                        new Remedy.Step.Propose(
+                                new AccessRequest.RevokeTrustToken("ever", "ever")));
         assertThat(cluster.finding(code).toString()).doesNotContain("s3cret");
         cluster.scene.unread(Part.OPERATIONS, "timeout");
         assertThat(cluster.outcome(code)).isEqualTo("unchecked");
