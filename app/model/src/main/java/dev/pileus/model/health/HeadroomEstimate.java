@@ -23,8 +23,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -78,8 +80,11 @@ final class HeadroomEstimate {
     /// Instances with the same needs.
     private static final class Demand {
         private final List<Instance> instances = new ArrayList<>();
-        private long bytes;
-        private long largestMachine;
+        private final List<Long> sizes = new ArrayList<>();
+
+        long bytes() {
+            return sizes.stream().mapToLong(Long::longValue).sum();
+        }
     }
 
     Headroom without(Set<String> leaving) {
@@ -123,35 +128,36 @@ final class HeadroomEstimate {
             var demand = demands.computeIfAbsent(eligible.needs(instance), _ -> new Demand());
             var limit = limit(instance);
             demand.instances.add(instance);
-            if (instance.isVirtualMachine() && limit.isPresent()) {
-                demand.bytes += limit.getAsLong();
-                demand.largestMachine = Math.max(demand.largestMachine, limit.getAsLong());
-            } else {
-                demand.bytes += limit.isPresent() ? (long) (limit.getAsLong() * scale) : rest;
-            }
+            double share = instance.isVirtualMachine() ? 1 : scale;
+            demand.sizes.add(limit.isPresent() ? (long) (limit.getAsLong() * share) : rest);
         }
     }
 
-    /// Each demand must fit on its own members, and all demands together on all of those.
+    /// Each instance must fit on one of its own members, and all together on all of those.
     private Headroom place(
             Map<EligibleMembers.Needs, Demand> demands, Set<String> leaving, int staying) {
         var all = targets(demands);
-        long spare =
-                room(all, leaving) - demands.values().stream().mapToLong(one -> one.bytes).sum();
-        long missing = -spare;
+        long spare = room(all, leaving) - demands.values().stream().mapToLong(Demand::bytes).sum();
+        long unplaced = 0;
+        var taken = new HashMap<String, Long>();
         var homeless = new ArrayList<InstanceKey>();
         for (var entry : demands.entrySet()) {
             var demand = entry.getValue();
             var own = targets(Map.of(entry.getKey(), demand));
-            var roomiest =
-                    own.members().stream().filter(name -> !leaving.contains(name)).findFirst();
-            if (roomiest.isEmpty()) {
+            // each instance, and each earlier demand, can use up at most one of the roomiest
+            // members
+            var candidates =
+                    own.members().stream()
+                            .filter(name -> !leaving.contains(name))
+                            .limit((long) demand.sizes.size() + taken.size())
+                            .toList();
+            if (candidates.isEmpty()) {
                 demand.instances.forEach(one -> homeless.add(InstanceKey.of(one)));
             } else {
-                missing = Math.max(missing, demand.bytes - room(own, leaving));
-                missing = Math.max(missing, demand.largestMachine - free(roomiest.get()));
+                unplaced += pack(demand.sizes, candidates, taken);
             }
         }
+        long missing = Math.max(-spare, unplaced);
         if (!homeless.isEmpty()) {
             return new Headroom.NoTarget(homeless);
         }
@@ -160,6 +166,25 @@ final class HeadroomEstimate {
         }
         var untold = all.untold().stream().filter(name -> !leaving.contains(name)).toList();
         return untold.isEmpty() ? new Headroom.Lacks(missing) : untold(untold);
+    }
+
+    /// Puts each size, the largest first, on the member with the most room left.
+    ///
+    /// @param taken the bytes given away so far, by member; is updated
+    /// @return the bytes for which there was no room
+    private long pack(List<Long> sizes, List<String> members, Map<String, Long> taken) {
+        ToLongFunction<String> room = name -> free(name) - taken.getOrDefault(name, 0L);
+        var roomiest = new PriorityQueue<>(Comparator.comparingLong(room).reversed());
+        roomiest.addAll(members);
+        long unplaced = 0;
+        for (long size : sizes.stream().sorted(Comparator.reverseOrder()).toList()) {
+            var member = roomiest.remove();
+            long given = Math.min(size, room.applyAsLong(member));
+            taken.merge(member, given, Long::sum);
+            unplaced += size - given;
+            roomiest.add(member);
+        }
+        return unplaced;
     }
 
     private Targets targets(Map<EligibleMembers.Needs, Demand> demands) {

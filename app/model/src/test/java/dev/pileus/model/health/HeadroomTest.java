@@ -54,6 +54,23 @@ class HeadroomTest {
     }
 
     @Test
+    void roomThatIsSplitAmongMembersTakesNoWholeInstance() {
+        for (var name : List.of("a", "b", "c")) {
+            cluster.scene.add(Guest.running(name).vm().with("limits.memory", "15GiB"));
+        }
+
+        assertThat(without("m1")).isEqualTo(new Headroom.Lacks(6 * GIB));
+    }
+
+    @Test
+    void aContainerNeedsItsMemoryOnOneMember() {
+        cluster.scene.running("m1", "a");
+        cluster.usedGib.put("m1", 30L);
+
+        assertThat(without("m1")).isEqualTo(new Headroom.Lacks(6 * GIB));
+    }
+
+    @Test
     void aContainerNeedsNoMoreThanItsLimit() {
         cluster.scene.add(Guest.running("a").with("limits.memory", "1GiB"));
         assertThat(without("m1")).isEqualTo(new Headroom.Fits(47 * GIB, 0));
@@ -99,7 +116,7 @@ class HeadroomTest {
         assertThat(
                         domains.stream()
                                 .map(one -> one.domain() + ": " + said(one.ifItFails().headline())))
-                .containsExactly("a: quorum lost", "b: fits elsewhere", "default: 14 GiB short");
+                .containsExactly("a: quorum lost", "b: fits elsewhere", "default: 15 GiB short");
         assertThat(domains.getFirst().memoryShare()).hasValue(60.0 / 64);
         assertThat(domains.getFirst().processorShare()).hasValue(0.25);
         four.scene.justSilent("m2");
