@@ -1,6 +1,7 @@
 package dev.pileus.model.health;
 
 import dev.pileus.api.Instance;
+import dev.pileus.api.StatusCode;
 import dev.pileus.api.Warning;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.status.DoubtTexts;
@@ -97,12 +98,21 @@ final class CheckRun {
         return !isRestricted() || couldNotCheck(Phrase.of("health.gap.restricted"));
     }
 
-    /// Returns the visible instances, and records a gap if there may be others.
+    /// Returns the visible instances, and records a gap if there may be others. An instance on a
+    /// member that does not answer is listed without its settings; it is a gap, too.
     List<Instance> instances() {
         if (isRestricted()) {
             couldNotCheck(DoubtTexts.of(new Doubt.Restricted()));
         }
-        return image.instances();
+        var readable = new ArrayList<Instance>(image.instances().size());
+        for (var instance : image.instances()) {
+            if (instance.statusCode() == StatusCode.ERROR && instance.config().isEmpty()) {
+                couldNotAsk(instance.location());
+            } else {
+                readable.add(instance);
+            }
+        }
+        return readable;
     }
 
     /// A server that is reached over the network has an address, which only administrators see.

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.Network;
+import dev.pileus.api.StatusCode;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.Software;
 import dev.pileus.model.request.InstanceRequest;
@@ -161,6 +162,22 @@ class WorkloadChecksTest {
         assertThat(cluster.outcome(code)).isEqualTo("unchecked");
         cluster.extensions.clear();
         assertThat(cluster.outcome(code)).isEqualTo("does not apply");
+    }
+
+    @Test
+    void anInstanceWhoseSettingsAreMissingPassesNoCheck() {
+        cluster.scene
+                .status("Offline", "m2")
+                .add(Guest.running("lost").on("m2").status(StatusCode.ERROR));
+
+        for (var code :
+                List.of(
+                        CheckCode.PRIVILEGED,
+                        CheckCode.WOULD_STOP,
+                        CheckCode.NO_TARGET,
+                        CheckCode.STRANDED)) {
+            assertThat(cluster.outcome(code)).as(code.name()).isEqualTo("unchecked");
+        }
     }
 
     @Test
