@@ -23,6 +23,7 @@ final class ClockSkewCheck implements HealthCheck {
                             report(
                                     run,
                                     one.location(),
+                                    0,
                                     Phrase.of("health.serverSays", one.lastMessage())));
         }
     }
@@ -39,15 +40,21 @@ final class ClockSkewCheck implements HealthCheck {
                         clocks.forEach((member, clock) -> {
                             var distance = clock.distanceTo(reference);
                             if (distance.compareTo(TOLERANCE) > 0) {
-                                report(run, member, Phrase.of("health.clock.evidence", distance));
+                                report(
+                                        run,
+                                        member,
+                                        Long.highestOneBit(distance.toSeconds()),
+                                        Phrase.of("health.clock.evidence", distance));
                             }
                         }));
     }
 
-    private static void report(CheckRun run, String member, Phrase evidence) {
+    /// @param magnitude grows when the distance doubles; 0 if it was not measured
+    private static void report(CheckRun run, String member, long magnitude, Phrase evidence) {
         run.found(
                 Severity.WARNING,
                 member,
+                magnitude,
                 Phrase.of("health.clock", member),
                 evidence,
                 Remedy.show(Phrase.of("health.clock.advice"), new Entity.Member(member)));

@@ -53,7 +53,7 @@ final class HalfCreatedCheck implements HealthCheck {
         run.found(
                 Severity.ERROR,
                 kind + ":" + Finding.subject(entity.project(), entity.name()),
-                own.size(),
+                own.size() + (status.equals("Errored") ? 1L : 0L),
                 Phrase.of(
                         (unfinished ? "health.half." : "health.unavailable.") + kind,
                         entity.name()),

@@ -14,9 +14,6 @@ final class PoolFullCheck implements HealthCheck {
     private static final double WARNING = 0.8;
     private static final double ERROR = 0.9;
 
-    /// A finding counts as worse at every five percent, not with every file.
-    private static final int STEPS = 20;
-
     @Override
     public void run(CheckRun run) {
         if (!run.has(Part.POOLS)) {
@@ -77,7 +74,7 @@ final class PoolFullCheck implements HealthCheck {
         run.found(
                 share > ERROR ? Severity.ERROR : Severity.WARNING,
                 member.isEmpty() ? pool : pool + "@" + member,
-                (long) (share * STEPS),
+                magnitude(share),
                 Phrase.of(member.isEmpty() ? "health.pool" : "health.pool.on", pool, share, member),
                 share(space) >= share(inodes)
                         ? Phrase.of(
@@ -86,6 +83,12 @@ final class PoolFullCheck implements HealthCheck {
                                 new Phrase.Bytes(space.total()))
                         : Phrase.of("health.pool.inodes", inodes.used(), inodes.total()),
                 Remedy.show(Phrase.of("health.pool.advice"), new Entity.StoragePool(pool)));
+    }
+
+    /// A warning counts as worse at every five percent, an error at every percent.
+    private static long magnitude(double share) {
+        long percent = (long) (share * 100);
+        return share > ERROR ? percent : percent - percent % 5;
     }
 
     /// File systems without a fixed number of inodes report a total of 0.
