@@ -17,8 +17,12 @@ final class RequestSecrets {
 
     /// Matches secrets inside a longer text, such as cloud-init's user data.
     private static final Pattern SECRET_TEXT =
+            Pattern.compile("PRIVATE KEY-----|(?i:passw(or)?d)\"?[:=]");
+
+    /// Matches settings that commonly carry a secret in a form that cannot be recognized.
+    private static final Pattern SECRET_SETTING =
             Pattern.compile(
-                    "PRIVATE KEY-----|(?i:\\b(password|(plain_text_|hashed_|ch)?passwd))\"?:");
+                    "environment\\..*(?i:pass|pwd|key|secret|token|credential).*|.*\\.entrypoint");
 
     private RequestSecrets() {}
 
@@ -49,7 +53,9 @@ final class RequestSecrets {
     }
 
     private static Stream<String> inSetting(String key, @Nullable Object value) {
-        return value instanceof String text && SecretValues.isSecret(key, text)
+        return value instanceof String text
+                        && (SecretValues.isSecret(key, text)
+                                || (!text.isEmpty() && SECRET_SETTING.matcher(key).matches()))
                 ? Stream.of(key)
                 : secrets(key, value);
     }

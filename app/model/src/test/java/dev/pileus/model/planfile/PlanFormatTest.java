@@ -147,6 +147,10 @@ class PlanFormatTest {
                         List.of(new SettingChange("", "core.trust_password", "", "hunter2"))),
                 "core.trust_password");
         assertSecret(project("user.db.password", "hunter2"), "user.db.password");
+        assertSecret(project("environment.MYSQL_PWD", "hunter2"), "environment.MYSQL_PWD");
+        assertSecret(project("environment.APIKEY", "hunter2"), "environment.APIKEY");
+        assertSecret(project("user.env", "DB_PASSWORD=hunter2"), "user.env");
+        assertSecret(project("oci.entrypoint", "redis --requirepass hunter2"), "oci.entrypoint");
         assertSecret(project("user.proxy", "http://me:hunter2@proxy:3128"), "user.proxy");
         assertSecret(project("user.data", "#cloud-config\npassword: hunter2\n"), "user.data");
         assertSecret(project("user.tls", "-----BEGIN EC PRIVATE KEY-----\nhunter2"), "user.tls");
