@@ -1,6 +1,7 @@
 package dev.pileus.model.planfile;
 
 import dev.pileus.api.Instance;
+import dev.pileus.api.StorageVolume;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.instances.PowerChange;
@@ -50,6 +51,11 @@ final class Consequences {
                                         "confirm: " + SYMBOLS.text(statement),
                                         messages.text(statement))));
         subjects(request, image).forEach(one -> all.addAll(identity(request, one, messages)));
+        request.subject().all().stream()
+                .filter(Entity.Volume.class::isInstance)
+                .map(Entity.Volume.class::cast)
+                .flatMap(volume -> context.volume(volume).stream())
+                .forEach(volume -> all.add(identity(volume, messages)));
         return all;
     }
 
@@ -121,6 +127,15 @@ final class Consequences {
                         created,
                         moment("planfile.fact.started", instance, instance.lastUsedAt(), messages))
                 : List.of(created);
+    }
+
+    /// Tells a volume from a later one of its name, where the server reports its age.
+    private static Consequence identity(StorageVolume volume, Messages messages) {
+        var key = "planfile.fact.volume";
+        return new Consequence(
+                "volume: " + SYMBOLS.text(key, volume.name(), volume.createdAt()),
+                messages.text(
+                        Phrase.of(key, volume.name(), new Phrase.FullMoment(volume.createdAt()))));
     }
 
     private static Consequence moment(

@@ -70,7 +70,8 @@ public record PlanningContext(
         return new StockCommands(image.server().product(), remote);
     }
 
-    Optional<StorageVolume> volume(Entity.Volume wanted) {
+    /// Returns a custom volume; empty if it does not exist, or the volumes are not known.
+    public Optional<StorageVolume> volume(Entity.Volume wanted) {
         return volumes.map(pools -> pools.get(wanted.pool())).orElse(List.of()).stream()
                 .filter(volume -> !volume.type().equals(StorageVolume.BUCKET))
                 .filter(volume -> volume.name().equals(wanted.name()))
