@@ -102,8 +102,9 @@ final class GateRules {
     Gates settled(List<MemberRun> turn) {
         return ifReadable(() -> {
             answer(Names.ofMembers(turn));
-            instancesBack(turn);
-            votersBack();
+            var settling = new SettleRules(gates);
+            settling.instancesBack(turn);
+            settling.votersBack();
             othersBack(List.of());
             health();
         });
@@ -241,55 +242,6 @@ final class GateRules {
         return member.condition() == MemberStatus.ONLINE
                 ? Optional.empty()
                 : Optional.of(RunBaseline.outOfService(member.name()));
-    }
-
-    private void instancesBack(List<MemberRun> turn) {
-        var expected =
-                turn.stream()
-                        .flatMap(member -> member.instances().stream())
-                        .flatMap(key -> survey.image().instance(key).stream())
-                        .toList();
-        var stopped =
-                expected.stream()
-                        .filter(one -> !one.isUp())
-                        .map(one -> InstanceKey.of(one).title())
-                        .toList();
-        var unexpected =
-                stopped.stream().filter(title -> !baseline.accepts("stopped " + title)).toList();
-        if (unexpected.isEmpty()) {
-            gates.add(
-                    Gate.passed(
-                            Gate.Kind.INSTANCES_BACK,
-                            Phrase.of(
-                                    "rollingrun.gate.instances",
-                                    expected.size() - stopped.size())));
-        } else {
-            gates.add(
-                    Gate.open(
-                            Gate.Kind.INSTANCES_BACK,
-                            Phrase.of("rollingrun.gate.stopped", Names.of(unexpected))),
-                    unexpected.stream().map(title -> "stopped " + title).toList());
-        }
-    }
-
-    private void votersBack() {
-        var now = survey.quorumWithout(List.of());
-        var key = "voters " + now.online();
-        if (now.online() >= baseline.voters() || baseline.accepts(key)) {
-            gates.add(
-                    Gate.passed(
-                            Gate.Kind.VOTERS_BACK,
-                            Phrase.of("rollingrun.gate.voters", now.online(), now.voters())));
-        } else {
-            gates.add(
-                    Gate.open(
-                            Gate.Kind.VOTERS_BACK,
-                            Phrase.of(
-                                    "rollingrun.gate.fewerVoters",
-                                    now.online(),
-                                    baseline.voters())),
-                    Set.of(key));
-        }
     }
 
     private void health() {

@@ -204,7 +204,10 @@ final class Reboots {
                 new Remark(
                         Tone.DANGER,
                         Phrase.of(key, Names.of(names), context.limits().reboot()),
-                        Phrase.of(key + ".detail"));
+                        Phrase.of(
+                                away.isEmpty()
+                                        ? "rollingrun.hold.notRebooted.detail"
+                                        : "rollingrun.hold.notBack.detail"));
         var choices =
                 away.isEmpty()
                         ? new Choice[] {Choice.RETRY, Choice.SKIP}
