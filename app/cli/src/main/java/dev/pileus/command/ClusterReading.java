@@ -8,14 +8,17 @@ import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.status.DoubtTexts;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.FreshImage;
-import dev.pileus.model.store.Intervals;
 import dev.pileus.model.store.Link;
 import dev.pileus.model.store.UnreadPart.Part;
 import dev.pileus.model.text.Phrase;
+import java.time.Duration;
 import java.util.EnumSet;
 
 /// Reads what a plan is computed from. Blocks.
 final class ClusterReading {
+    /// Longer than the window waits, which asks again: here one slow answer refuses the plan.
+    private static final Duration MEMBER_TIMEOUT = Duration.ofSeconds(15);
+
     private ClusterReading() {}
 
     /// Reads the whole cluster and probes its members.
@@ -27,7 +30,7 @@ final class ClusterReading {
                 FreshImage.read(
                         cluster.connection().api(),
                         EnumSet.allOf(Part.class),
-                        Intervals.standard().loadTimeout(),
+                        MEMBER_TIMEOUT,
                         invocation.clock());
         if (image.link() instanceof Link.Interrupted(var trouble, _)) {
             throw new CommandFailure(

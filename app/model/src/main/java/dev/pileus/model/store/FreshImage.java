@@ -106,7 +106,7 @@ public final class FreshImage {
                                 ParallelReads.forEach(
                                         probed,
                                         MEMBERS_AT_ONCE,
-                                        one -> load.read(one.serverName(), true)),
+                                        one -> probe(load, one.serverName())),
                         () -> ParallelReads.forEach(rest, PARTS_AT_ONCE, this::read),
                         () -> compareLeaders(listed));
         ParallelReads.forEach(jobs, jobs.size(), Job::runUntilInterrupted);
@@ -115,6 +115,15 @@ public final class FreshImage {
             draft.members(members.images(listedAt, threshold));
             draft.read(Part.MEMBERS);
         });
+    }
+
+    /// Asks twice if the first request fails at once, as it can shortly after the member's restart.
+    private void probe(LoadWatch load, String member) {
+        var soon = board.time().instant().plus(timeout.dividedBy(2));
+        load.read(member, true);
+        if (members.isFailing(member) && board.time().instant().isBefore(soon)) {
+            load.read(member, true);
+        }
     }
 
     /// Asks twice if a member names another leader, since members also differ during an election.

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.store.UnreadPart.Part;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +35,24 @@ class FreshImageTest {
                 .hasSize(1000)
                 .allMatch(one -> one.answers() && one.load().isPresent());
         assertThat(source.count("members")).isOne();
+    }
+
+    @Test
+    void asksAgainAfterAQuickFailure() throws InterruptedException {
+        source.members = List.of(Images.member("m1"), Images.member("m2"));
+        source.broken.put("ping m2", new Trouble.Refused(500, "EOF"));
+
+        var image =
+                FreshImage.read(
+                        source,
+                        () -> source,
+                        Set.of(),
+                        Duration.ofSeconds(3),
+                        InstantSource.fixed(Instant.EPOCH));
+
+        assertThat(source.count("ping m1")).isOne();
+        assertThat(source.count("ping m2")).isEqualTo(2);
+        assertThat(image.member("m2").orElseThrow().reachability().hasFailed()).isTrue();
     }
 
     @Test
