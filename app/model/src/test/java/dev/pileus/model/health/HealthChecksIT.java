@@ -3,6 +3,7 @@ package dev.pileus.model.health;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.pileus.api.Json;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.store.FreshImage;
 import dev.pileus.model.store.InstanceKey;
@@ -24,8 +25,11 @@ import java.nio.file.Files;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Nested;
@@ -157,7 +161,40 @@ class HealthChecksIT {
             findsBackups(cluster, api);
             findsAFullPool(cluster, api);
             findsTroubledMembers(cluster, api);
-            findsCertificatesThatMatchNoMember(api);
+        }
+    }
+
+    @Test
+    @RealIncus
+    void findsCertificatesThatMatchNoMember() throws Exception {
+        try (var cluster = IncusCluster.start(ClusterOptions.size(2));
+                var api = Peers.overSocket(cluster, "m1")) {
+            var stranger =
+                    new ClientCertificates(TIME, new SecureRandom())
+                            .create("gone")
+                            .chain()
+                            .getFirst();
+            var entry =
+                    Map.of(
+                            "type",
+                            "server",
+                            "name",
+                            "gone",
+                            "certificate",
+                            Base64.getEncoder().encodeToString(stranger.getEncoded()));
+            cluster.client(
+                    "query",
+                    "-X",
+                    "POST",
+                    "-d",
+                    Json.mapper().writeValueAsString(entry),
+                    "/1.0/certificates");
+            awaitFindings(api, "CERT_LEFTOVER warning gone");
+
+            api.certificates().list().stream()
+                    .filter(one -> Set.of("gone", "m2").contains(one.name()))
+                    .forEach(one -> api.certificates().delete(one.fingerprint()));
+            awaitFindings(api, "CERT_MISSING error m2");
         }
     }
 
@@ -264,14 +301,5 @@ class HealthChecksIT {
         awaitFindings(api, "MEMBER_OFFLINE error m3");
         cluster.startDaemon("m3");
         awaitFindings(api, "AUTOSTART_FAILED warning tied");
-    }
-
-    private static void findsCertificatesThatMatchNoMember(ServerApi api) {
-        api.members().rename("m2", "renamed");
-        awaitFindings(api, "CERT_LEFTOVER warning m2", "CERT_MISSING warning renamed");
-        api.certificates().list().stream()
-                .filter(one -> one.name().equals("m2"))
-                .forEach(one -> api.certificates().delete(one.fingerprint()));
-        awaitFindings(api, "CERT_MISSING error renamed");
     }
 }
