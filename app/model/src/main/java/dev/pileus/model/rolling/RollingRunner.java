@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Starts, resumes and steers the rolling maintenance of one cluster. Thread-safe. All methods but
 /// [#state] and [#subscribe] may block on files or the network. Creating it starts nothing.
-public final class RollingRunner implements AutoCloseable {
+public final class RollingRunner implements RollingControl {
     private final RunStore store;
     private final ClusterAccess cluster;
     private final RunJournal journal;
@@ -76,12 +76,14 @@ public final class RollingRunner implements AutoCloseable {
     }
 
     /// Returns the newest state; empty before [#load] or [#start], and if there is no run.
+    @Override
     public Optional<RunState> state() {
         return journal.current();
     }
 
     /// Delivers the current state, if any, and then every change, in order and on any thread. The
     /// subscriber must return quickly, and must not call methods that block.
+    @Override
     public Subscription subscribe(Consumer<RunState> subscriber) {
         return journal.subscribe(subscriber);
     }
@@ -91,6 +93,7 @@ public final class RollingRunner implements AutoCloseable {
     ///
     /// @throws RefusedException if the file is of a newer version, cannot be read, or was damaged
     ///   and has now been set aside
+    @Override
     public synchronized Optional<RunState> load() {
         if (!isDriving()) {
             var idle = store.isLocked() ? RunState.Status.ELSEWHERE : RunState.Status.INTERRUPTED;
@@ -102,8 +105,15 @@ public final class RollingRunner implements AutoCloseable {
         return state();
     }
 
+    /// Reads why the saved run was paused when it was last saved; empty if it was not.
+    @Override
+    public Optional<Hold> savedHold() {
+        return store.load().flatMap(RunState::hold);
+    }
+
     /// Computes the preview of a run from fresh data. Changes nothing. A cluster that cannot be
     /// read is an obstacle.
+    @Override
     public RollingPlan plan(RollingRequest request) {
         return new RollingPlanner(request, cluster.survey()).plan();
     }
@@ -112,11 +122,13 @@ public final class RollingRunner implements AutoCloseable {
     ///
     /// @return one remark for each host that cannot be used
     /// @throws RefusedException if the connection is read-only
+    @Override
     public List<Remark> testHosts(RollingPlan plan) {
         return cluster.guarded(true, () -> new HostCheck(context).test(plan));
     }
 
     /// Asks every member for its version.
+    @Override
     public VersionBoard versions(ClusterImage image) {
         return VersionReader.read(cluster, image);
     }
@@ -127,6 +139,7 @@ public final class RollingRunner implements AutoCloseable {
     /// @param production whether the administrator has confirmed that a production cluster is meant
     /// @throws RefusedException if the plan has obstacles, a mark of the connection forbids it, or
     ///   another run has not ended
+    @Override
     public synchronized void start(RollingPlan plan, boolean production) {
         if (!plan.canStart()) {
             throw new RefusedException(plan.obstacles());
@@ -164,6 +177,7 @@ public final class RollingRunner implements AutoCloseable {
     /// Drives the saved run again without answering a hold, so one that was paused stays so.
     ///
     /// @throws RefusedException if there is no run to resume, or another console drives it
+    @Override
     public synchronized void attach() {
         if (!isDriving()) {
             drive(this::adopt);
@@ -192,6 +206,7 @@ public final class RollingRunner implements AutoCloseable {
     /// @param seen the hold that the administrator has read
     /// @return false, without any effect, if the run has gone on or asks something else by now
     /// @throws IllegalArgumentException if the hold does not offer the choice
+    @Override
     public synchronized boolean choose(Hold seen, Choice choice) {
         if (!seen.choices().contains(choice)) {
             throw new IllegalArgumentException(choice + " is not among " + seen.choices());
@@ -201,11 +216,13 @@ public final class RollingRunner implements AutoCloseable {
 
     /// Asks for a pause before the next turn or phase, or takes that back. An update that has begun
     /// goes on until all members serve one version.
+    @Override
     public void pause(boolean wanted) {
         change(draft -> draft.pauseRequested(wanted));
     }
 
     /// Sets whether the following turns wait for an approval.
+    @Override
     public void askBeforeEach(boolean wanted) {
         change(draft -> draft.request(request -> request.asking(wanted)));
     }
@@ -214,6 +231,7 @@ public final class RollingRunner implements AutoCloseable {
     /// is checked before it is used.
     ///
     /// @throws RefusedException unless the run is paused, or if they cannot be used
+    @Override
     public synchronized void amend(HostAccess access, HostCommands commands) {
         if (driver == null
                 || !driver.betweenSteps(() -> Decisions.amend(context, access, commands))) {
@@ -231,6 +249,7 @@ public final class RollingRunner implements AutoCloseable {
     /// undone, and what the servers and hosts have begun goes on; see [RunState#leftBehind].
     ///
     /// @throws RefusedException if another console drives the run
+    @Override
     public synchronized void stop() {
         close();
         try (var _ = store.lock()) {
@@ -245,6 +264,7 @@ public final class RollingRunner implements AutoCloseable {
     /// Reads the cluster's marker.
     ///
     /// @throws RefusedException if the cluster cannot be read
+    @Override
     public Optional<RunMarker> marker() {
         return cluster.marker();
     }
@@ -254,6 +274,7 @@ public final class RollingRunner implements AutoCloseable {
     /// the marker by now.
     ///
     /// @throws RefusedException if a mark of the connection or the server forbids it
+    @Override
     public void release(RunMarker seen, boolean production) {
         cluster.release(seen.run(), production);
     }

@@ -1,0 +1,71 @@
+package dev.pileus.model.rolling;
+
+import dev.pileus.api.ClusterMember;
+import dev.pileus.model.rolling.MemberRun.Step;
+import dev.pileus.model.rolling.MemberRun.StepState;
+import dev.pileus.model.text.Phrase;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// What one member's host will run, with its name and address filled in.
+///
+/// @param way how the host is reached
+public record HostScript(Phrase way, List<Line> lines) {
+    public HostScript {
+        lines = List.copyOf(lines);
+    }
+
+    /// The command of one step.
+    public record Line(Step step, String command) {}
+
+    /// Returns the steps of a job that run a command on a host.
+    public static List<Step> steps(RollingRequest.Job job) {
+        return Stream.of(Step.BACKUP, Step.DOWNLOAD, Step.UPDATE, Step.REBOOT, Step.COMMAND)
+                .filter(step ->
+                        switch (step) {
+                            case BACKUP -> true;
+                            case DOWNLOAD, UPDATE -> job.updates();
+                            default -> job.turnSteps().contains(step);
+                        })
+                .toList();
+    }
+
+    /// Returns the script before there is a plan. It has the backup, which only one member runs.
+    public static HostScript preview(RollingRequest request, ClusterMember member) {
+        var steps = new EnumMap<Step, StepState>(Step.class);
+        steps(request.job()).forEach(step -> steps.put(step, StepState.PENDING));
+        return of(
+                request,
+                new MemberRun(
+                        member.serverName(),
+                        member.url(),
+                        MemberRun.Role.of(member),
+                        "",
+                        steps,
+                        List.of(),
+                        Optional.empty()));
+    }
+
+    public static HostScript of(RollingRequest request, MemberRun member) {
+        var host = request.access().of(member.name());
+        var way =
+                switch (host.way()) {
+                    case SSH ->
+                            Templates.destination(host, member)
+                                    .map(destination -> Phrase.verbatim("ssh " + destination))
+                                    .orElseGet(() -> Phrase.of("rolling.reach.nowhere"));
+                    case THIS_COMPUTER -> Phrase.of("rolling.reach.here");
+                    case BY_HAND -> Phrase.of("rolling.reach.byHand");
+                };
+        return new HostScript(
+                way,
+                steps(request.job()).stream()
+                        .filter(step -> member.step(step).isPresent())
+                        .filter(step -> !request.template(step).isBlank())
+                        .map(step ->
+                                new Line(step, Templates.command(request.template(step), member)))
+                        .toList());
+    }
+}

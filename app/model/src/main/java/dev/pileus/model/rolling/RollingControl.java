@@ -1,0 +1,48 @@
+package dev.pileus.model.rolling;
+
+import dev.pileus.model.repair.HostCommands;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Subscription;
+import dev.pileus.model.text.Remark;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// What the window and the command line do with a rolling maintenance. [RollingRunner] implements
+/// and documents it.
+public interface RollingControl extends AutoCloseable {
+    Optional<RunState> state();
+
+    Subscription subscribe(Consumer<RunState> subscriber);
+
+    Optional<RunState> load();
+
+    RollingPlan plan(RollingRequest request);
+
+    List<Remark> testHosts(RollingPlan plan);
+
+    VersionBoard versions(ClusterImage image);
+
+    void start(RollingPlan plan, boolean production);
+
+    void attach();
+
+    Optional<Hold> savedHold();
+
+    boolean choose(Hold seen, Hold.Choice choice);
+
+    void pause(boolean wanted);
+
+    void askBeforeEach(boolean wanted);
+
+    void amend(HostAccess access, HostCommands commands);
+
+    void stop();
+
+    Optional<RunMarker> marker();
+
+    void release(RunMarker seen, boolean production);
+
+    @Override
+    void close();
+}

@@ -1,0 +1,251 @@
+package dev.pileus.model.rolling.report;
+
+import dev.pileus.model.rolling.Hold;
+import dev.pileus.model.rolling.MemberRun;
+import dev.pileus.model.rolling.MemberRun.Step;
+import dev.pileus.model.rolling.MemberRun.StepState;
+import dev.pileus.model.rolling.RunState;
+import dev.pileus.model.rolling.RunState.Phase;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Says where a run stands.
+public record RunSummary(RunState run) {
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+
+    /// Returns the stages for a steps bar. The first, the choice of the members, is always done.
+    public List<Phrase> stages() {
+        return Stream.concat(
+                        Stream.of(Phrase.of("rolling.stage.members")),
+                        run.request().phases().stream().map(this::stage).distinct())
+                .toList();
+    }
+
+    /// Returns the index of the current stage; the number of stages once the run has finished.
+    public int currentStage() {
+        return run.status() == RunState.Status.FINISHED
+                ? stages().size()
+                : stages().indexOf(stage(run.phase()));
+    }
+
+    private Phrase stage(Phase phase) {
+        return Phrase.of(
+                switch (phase) {
+                    case CHECK, BACKUP -> "rolling.stage.checks";
+                    case DOWNLOAD, UPDATE, ONE_VERSION -> "rolling.stage.update";
+                    case TURNS ->
+                            run.request().job().reboots()
+                                    ? "rolling.stage.reboot"
+                                    : "rolling.stage.command";
+                });
+    }
+
+    /// Returns the steps that matter now: those of a turn, or before that, those that precede the
+    /// turns.
+    public List<Step> columns() {
+        if (run.phase() == Phase.TURNS) {
+            return run.request().job().turnSteps();
+        }
+        return Stream.of(Step.CHECK, Step.BACKUP, Step.DOWNLOAD, Step.UPDATE)
+                .filter(step -> run.members().stream().anyMatch(one -> one.step(step).isPresent()))
+                .toList();
+    }
+
+    /// Returns what the run does or why it does nothing, followed by what else must be known: the
+    /// rest of a hold, or what an ended run has left behind.
+    public List<Remark> remarks(Instant now) {
+        var remarks = new ArrayList<Remark>();
+        switch (run.status()) {
+            case RUNNING -> remarks.add(new Remark(Tone.ACCENT, withTimeLeft(now)));
+            case PAUSED -> run.hold().map(Hold::remarks).ifPresent(remarks::addAll);
+            case INTERRUPTED ->
+                    remarks.add(
+                            new Remark(
+                                    Tone.CAUTION,
+                                    Phrase.of("rolling.interrupted"),
+                                    Phrase.of("rolling.interrupted.detail")));
+            case ELSEWHERE ->
+                    remarks.add(
+                            new Remark(
+                                    Tone.ACCENT,
+                                    Phrase.of("rolling.elsewhere"),
+                                    Phrase.of("rolling.elsewhere.detail")));
+            case STOPPED ->
+                    remarks.add(
+                            new Remark(Tone.CAUTION, Phrase.of("rolling.stopped"), completion()));
+            case FINISHED -> remarks.add(result());
+        }
+        if (run.hasEnded() || run.status() == RunState.Status.INTERRUPTED) {
+            remarks.addAll(run.leftBehind());
+        }
+        return List.copyOf(remarks);
+    }
+
+    /// Returns whether the run has finished with every step done, and nothing left behind.
+    public boolean isComplete() {
+        return run.status() == RunState.Status.FINISHED
+                && skipped().isEmpty()
+                && run.leftBehind().isEmpty();
+    }
+
+    private Remark result() {
+        if (!isComplete()) {
+            return new Remark(
+                    Tone.CAUTION,
+                    Phrase.of("rolling.finished.partly"),
+                    skipped().isEmpty()
+                            ? RunWords.NOTHING
+                            : Phrase.of("rolling.finished.skipped", RunWords.names(skipped())));
+        }
+        var job = run.request().job();
+        return new Remark(
+                Tone.OK,
+                Phrase.of("rolling.finished." + RunWords.word(job), run.members().size()),
+                run.versions()
+                        .oneVersion()
+                        .filter(_ -> job.updates())
+                        .map(this::version)
+                        .orElse(RunWords.NOTHING));
+    }
+
+    private Phrase version(String now) {
+        boolean same = run.members().stream().allMatch(one -> one.versionBefore().equals(now));
+        return Phrase.of(same ? "rolling.finished.sameVersion" : "rolling.versions.one", now);
+    }
+
+    private List<String> skipped() {
+        return run.members().stream()
+                .filter(member ->
+                        member.steps().values().stream()
+                                .anyMatch(state -> state.status() == StepState.Status.SKIPPED))
+                .map(MemberRun::name)
+                .toList();
+    }
+
+    private Phrase completion() {
+        return run.request().job().turnSteps().isEmpty()
+                ? RunWords.NOTHING
+                : Phrase.of("rolling.completion", run.completed(), run.members().size());
+    }
+
+    private Phrase withTimeLeft(Instant now) {
+        return run.remaining(now)
+                .map(left ->
+                        minutes(left) < 120
+                                ? Phrase.of("rolling.left", activity(), minutes(left))
+                                : Phrase.of(
+                                        "rolling.left.hours",
+                                        activity(),
+                                        left.plusMinutes(30).toHours()))
+                .orElseGet(this::activity);
+    }
+
+    private static long minutes(Duration left) {
+        return Math.max(1, left.plus(MINUTE.dividedBy(2)).toMinutes());
+    }
+
+    /// Returns what the run is busy with, in one sentence.
+    public Phrase activity() {
+        if (run.phase() != Phase.TURNS) {
+            return Phrase.of("rolling.phase." + RunWords.word(run.phase()));
+        }
+        int total = run.members().size();
+        int reached = Math.min(total, run.completed() + run.turn().size());
+        return run.step()
+                .map(step ->
+                        Phrase.of(
+                                isPreparing()
+                                        ? "rolling.doing.prepare"
+                                        : "rolling.doing." + RunWords.word(step),
+                                RunWords.names(run.turn()),
+                                reached,
+                                total,
+                                run.turn().size()))
+                .or(() ->
+                        nextMember()
+                                .map(next ->
+                                        Phrase.of(
+                                                "rolling.doing.prepare", next, reached + 1, total)))
+                .orElseGet(() -> Phrase.of("rolling.phase.turns"));
+    }
+
+    /// Returns whether the members in turn wait for the gates before their first step.
+    private boolean isPreparing() {
+        var turn = Set.copyOf(run.turn());
+        return !turn.isEmpty()
+                && run.members().stream()
+                        .filter(member -> turn.contains(member.name()))
+                        .allMatch(member -> member.elapsed(run.startedAt()).isEmpty());
+    }
+
+    /// Returns the heading of the gates, such as "Before node2 starts".
+    public Phrase gatesTitle() {
+        if (run.phase() != Phase.TURNS) {
+            return Phrase.of("rolling.gates.phase");
+        }
+        var next = isPreparing() ? run.turn() : nextMember().stream().toList();
+        return next.isEmpty()
+                ? Phrase.of("rolling.gates.end")
+                : Phrase.of("rolling.gates.member", RunWords.names(next), next.size());
+    }
+
+    private Optional<String> nextMember() {
+        var turn = Set.copyOf(run.turn());
+        return run.members().stream()
+                .filter(member -> member.step(Step.SETTLE).filter(one -> !one.isOver()).isPresent())
+                .map(MemberRun::name)
+                .filter(name -> !turn.contains(name))
+                .findFirst();
+    }
+
+    /// Returns how long the gates have been waited for, such as "waiting 0:48 of 10:00".
+    public Optional<Phrase> waited(Instant now) {
+        return run.waiting()
+                .map(waiting ->
+                        Phrase.of(
+                                "rolling.waiting",
+                                RunWords.clock(Duration.between(waiting.since(), now)),
+                                RunWords.clock(waiting.limit())));
+    }
+
+    /// Returns the title of the button that asks for a pause, or takes that back.
+    public Phrase pauseTitle() {
+        if (run.pauseRequested()) {
+            return Phrase.of("rolling.pause.cancel");
+        }
+        if (run.phase() == Phase.UPDATE || run.phase() == Phase.ONE_VERSION) {
+            return Phrase.of("rolling.pause.update");
+        }
+        return switch (run.turn().size()) {
+            case 0 -> Phrase.of("rolling.pause");
+            case 1 -> Phrase.of("rolling.pause.member", run.turn().getFirst());
+            default -> Phrase.of("rolling.pause.members", run.turn().size());
+        };
+    }
+
+    /// Returns what a member's steps have recorded: proofs, failures and the end of the output.
+    public static List<Phrase> output(MemberRun member) {
+        var lines = new ArrayList<Phrase>();
+        for (var step : Step.values()) {
+            member.step(step)
+                    .filter(state -> !state.note().equals(RunWords.NOTHING))
+                    .ifPresent(state -> {
+                        lines.add(
+                                Phrase.of(
+                                        "rolling.output.step",
+                                        RunWords.step(step),
+                                        RunWords.status(state.status())));
+                        lines.add(state.note());
+                    });
+        }
+        return lines;
+    }
+}
