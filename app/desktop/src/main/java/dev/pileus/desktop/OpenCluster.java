@@ -35,6 +35,7 @@ import dev.pileus.desktop.placement.ScriptletEditor;
 import dev.pileus.desktop.plan.PlanService;
 import dev.pileus.desktop.planfile.PlanFileActions;
 import dev.pileus.desktop.repair.RepairActions;
+import dev.pileus.desktop.rolling.RollingWiring;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.warnings.WarningActions;
 import dev.pileus.desktop.wizards.connect.ConnectServices;
@@ -65,6 +66,7 @@ final class OpenCluster implements AutoCloseable {
     private final LiveCluster live;
     private final PlanService plans;
     private final MapView map;
+    private final RollingWiring rolling;
     private final Tasks tasks;
     private final ClusterHistory recorded;
     private final ClusterRecording recording;
@@ -155,6 +157,7 @@ final class OpenCluster implements AutoCloseable {
         new DefinitionActions(context, services.book(), services.connector()).offer();
         new MemberActions(shown, maintenance, changes, leftStopped)
                 .offer(shell.actions(), lifetime);
+        rolling = RollingWiring.offer(context, services.book().directory(), services.time());
         readRestWhenShown();
     }
 
@@ -236,7 +239,8 @@ final class OpenCluster implements AutoCloseable {
         lifetime.close();
         shown.clear();
         shell.selection().clear();
-        closeLater(live, () -> plans.whenIdle(() -> closeLater(connection, () -> {})));
+        Runnable disconnect = () -> plans.whenIdle(() -> closeLater(connection, () -> {}));
+        closeLater(live, () -> closeLater(rolling, disconnect));
     }
 
     /// Closes a resource in the background, since closing waits for running requests and must not

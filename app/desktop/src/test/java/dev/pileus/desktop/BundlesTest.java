@@ -100,6 +100,7 @@ class BundlesTest {
                         .filter(literal -> features.contains(literal.split("\\.", 2)[0]))
                         .filter(literal ->
                                 !literal.endsWith(".") && !NOT_MESSAGES.contains(literal))
+                        .filter(literal -> !literal.endsWith(".md"))
                         .filter(literal -> !english.containsKey(literal))
                         .filter(literal -> english.keySet().stream().noneMatch(isIn(literal)))
                         .toList();

@@ -5,6 +5,7 @@ import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.actions.Actions;
 import dev.pileus.desktop.map.MapActions.LaneMode;
 import dev.pileus.desktop.map.MapActions.TrayProgress;
+import dev.pileus.desktop.theme.Icons;
 import dev.pileus.desktop.theme.Look;
 import dev.pileus.model.join.ExpectedMember;
 import dev.pileus.model.plan.FailureImpact;
@@ -24,21 +25,27 @@ import javafx.beans.property.ObjectProperty;
 import javafx.fxml.FXML;
 import javafx.geometry.Insets;
 import javafx.scene.control.Button;
+import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.ToggleGroup;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignU;
 
 /// Controls the map view: renders a cluster image on the stage and in the maintenance tray. FX
 /// thread only.
 public final class MapController {
     /// The width that the toolbar must have to spare before it takes the zoom buttons back.
     private static final double ZOOM_SPARE = 48;
+
+    /// The toolbar's width below which the button for the rolling maintenance shows only its icon.
+    private static final double NARROW = 720;
 
     private final Messages messages;
     private final Look look;
@@ -77,6 +84,7 @@ public final class MapController {
     @FXML private Button zoom;
     @FXML private Button add;
     @FXML private Button form;
+    @FXML private Button maintain;
     @FXML private VBox alone;
     @FXML private VBox loading;
     @FXML private Label newDomain;
@@ -143,6 +151,10 @@ public final class MapController {
         new MapGestures(places, lanes::get, selection, texts, actions, this::refresh).install();
         new MapKeys(root, stage, tray, selection).install();
         lifetime.follow(look.palette(), _ -> repaint());
+        maintain.setGraphic(Icons.of(MaterialDesignU.UPDATE));
+        maintain.setContentDisplay(ContentDisplay.TEXT_ONLY);
+        maintain.setOnMouseEntered(
+                _ -> maintain.setTooltip(new Tooltip(maintain.getAccessibleText())));
         offerToGrow();
         new MapMenu(messages, menu)
                 .installOn(
@@ -158,6 +170,10 @@ public final class MapController {
 
     /// Moves the zoom buttons below the map while the toolbar is too narrow for them.
     private void makeRoom() {
+        maintain.setContentDisplay(
+                toolbar.getWidth() < NARROW
+                        ? ContentDisplay.GRAPHIC_ONLY
+                        : ContentDisplay.TEXT_ONLY);
         boolean above = toolbar.getChildren().contains(zooming);
         var needed = toolbar.prefWidth(-1) + (above ? 0 : zooming.prefWidth(-1) + ZOOM_SPARE);
         if (above && needed > toolbar.getWidth()) {
@@ -204,6 +220,7 @@ public final class MapController {
     private void offerToGrow() {
         menu.offer(add, MapMenu.ADD);
         menu.offer(form, "cluster.form");
+        menu.offer(maintain, MapMenu.MAINTAIN);
     }
 
     private void showLanes(LaneMode mode) {

@@ -8,16 +8,20 @@ import dev.pileus.model.text.Messages;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.MenuItem;
 import javafx.scene.input.ContextMenuEvent;
 
-/// The context menus of the map: a member's actions on its card, and the action that adds a member
-/// on the free area of a lane.
+/// The context menus of the map: a member's actions on its card, and on the free area of a lane,
+/// the actions that add a member and that maintain the lane's members.
 final class MapMenu {
     /// The ID of the window-wide action that adds a member; it takes no lane.
     static final String ADD = "member.add";
+
+    /// The ID of the action that starts a rolling maintenance of some or all members.
+    static final String MAINTAIN = "rolling.start";
 
     private final Messages messages;
     private final Actions actions;
@@ -41,8 +45,12 @@ final class MapMenu {
                     open(place.map(MapLayout.Place::card), stage, event, selection);
                     if (place.isEmpty()) {
                         stage.laneAt(event.getX(), event.getY())
-                                .flatMap(lane -> adding(() -> add.accept(lane)))
-                                .ifPresent(item -> show(List.of(item), stage, event));
+                                .map(lane ->
+                                        Stream.of(adding(() -> add.accept(lane)), maintaining(lane))
+                                                .flatMap(Optional::stream)
+                                                .toList())
+                                .filter(items -> !items.isEmpty())
+                                .ifPresent(items -> show(items, stage, event));
                     }
                 });
         tray.addEventHandler(
@@ -91,6 +99,29 @@ final class MapMenu {
                     item.setOnAction(_ -> add.run());
                     return item;
                 });
+    }
+
+    private Optional<MenuItem> maintaining(MapLayout.Lane lane) {
+        var members =
+                Stream.concat(lane.cards().stream(), lane.resting().stream())
+                        .<Entity>map(card -> new Entity.Member(card.member()));
+        return Entity.of(members.toList())
+                .filter(_ -> !lane.name().isEmpty())
+                .flatMap(entity ->
+                        actions.offeredFor(entity).stream()
+                                .filter(action -> action.id().equals(MAINTAIN))
+                                .findFirst()
+                                .map(action -> {
+                                    var item =
+                                            new MenuItem(
+                                                    messages.text(
+                                                            "rolling.start.lane", lane.name()),
+                                                    Icons.of(action.icon()));
+                                    item.setId("menu-lane-maintain");
+                                    item.setMnemonicParsing(false);
+                                    item.setOnAction(_ -> actions.perform(action, entity));
+                                    return item;
+                                }));
     }
 
     private void show(List<? extends MenuItem> items, Node owner, ContextMenuEvent event) {

@@ -13,11 +13,11 @@ import javafx.scene.layout.StackPane;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
 /// The numbered steps below a wizard's title: done, current, to come.
-final class StepsBar extends HBox {
+public final class StepsBar extends HBox {
     private final List<Phrase> names;
     private final Messages messages;
 
-    StepsBar(List<Phrase> names, Messages messages) {
+    public StepsBar(List<Phrase> names, Messages messages) {
         super(8);
         this.names = List.copyOf(names);
         this.messages = messages;
@@ -27,7 +27,12 @@ final class StepsBar extends HBox {
 
     /// Marks one of the names as current; the steps before it are done.
     void show(Phrase step) {
-        int current = names.indexOf(step);
+        show(names.indexOf(step));
+        setAccessibleText(messages.text(step));
+    }
+
+    /// Marks the step with this index as current; all are done if it is their number.
+    public void show(int current) {
         getChildren().clear();
         for (int index = 0; index < names.size(); index++) {
             if (index > 0) {
@@ -35,7 +40,6 @@ final class StepsBar extends HBox {
             }
             getChildren().add(step(index, current));
         }
-        setAccessibleText(messages.text(step));
     }
 
     private Node step(int index, int current) {

@@ -1,0 +1,146 @@
+package dev.pileus.desktop.rolling;
+
+import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.plan.RemarkBox;
+import dev.pileus.desktop.rolling.RollingWorkflow.Page;
+import dev.pileus.model.rolling.Gate;
+import dev.pileus.model.rolling.report.PlanOutline;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import javafx.beans.property.BooleanProperty;
+import javafx.scene.Node;
+import javafx.scene.control.CheckBox;
+import javafx.scene.control.Label;
+import javafx.scene.control.ListCell;
+import javafx.scene.control.ListView;
+import javafx.scene.control.Tooltip;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
+
+/// Draws the wizard's last page: obstacles, cautions and checks, and beside them the order.
+record ChecksPage(Page.Checks page, Messages messages, Lifetime lifetime) {
+    private static final double ROW = 30;
+    private static final int MOST_ROWS = 12;
+
+    /// The most remarks that get a box each; more would take seconds to draw.
+    private static final int MOST_BOXES = 12;
+
+    Node checks(BooleanProperty acknowledged, Runnable again) {
+        var plan = page.plan();
+        var content = new VBox(10);
+        var nodes = content.getChildren();
+        nodes.addAll(
+                boxes(
+                        Stream.of(plan.obstacles(), page.unreached(), plan.cautions())
+                                .flatMap(List::stream)
+                                .toList()));
+        nodes.add(
+                RollingNodes.row(
+                        0,
+                        RollingNodes.heading(messages, Phrase.of("rolling.stage.checks")),
+                        RollingNodes.gap(),
+                        RollingNodes.link(
+                                "rolling-check-again",
+                                messages.text("rolling.checkAgain"),
+                                again)));
+        nodes.addAll(GateList.of(messages, gates()));
+        plan.notes()
+                .forEach(note ->
+                        nodes.add(
+                                RollingNodes.paragraph(messages.text(note.sentences()), "faint")));
+        plan.acknowledgement()
+                .filter(_ -> plan.canStart())
+                .ifPresent(statement -> {
+                    var box = new CheckBox(messages.text(statement));
+                    box.setId("rolling-acknowledge");
+                    box.setWrapText(true);
+                    box.setMinHeight(Region.USE_PREF_SIZE);
+                    box.selectedProperty().bindBidirectional(acknowledged);
+                    lifetime.atEnd(() -> box.selectedProperty().unbindBidirectional(acknowledged));
+                    nodes.add(box);
+                });
+        return RollingNodes.styled(content);
+    }
+
+    /// Draws the first remarks as boxes, and the rest as one text, since all must be readable.
+    private List<Node> boxes(List<Remark> remarks) {
+        var nodes = new ArrayList<Node>();
+        remarks.stream().limit(MOST_BOXES).forEach(one -> nodes.add(RemarkBox.of(one, messages)));
+        var rest = remarks.stream().skip(MOST_BOXES).toList();
+        if (!rest.isEmpty()) {
+            var lines = new Phrase.Joined("\n", rest.stream().map(Remark::sentences).toList());
+            nodes.add(
+                    RemarkBox.of(
+                            new Remark(rest.getFirst().tone(), Phrase.more(rest.size()), lines),
+                            messages));
+        }
+        return nodes;
+    }
+
+    private List<Gate> gates() {
+        var gates = new ArrayList<>(page.plan().checks());
+        int reached = PlanOutline.reachedHosts(page.plan());
+        if (page.plan().canStart() && page.unreached().isEmpty() && reached > 0) {
+            gates.add(
+                    new Gate(
+                            Gate.Kind.COMMAND,
+                            Gate.State.PASSED,
+                            Phrase.of("rolling.hosts.reached", reached)));
+        }
+        return gates;
+    }
+
+    Node order() {
+        var items = PlanOutline.of(page.plan());
+        var list = new ListView<PlanOutline.Item>();
+        list.setId("rolling-order");
+        list.setAccessibleText(messages.text("rolling.order"));
+        list.getStyleClass().addAll("run-list", "boxed");
+        list.getItems().setAll(items);
+        list.setFixedCellSize(ROW);
+        list.setPrefHeight(Math.min(MOST_ROWS, items.size()) * ROW + 12);
+        list.setCellFactory(_ -> new Line());
+        var content =
+                new VBox(
+                        8, RollingNodes.label(messages.text("rolling.order"), "field-title"), list);
+        if (!page.plan().turns().isEmpty()) {
+            content.getChildren()
+                    .add(RollingNodes.paragraph(messages.text("rolling.order.note"), "field-note"));
+        }
+        return RollingNodes.styled(content);
+    }
+
+    private final class Line extends ListCell<PlanOutline.Item> {
+        private final Label number = RollingNodes.label("", "faint");
+        private final Label text = RollingNodes.label("", "gate");
+        private final Label remark = RollingNodes.label("", "faint");
+        private final HBox line = RollingNodes.row(8, number, text, RollingNodes.gap(), remark);
+
+        Line() {
+            setPrefWidth(0);
+            number.setMinWidth(USE_PREF_SIZE);
+            remark.setMinWidth(USE_PREF_SIZE);
+            var tip = new Tooltip();
+            tip.textProperty().bind(text.textProperty());
+            text.setTooltip(tip);
+        }
+
+        @Override
+        protected void updateItem(PlanOutline.@Nullable Item item, boolean empty) {
+            super.updateItem(item, empty);
+            setGraphic(empty || item == null ? null : line);
+            if (!empty && item != null) {
+                number.setText(String.valueOf(item.number()));
+                text.setText(messages.text(item.text()));
+                remark.setText(messages.text(item.remark()));
+                setAccessibleText(text.getText() + " " + remark.getText());
+            }
+        }
+    }
+}

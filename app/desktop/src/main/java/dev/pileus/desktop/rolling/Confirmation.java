@@ -1,0 +1,76 @@
+package dev.pileus.desktop.rolling;
+
+import dev.pileus.desktop.plan.RemarkBox;
+import dev.pileus.desktop.shell.Content;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import java.util.List;
+import java.util.Optional;
+import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.control.CheckBox;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+
+/// A dialog that asks before a decision that cannot be undone.
+///
+/// @param statement must be ticked first, if present
+/// @param button the title of the button that confirms
+record Confirmation(
+        Phrase title,
+        Phrase explanation,
+        List<Remark> remarks,
+        Optional<Phrase> statement,
+        Phrase button) {
+    private static final double WIDTH = 580;
+
+    /// Shows the dialog until it is answered or the cluster is closed.
+    void show(RollingContext context, Runnable confirmed) {
+        var dialog = context.shell().dialog();
+        var open = context.lifetime().child();
+        Optional<Content> content =
+                Optional.of((messages, _) -> draw(messages, open::close, confirmed));
+        open.atEnd(() -> {
+            if (dialog.get().equals(content)) {
+                dialog.set(Optional.empty());
+            }
+        });
+        dialog.set(content);
+    }
+
+    private Node draw(Messages messages, Runnable close, Runnable confirmed) {
+        var card =
+                new VBox(
+                        16,
+                        RollingNodes.paragraph(messages.text(title), "dialog-title"),
+                        RollingNodes.paragraph(messages.text(explanation), "explanation"));
+        remarks.forEach(remark -> card.getChildren().add(RemarkBox.of(remark, messages)));
+        var cancel = RollingNodes.button("rolling-cancel", messages.text("wizard.cancel"), close);
+        cancel.setCancelButton(true);
+        var confirm =
+                RollingNodes.button(
+                        "rolling-confirm",
+                        messages.text(button),
+                        () -> {
+                            close.run();
+                            confirmed.run();
+                        });
+        confirm.getStyleClass().add("dangerous");
+        statement.ifPresent(text -> {
+            var box = new CheckBox(messages.text(text));
+            box.setId("rolling-statement");
+            box.setMnemonicParsing(false);
+            box.setWrapText(true);
+            confirm.disableProperty().bind(box.selectedProperty().not());
+            card.getChildren().add(box);
+        });
+        var buttons = new HBox(12, cancel, confirm);
+        buttons.setAlignment(Pos.CENTER_RIGHT);
+        card.getChildren().add(buttons);
+        card.getStyleClass().add("dialog-card");
+        card.setMaxSize(WIDTH, Region.USE_PREF_SIZE);
+        return RollingNodes.styled(card);
+    }
+}

@@ -1,0 +1,110 @@
+package dev.pileus.desktop.rolling;
+
+import dev.pileus.model.repair.HostCommands;
+import dev.pileus.model.rolling.HostAccess;
+import dev.pileus.model.rolling.HostAccess.Host;
+import dev.pileus.model.rolling.HostAccess.Way;
+import dev.pileus.model.rolling.HostScript;
+import dev.pileus.model.rolling.MemberRun.Step;
+import dev.pileus.model.rolling.RollingRequest.Job;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.property.StringProperty;
+import javafx.beans.value.ObservableValue;
+
+/// The form values that say how the hosts are reached, and what they run.
+final class HostInputs {
+    final ObjectProperty<Way> way;
+    final StringProperty destination;
+
+    /// The members that are reached in another way than the rest.
+    final ObjectProperty<Map<String, Host>> exceptions;
+
+    final StringProperty stateDirectory = new SimpleStringProperty("");
+    final StringProperty bootId = new SimpleStringProperty("");
+    private final Map<Step, StringProperty> templates = new EnumMap<>(Step.class);
+
+    HostInputs(HostAccess access, HostCommands commands) {
+        var usual = access.usual();
+        way = new SimpleObjectProperty<>(usual.way());
+        destination =
+                new SimpleStringProperty(
+                        usual.way() == Way.SSH
+                                ? usual.destination()
+                                : HostAccess.USUAL_DESTINATION);
+        exceptions = new SimpleObjectProperty<>(access.exceptions());
+        List.of(Step.BACKUP, Step.DOWNLOAD, Step.UPDATE, Step.REBOOT, Step.COMMAND)
+                .forEach(step -> templates.put(step, new SimpleStringProperty("")));
+        fill(commands);
+        template(Step.COMMAND).set(commands.command());
+    }
+
+    /// Replaces all commands but the administrator's own.
+    void fill(HostCommands commands) {
+        stateDirectory.set(commands.stateDirectory());
+        bootId.set(commands.bootId());
+        template(Step.BACKUP).set(commands.backup());
+        template(Step.DOWNLOAD).set(commands.download());
+        template(Step.UPDATE).set(commands.update());
+        template(Step.REBOOT).set(commands.reboot());
+    }
+
+    StringProperty template(Step step) {
+        return Objects.requireNonNull(templates.get(step), step::name);
+    }
+
+    List<ObservableValue<?>> typed() {
+        var all = new ArrayList<ObservableValue<?>>(templates.values());
+        all.addAll(List.of(way, destination, exceptions, stateDirectory, bootId));
+        return all;
+    }
+
+    /// Sets how one member is reached; empty for the way of the rest.
+    void except(String member, Optional<Host> host) {
+        var all = new HashMap<>(exceptions.get());
+        host.ifPresentOrElse(other -> all.put(member, other), () -> all.remove(member));
+        exceptions.set(Map.copyOf(all));
+    }
+
+    /// Returns whether the destinations and the commands that a job needs are given.
+    boolean isComplete(Job job) {
+        var hosts = new ArrayList<>(exceptions.get().values());
+        hosts.add(access().usual());
+        return hosts.stream()
+                        .noneMatch(host -> host.way() == Way.SSH && host.destination().isEmpty())
+                && HostScript.steps(job).stream()
+                        .filter(step -> step != Step.BACKUP && step != Step.DOWNLOAD)
+                        .noneMatch(step -> text(step).isEmpty());
+    }
+
+    HostAccess access() {
+        return new HostAccess(host(way.get(), destination.get()), exceptions.get());
+    }
+
+    static Host host(Way way, String destination) {
+        return way == Way.SSH ? Host.ssh(destination) : new Host(way, "");
+    }
+
+    HostCommands commands() {
+        return new HostCommands(
+                stateDirectory.get().strip(),
+                text(Step.BACKUP),
+                text(Step.DOWNLOAD),
+                text(Step.UPDATE),
+                text(Step.REBOOT),
+                bootId.get().strip(),
+                text(Step.COMMAND));
+    }
+
+    private String text(Step step) {
+        return template(step).get().strip();
+    }
+}

@@ -1,0 +1,104 @@
+package dev.pileus.desktop.rolling;
+
+import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.wizards.Form;
+import dev.pileus.model.repair.HostCommands;
+import dev.pileus.model.rolling.HostAccess;
+import dev.pileus.model.rolling.HostAccess.Way;
+import dev.pileus.model.rolling.HostScript;
+import dev.pileus.model.rolling.MemberRun.Step;
+import dev.pileus.model.rolling.RollingRequest.Job;
+import dev.pileus.model.rolling.report.RunWords;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import java.util.List;
+import javafx.beans.property.StringProperty;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.control.TextField;
+import javafx.scene.layout.GridPane;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+
+/// Draws the form with the way to the hosts and the commands that they run.
+record HostsPage(HostInputs inputs, Messages messages, Lifetime lifetime) {
+
+    Node form(Job job, ClusterImage image) {
+        var ssh =
+                form().section(Phrase.of("rolling.destination"))
+                        .code(
+                                "rolling-destination",
+                                inputs.destination,
+                                Phrase.verbatim(HostAccess.USUAL_DESTINATION))
+                        .note(Phrase.of("repair.host.note"));
+        var page =
+                form().choice(
+                                inputs.way,
+                                List.of(
+                                        way(Way.SSH, ssh),
+                                        way(
+                                                Way.THIS_COMPUTER,
+                                                form().explanation(Phrase.of("rolling.here.note"))),
+                                        way(
+                                                Way.BY_HAND,
+                                                form().explanation(
+                                                                Phrase.of("rolling.byHand.note")))))
+                        .add(commands(job, image));
+        return RollingNodes.styled(page.node());
+    }
+
+    private Node commands(Job job, ClusterImage image) {
+        var head =
+                RollingNodes.row(
+                        0,
+                        RollingNodes.label(messages.text("rolling.commands"), "field-title"),
+                        RollingNodes.gap());
+        for (var preset : HostCommands.presets(image.server().product())) {
+            head.getChildren()
+                    .add(
+                            RollingNodes.link(
+                                    "rolling-preset-" + preset.name(),
+                                    messages.text("rolling.preset", preset.name()),
+                                    () -> inputs.fill(preset.commands())));
+        }
+        var grid = new GridPane(12, 6);
+        for (var step : HostScript.steps(job)) {
+            var field = add(grid, RunWords.word(step), RunWords.step(step), inputs.template(step));
+            boolean optional = step == Step.BACKUP || step == Step.DOWNLOAD;
+            field.setPromptText(
+                    messages.text(
+                            optional ? "rolling.command.optional" : "rolling.command.needed"));
+        }
+        if (job.reboots()) {
+            add(grid, "boot-id", Phrase.of("rolling.bootId"), inputs.bootId);
+        }
+        add(grid, "directory", Phrase.of("rolling.directory"), inputs.stateDirectory);
+        var note = messages.text("rolling.commands.note", "{member}", "{address}");
+        return new VBox(6, head, grid, RollingNodes.paragraph(note, "field-note"));
+    }
+
+    private TextField add(GridPane grid, String id, Phrase title, StringProperty value) {
+        var field = new TextField();
+        field.setId("rolling-command-" + id);
+        field.getStyleClass().add("mono");
+        field.textProperty().bindBidirectional(value);
+        lifetime.atEnd(() -> field.textProperty().unbindBidirectional(value));
+        GridPane.setHgrow(field, Priority.ALWAYS);
+        var label = new Label(messages.text(title));
+        label.setMinWidth(Label.USE_PREF_SIZE);
+        label.setLabelFor(field);
+        grid.addRow(grid.getRowCount(), label, field);
+        return field;
+    }
+
+    private static Form.Choice<Way> way(Way way, Form content) {
+        var word = RunWords.word(way);
+        return new Form.Choice<>(
+                way, "rolling-way-" + word, Phrase.of("rolling.way." + word), content);
+    }
+
+    private Form form() {
+        return new Form(messages, lifetime);
+    }
+}

@@ -1,0 +1,153 @@
+package dev.pileus.desktop.rolling;
+
+import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.wizards.Form;
+import dev.pileus.model.text.Language;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javafx.beans.property.ObjectProperty;
+import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.Parent;
+import javafx.scene.control.Button;
+import javafx.scene.control.ComboBox;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+import javafx.util.StringConverter;
+import org.jspecify.annotations.Nullable;
+
+/// The small nodes that the pages of the rolling maintenance share.
+final class RollingNodes {
+    private static final double LINK_HEIGHT = 26;
+
+    private RollingNodes() {}
+
+    /// Adds the feature's style sheets to a node.
+    static <P extends Parent> P styled(P node) {
+        Stream.of("/css/plan.css", "/css/rolling.css")
+                .map(sheet -> Objects.requireNonNull(RollingNodes.class.getResource(sheet), sheet))
+                .forEach(sheet -> node.getStylesheets().add(sheet.toExternalForm()));
+        node.getStyleClass().add("rolling");
+        return node;
+    }
+
+    static Label label(String text, String styleClass) {
+        var label = new Label(text);
+        label.getStyleClass().add(styleClass);
+        return label;
+    }
+
+    /// Creates a label that wraps and is never cut off.
+    static Label paragraph(String text, String styleClass) {
+        var label = label(text, styleClass);
+        label.setWrapText(true);
+        label.setMinHeight(Region.USE_PREF_SIZE);
+        label.setMaxWidth(Double.MAX_VALUE);
+        return label;
+    }
+
+    /// Creates a small heading, in capitals if it is English.
+    static Label heading(Messages messages, Phrase text) {
+        var words = messages.text(text);
+        return label(
+                messages.language() == Language.ENGLISH ? words.toUpperCase(Locale.ROOT) : words,
+                "caption");
+    }
+
+    /// Creates a button whose title may hold a name with an underscore.
+    static Button button(String id, String text, Runnable action) {
+        var button = new Button(text);
+        button.setId(id);
+        button.setMnemonicParsing(false);
+        button.setOnAction(_ -> action.run());
+        return button;
+    }
+
+    static Button link(String id, String text, Runnable action) {
+        var button = button(id, text, action);
+        button.getStyleClass().add("link");
+        button.setMinWidth(Region.USE_PREF_SIZE);
+        button.setPrefHeight(LINK_HEIGHT);
+        return button;
+    }
+
+    /// Creates a drop-down list that is bound to a property until `lifetime` ends.
+    static <T> ComboBox<T> select(
+            String id,
+            ObjectProperty<T> chosen,
+            List<T> offered,
+            Function<T, String> title,
+            Lifetime lifetime) {
+        var box = new ComboBox<T>();
+        box.setId(id);
+        box.getItems().setAll(offered);
+        box.setMaxWidth(Double.MAX_VALUE);
+        box.setConverter(
+                new StringConverter<>() {
+                    @Override
+                    public String toString(@Nullable T value) {
+                        return value == null ? "" : title.apply(value);
+                    }
+
+                    @Override
+                    public T fromString(String text) {
+                        return chosen.get();
+                    }
+                });
+        box.valueProperty().bindBidirectional(chosen);
+        lifetime.atEnd(() -> box.valueProperty().unbindBidirectional(chosen));
+        return box;
+    }
+
+    static HBox row(double spacing, Node... nodes) {
+        var row = new HBox(spacing, nodes);
+        row.setAlignment(Pos.CENTER_LEFT);
+        return row;
+    }
+
+    static Region gap() {
+        var gap = new Region();
+        HBox.setHgrow(gap, Priority.ALWAYS);
+        return gap;
+    }
+
+    /// Wraps a node as a table column. Rows whose columns have the same widths line up at any total
+    /// width.
+    static HBox column(double width, Pos alignment, Node... content) {
+        var column = new HBox(10, content);
+        column.setAlignment(alignment);
+        column.setMinWidth(0);
+        column.setPrefWidth(width);
+        HBox.setHgrow(column, Priority.ALWAYS);
+        return column;
+    }
+
+    /// A place that is drawn again only when its value changes, so that it keeps the focus. Takes
+    /// no room while it is empty.
+    static final class Slot extends VBox {
+        private @Nullable Object shown;
+
+        Slot(double spacing) {
+            super(spacing);
+            setMinHeight(USE_PREF_SIZE);
+            Form.show(false, this);
+        }
+
+        void show(Object value, Supplier<List<? extends Node>> nodes) {
+            if (!value.equals(shown)) {
+                shown = value;
+                getChildren().setAll(nodes.get());
+                Form.show(!getChildren().isEmpty(), this);
+            }
+        }
+    }
+}

@@ -1,0 +1,294 @@
+package dev.pileus.desktop.rolling;
+
+import dev.pileus.desktop.FxThread;
+import dev.pileus.desktop.shell.CountBadge;
+import dev.pileus.desktop.shell.Notice;
+import dev.pileus.desktop.shell.View;
+import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.rolling.RollingControl;
+import dev.pileus.model.rolling.RollingRunner;
+import dev.pileus.model.rolling.RunMarker;
+import dev.pileus.model.rolling.RunState;
+import dev.pileus.model.rolling.RunState.Status;
+import dev.pileus.model.rolling.report.RunSummary;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Link;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.value.ObservableValue;
+import org.jspecify.annotations.Nullable;
+
+/// Mirrors the cluster's run on the FX thread, and calls its runner in the background. The run is
+/// taken from the runner alone, so it stays visible while the API is away.
+final class RollingSession {
+    final ObjectProperty<Optional<RunState>> run = new SimpleObjectProperty<>(Optional.empty());
+
+    /// The marker in the cluster, which may be that of the run.
+    final ObjectProperty<Optional<RunMarker>> marker = new SimpleObjectProperty<>(Optional.empty());
+
+    /// Why the saved run could not be read, or the last request was refused.
+    final ObjectProperty<List<Remark>> problems = new SimpleObjectProperty<>(List.of());
+
+    /// Whether the saved run has been looked for.
+    final BooleanProperty loaded = new SimpleBooleanProperty();
+
+    /// Whether a request of the user is under way.
+    final BooleanProperty busy = new SimpleBooleanProperty();
+
+    private final RollingContext context;
+    private final Supplier<RollingControl> factory;
+    private final AtomicBoolean refreshQueued = new AtomicBoolean();
+    private volatile @Nullable RollingControl control;
+    private volatile boolean closed;
+    private boolean opened;
+    private boolean loading;
+    private boolean loadAgain;
+
+    RollingSession(RollingContext context, Supplier<RollingControl> factory) {
+        this.context = context;
+        this.factory = factory;
+        context.lifetime().follow(context.image(), this::see);
+    }
+
+    /// Looks for a saved run once the cluster is read or known to be away, and again whenever the
+    /// marker changes.
+    private void see(ClusterImage image) {
+        if (!image.pending().isEmpty() && !(image.link() instanceof Link.Interrupted)) {
+            return;
+        }
+        var now = RunMarker.in(image);
+        if (!opened || !now.equals(marker.get())) {
+            marker.set(now);
+            load();
+        }
+    }
+
+    /// Reads the saved run again. The first time, resumes it if it is interrupted.
+    void load() {
+        if (loading) {
+            loadAgain = true;
+            return;
+        }
+        boolean first = !opened;
+        opened = true;
+        loading = true;
+        call(
+                RollingControl::load,
+                found -> {
+                    endLoading();
+                    if (first) {
+                        found.filter(saved -> !saved.hasEnded()).ifPresent(this::greet);
+                    }
+                },
+                refusals -> {
+                    endLoading();
+                    if (!refusals.equals(problems.get())) {
+                        report(refusals);
+                    }
+                });
+    }
+
+    private void endLoading() {
+        loading = false;
+        loaded.set(true);
+        if (loadAgain) {
+            loadAgain = false;
+            load();
+        }
+    }
+
+    private void greet(RunState saved) {
+        if (saved.status() == Status.ELSEWHERE) {
+            tell(Tone.ACCENT, Phrase.of("rolling.elsewhere"));
+        } else if (saved.status() == Status.INTERRUPTED && context.readOnly().getAsBoolean()) {
+            tell(Tone.CAUTION, Phrase.of("rolling.found.readOnly"));
+        } else if (saved.status() == Status.INTERRUPTED) {
+            context.shell().views().show(View.Place.ROLLING);
+            request(
+                    RollingControl::attach,
+                    () -> tell(Tone.OK, Phrase.of("rolling.found", saved.startedAt())));
+        }
+    }
+
+    /// Returns the number of members that are left, while a run has not ended.
+    ObservableValue<CountBadge> badge() {
+        return run.map(now ->
+                now.filter(one -> !one.hasEnded())
+                        .map(RollingSession::badge)
+                        .orElse(CountBadge.NONE));
+    }
+
+    private static CountBadge badge(RunState run) {
+        boolean goesOn = run.status() == Status.RUNNING || run.status() == Status.ELSEWHERE;
+        return new CountBadge(
+                (long) run.members().size() - run.completed(), goesOn ? Tone.ACCENT : Tone.CAUTION);
+    }
+
+    /// Returns whether this console drives a run, be it paused.
+    boolean isDriving() {
+        return run.get().filter(RollingSession::isDriven).isPresent();
+    }
+
+    static boolean isDriven(RunState run) {
+        return run.status() == Status.RUNNING || run.status() == Status.PAUSED;
+    }
+
+    /// Returns the marker of a run that is not saved on this computer.
+    Optional<RunMarker> foreignMarker() {
+        return marker.get()
+                .filter(_ -> loaded.get())
+                .filter(found -> !run.get().map(RunState::id).equals(Optional.of(found.run())));
+    }
+
+    /// Passes a request of the user to the runner; a refusal is shown in the view.
+    void request(Consumer<RollingControl> request) {
+        request(request, () -> {});
+    }
+
+    void request(Consumer<RollingControl> request, Runnable accepted) {
+        busy.set(true);
+        problems.set(List.of());
+        call(
+                runner -> {
+                    request.accept(runner);
+                    return true;
+                },
+                _ -> {
+                    busy.set(false);
+                    accepted.run();
+                },
+                refusals -> {
+                    busy.set(false);
+                    report(refusals);
+                });
+    }
+
+    private void report(List<Remark> refusals) {
+        problems.set(refusals);
+        if (!isShown()) {
+            tell(Tone.DANGER, refusals.getFirst().sentences());
+        }
+    }
+
+    /// Calls the runner in the background; the callbacks run on the FX thread.
+    <T> void call(
+            Function<RollingControl, T> work, Consumer<T> done, Consumer<List<Remark>> refused) {
+        context.tasks()
+                .start(
+                        "rolling maintenance",
+                        context.lifetime(),
+                        () -> blocking(work),
+                        result -> {
+                            refresh();
+                            done.accept(result);
+                        },
+                        failure -> {
+                            refresh();
+                            refused.accept(reasons(failure));
+                        });
+    }
+
+    /// Calls the runner on this thread, which must not be the FX thread.
+    <T> T blocking(Function<RollingControl, T> work) {
+        var runner = runner();
+        try {
+            return work.apply(runner);
+        } finally {
+            // the work may have started a run after the cluster was closed
+            if (closed) {
+                runner.close();
+            }
+        }
+    }
+
+    static List<Remark> reasons(Throwable failure) {
+        return failure instanceof RollingRunner.RefusedException refused
+                ? refused.remarks()
+                : List.of(
+                        new Remark(
+                                Tone.DANGER, Phrase.of("rolling.failed"), ErrorTexts.of(failure)));
+    }
+
+    private synchronized RollingControl runner() {
+        var runner = control;
+        if (runner == null) {
+            runner = factory.get();
+            control = runner;
+            context.lifetime().atEnd(runner.subscribe(_ -> queueRefresh())::close);
+        }
+        return runner;
+    }
+
+    private void queueRefresh() {
+        if (refreshQueued.compareAndSet(false, true)) {
+            FxThread.later(this::refresh);
+        }
+    }
+
+    private void refresh() {
+        refreshQueued.set(false);
+        var runner = control;
+        if (runner == null || context.lifetime().hasEnded()) {
+            return;
+        }
+        var before = run.get();
+        var now = runner.state();
+        if (!now.equals(before)) {
+            run.set(now);
+            before.filter(RollingSession::isDriven)
+                    .ifPresent(earlier -> now.ifPresent(later -> announce(earlier, later)));
+        }
+    }
+
+    /// Tells of a pause or the end while another view is shown.
+    private void announce(RunState earlier, RunState later) {
+        boolean otherHold =
+                later.hold()
+                        .filter(hold -> earlier.hold().filter(hold::asksTheSame).isEmpty())
+                        .isPresent();
+        if (isShown() || !(otherHold || !isDriven(later))) {
+            return;
+        }
+        var now = context.shell().messages().get().moments().now();
+        var first = new RunSummary(later).remarks(now).getFirst();
+        tell(
+                otherHold ? Tone.CAUTION : first.tone(),
+                otherHold ? Phrase.of("rolling.paused", first.headline()) : first.headline());
+    }
+
+    private boolean isShown() {
+        return context.shell()
+                .views()
+                .shown()
+                .get()
+                .filter(view -> view.place() == View.Place.ROLLING)
+                .isPresent();
+    }
+
+    private void tell(Tone tone, Phrase text) {
+        var views = context.shell().views();
+        var show =
+                new Notice.Choice(Phrase.of("rolling.show"), () -> views.show(View.Place.ROLLING));
+        context.shell().tell(new Notice(tone, text, isShown() ? List.of() : List.of(show)));
+    }
+
+    /// Stops driving the run. Blocks; may be called on any thread.
+    void close() {
+        closed = true;
+        var runner = control;
+        if (runner != null) {
+            runner.close();
+        }
+    }
+}

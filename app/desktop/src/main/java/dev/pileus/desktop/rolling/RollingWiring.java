@@ -1,0 +1,95 @@
+package dev.pileus.desktop.rolling;
+
+import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.actions.Action;
+import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.desktop.shell.View;
+import dev.pileus.model.rolling.RollingControl;
+import dev.pileus.model.rolling.RollingRunner;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.function.Supplier;
+import javafx.scene.Node;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignU;
+
+/// Adds the rolling maintenance to an open cluster: its view, its action, and the resumption of a
+/// saved run.
+public final class RollingWiring implements AutoCloseable {
+    private final RollingContext context;
+    private final RollingSession session;
+
+    /// @param control creates the runner; called at most once, and never on the FX thread
+    RollingWiring(RollingContext context, Supplier<RollingControl> control) {
+        this.context = context;
+        this.session = new RollingSession(context, control);
+        var shell = context.shell();
+        shell.views()
+                .add(
+                        new View(
+                                View.Place.ROLLING,
+                                MaterialDesignU.UPDATE,
+                                Phrase.of("rolling.view"),
+                                session.badge(),
+                                this::open),
+                        context.lifetime());
+        shell.actions()
+                .add(
+                        Action.of(
+                                        "rolling.start",
+                                        Phrase.of("rolling.start"),
+                                        MaterialDesignU.UPDATE,
+                                        this::isOffered,
+                                        this::start)
+                                .unless(_ -> context.hindrance()),
+                        context.lifetime());
+        shell.unfinished()
+                .add(Phrase.of("rolling.unfinished"), session::isDriving, context.lifetime());
+    }
+
+    /// Wires the feature until the connection's lifetime ends. FX thread only.
+    ///
+    /// @param directory the console's configuration directory, which holds the saved runs
+    public static RollingWiring offer(ClusterContext cluster, Path directory, InstantSource time) {
+        var connection = cluster.connection();
+        return new RollingWiring(
+                new RollingContext(
+                        cluster.shell(),
+                        cluster.cluster().image(),
+                        cluster.tasks(),
+                        () -> connection.mark().readOnly(),
+                        cluster.plans()::productionQuestion,
+                        cluster.lifetime()),
+                () -> RollingRunner.of(connection, directory, time));
+    }
+
+    private Node open(Messages messages, Lifetime shown) {
+        return new RollingPage(context, session, messages, shown).node();
+    }
+
+    private boolean isOffered(Entity entity) {
+        ClusterImage image = context.image().getValue();
+        return image.cluster().enabled()
+                && (entity instanceof Entity.Console
+                        || entity.all().stream().allMatch(Entity.Member.class::isInstance));
+    }
+
+    private void start(Entity entity) {
+        new RunDecisions(context, session)
+                .start(
+                        entity instanceof Entity.Console
+                                ? List.of()
+                                : entity.all().stream().map(Entity::name).toList());
+    }
+
+    /// Stops driving the run, which stays saved. Blocks; call it before the connection is closed,
+    /// or the run would record that as a failure.
+    @Override
+    public void close() {
+        session.close();
+    }
+}

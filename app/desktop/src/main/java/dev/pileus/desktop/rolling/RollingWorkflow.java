@@ -1,0 +1,210 @@
+package dev.pileus.desktop.rolling;
+
+import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.wizards.WizardWorkflow;
+import dev.pileus.model.repair.HostCommands;
+import dev.pileus.model.rolling.HostAccess;
+import dev.pileus.model.rolling.RollingPlan;
+import dev.pileus.model.rolling.RollingRequest;
+import dev.pileus.model.rolling.RunState;
+import dev.pileus.model.rolling.report.RunWords;
+import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.SimpleBooleanProperty;
+import javafx.scene.Node;
+
+/// The wizard that starts a rolling maintenance. It proposes the ways and commands of the last run.
+final class RollingWorkflow extends WizardWorkflow<RollingWorkflow.Page> {
+    private final RollingContext context;
+    private final RollingSession session;
+    private final Runnable started;
+    private final JobInputs job;
+    private final HostInputs hosts;
+    private final BooleanProperty acknowledged = new SimpleBooleanProperty();
+
+    sealed interface Page {
+        record Members() implements Page {}
+
+        record Hosts() implements Page {}
+
+        /// The plan to confirm.
+        ///
+        /// @param unreached what is wrong with the hosts, which are tested only if the plan has no
+        ///   obstacles
+        record Checks(RollingPlan plan, List<Remark> unreached) implements Page {}
+    }
+
+    /// @param members those to tick; empty for all
+    /// @param started runs when the run is saved and under way
+    RollingWorkflow(
+            RollingContext context,
+            RollingSession session,
+            List<String> members,
+            Runnable started) {
+        super(context.tasks(), new Page.Members());
+        this.context = context;
+        this.session = session;
+        this.started = started;
+        var image = context.image().getValue();
+        var last = session.run.get().map(RunState::request);
+        job =
+                new JobInputs(
+                        image,
+                        members,
+                        last.map(RollingRequest::limits).orElse(RollingRequest.Limits.USUAL));
+        hosts =
+                new HostInputs(
+                        last.map(RollingRequest::access)
+                                .orElseGet(() -> HostAccess.ssh(HostAccess.USUAL_DESTINATION)),
+                        last.map(RollingRequest::commands)
+                                .orElseGet(() -> HostCommands.usual(image.server().product())));
+        watch(job.typed());
+        watch(hosts.typed());
+        observe(acknowledged);
+        context.production().get().ifPresent(this::askFirst);
+    }
+
+    @Override
+    public Phrase title() {
+        return Phrase.of("rolling.name");
+    }
+
+    @Override
+    protected List<Phrase> steps() {
+        return Stream.of("members", "hosts", "checks")
+                .map(name -> Phrase.of("rolling.stage." + name))
+                .toList();
+    }
+
+    @Override
+    protected Phrase step(Page page) {
+        return Phrase.of(
+                switch (page) {
+                    case Page.Members _ -> "rolling.stage.members";
+                    case Page.Hosts _ -> "rolling.stage.hosts";
+                    case Page.Checks _ -> "rolling.stage.checks";
+                });
+    }
+
+    @Override
+    protected Node open(Page page, Messages messages, Lifetime shown) {
+        var image = context.image().getValue();
+        return switch (page) {
+            case Page.Members _ -> new JobPage(job, messages, shown).job(image);
+            case Page.Hosts _ -> new HostsPage(hosts, messages, shown).form(job.job(), image);
+            case Page.Checks checks ->
+                    new ChecksPage(checks, messages, shown).checks(acknowledged, this::checkAgain);
+        };
+    }
+
+    @Override
+    protected Optional<Node> openBeside(Page page, Messages messages, Lifetime shown) {
+        return Optional.of(
+                switch (page) {
+                    case Page.Members _ -> new JobPage(job, messages, shown).members();
+                    case Page.Hosts _ ->
+                            new HostPreview(hosts, messages, shown)
+                                    .of(
+                                            job.request(hosts),
+                                            job.chosen().stream()
+                                                    .map(MemberImage::member)
+                                                    .toList());
+                    case Page.Checks checks -> new ChecksPage(checks, messages, shown).order();
+                });
+    }
+
+    @Override
+    protected Optional<Phrase> nextTitle(Page page) {
+        return Optional.of(
+                switch (page) {
+                    case Page.Members _ -> Phrase.of("rolling.next");
+                    case Page.Hosts _ -> Phrase.of("rolling.next.check");
+                    case Page.Checks checks -> RunWords.title(checks.plan().request());
+                });
+    }
+
+    @Override
+    protected boolean isComplete(Page page) {
+        return switch (page) {
+            case Page.Members _ -> !job.chosen().isEmpty() && job.limits().isPresent();
+            case Page.Hosts _ -> hosts.isComplete(job.job());
+            case Page.Checks(var plan, var unreached) ->
+                    plan.canStart()
+                            && unreached.stream().noneMatch(one -> one.tone() == Tone.DANGER)
+                            && (plan.acknowledgement().isEmpty() || acknowledged.get());
+        };
+    }
+
+    @Override
+    protected boolean changesCluster(Page page) {
+        return page instanceof Page.Checks;
+    }
+
+    /// A start that was abandoned could still take effect.
+    @Override
+    protected boolean canStop(Page page) {
+        return !changesCluster(page);
+    }
+
+    @Override
+    protected void advance(Page page) {
+        switch (page) {
+            case Page.Members _ -> show(new Page.Hosts());
+            case Page.Hosts _ -> check();
+            case Page.Checks checks -> start(checks.plan());
+        }
+    }
+
+    private void check() {
+        var request = job.request(hosts);
+        acknowledged.set(false);
+        newAttempt();
+        await(
+                Phrase.of("rolling.wait.check"),
+                () ->
+                        session.blocking(runner -> {
+                            var plan = runner.plan(request);
+                            return new Page.Checks(
+                                    plan, plan.canStart() ? runner.testHosts(plan) : List.of());
+                        }),
+                this::show);
+    }
+
+    private void checkAgain() {
+        dropPage();
+        check();
+    }
+
+    private void start(RollingPlan plan) {
+        boolean production = consent().production();
+        await(
+                Phrase.of("rolling.wait.start"),
+                () ->
+                        session.blocking(runner -> {
+                            runner.start(plan, production);
+                            return plan;
+                        }),
+                _ -> started.run());
+    }
+
+    @Override
+    protected WizardError explain(Page page, Throwable failure) {
+        return error(failure);
+    }
+
+    static WizardError error(Throwable failure) {
+        var reasons = RollingSession.reasons(failure);
+        var first = reasons.getFirst();
+        var advice =
+                Stream.concat(
+                        Stream.of(first.detail()), reasons.stream().skip(1).map(Remark::sentences));
+        return new WizardError(first.headline(), "", new Phrase.Joined("\n", advice.toList()));
+    }
+}

@@ -1,0 +1,99 @@
+package dev.pileus.desktop.rolling;
+
+import dev.pileus.desktop.wizards.Form;
+import dev.pileus.model.rolling.RunState;
+import dev.pileus.model.rolling.RunState.Status;
+import dev.pileus.model.rolling.report.RunSummary;
+import dev.pileus.model.text.Messages;
+import java.util.List;
+import java.util.Optional;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.CheckBox;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Region;
+
+/// The row of buttons below a run; shows those that apply to its status.
+final class RunButtons {
+    private final RunDecisions decisions;
+    private final RollingSession session;
+    private final Messages messages;
+    private final Button stop;
+    private final CheckBox ask;
+    private final Button pause;
+    private final Button resume;
+    private final Button start;
+    private final HBox row;
+
+    RunButtons(RunDecisions decisions, Messages messages) {
+        this.decisions = decisions;
+        this.session = decisions.session();
+        this.messages = messages;
+        stop =
+                RollingNodes.button(
+                        "rolling-stop",
+                        messages.text("rolling.stop"),
+                        () -> session.run.get().ifPresent(decisions::stop));
+        stop.getStyleClass().add("dangerous");
+        stop.setMinWidth(Region.USE_PREF_SIZE);
+        ask = new CheckBox(messages.text("rolling.ask"));
+        ask.setId("rolling-ask");
+        ask.setOnAction(_ -> {
+            boolean wanted = ask.isSelected();
+            session.request(runner -> runner.askBeforeEach(wanted));
+        });
+        pause = RollingNodes.button("rolling-pause", "", this::togglePause);
+        resume =
+                RollingNodes.button(
+                        "rolling-attach",
+                        messages.text("rolling.choice.resume"),
+                        decisions::resume);
+        start =
+                RollingNodes.button(
+                        "rolling-new",
+                        messages.text("rolling.start"),
+                        () -> decisions.start(List.of()));
+        resume.getStyleClass().add("accent");
+        start.getStyleClass().add("accent");
+        row = RollingNodes.row(18, stop, ask, RollingNodes.gap(), pause, resume, start);
+        row.getStyleClass().add("run-buttons");
+    }
+
+    Node node() {
+        return row;
+    }
+
+    private void togglePause() {
+        if (!session.busy.get()) {
+            session.run
+                    .get()
+                    .map(run -> !run.pauseRequested())
+                    .ifPresent(wanted -> session.request(runner -> runner.pause(wanted)));
+        }
+    }
+
+    void show(Optional<RunState> run) {
+        var status = run.map(RunState::status).orElse(Status.FINISHED);
+        boolean driven = session.isDriving();
+        boolean idle = run.map(RunState::hasEnded).orElse(true);
+        Form.show(driven || status == Status.INTERRUPTED, stop);
+        Form.show(
+                driven && run.filter(one -> !one.request().job().turnSteps().isEmpty()).isPresent(),
+                ask);
+        Form.show(status == Status.RUNNING, pause);
+        Form.show(status == Status.INTERRUPTED, resume);
+        Form.show(idle, start);
+        Form.show(status != Status.ELSEWHERE, row);
+        resume.setDisable(session.busy.get());
+        start.setDisable(
+                !session.loaded.get()
+                        || session.foreignMarker().isPresent()
+                        || decisions.context().hindrance().isPresent());
+        run.ifPresent(one -> {
+            pause.setText(messages.text(new RunSummary(one).pauseTitle()));
+            if (!session.busy.get()) {
+                ask.setSelected(one.request().askBeforeEach());
+            }
+        });
+    }
+}

@@ -1,0 +1,5 @@
+/// Starts a rolling maintenance with a wizard, and shows and steers its run.
+@NullMarked
+package dev.pileus.desktop.rolling;
+
+import org.jspecify.annotations.NullMarked;
