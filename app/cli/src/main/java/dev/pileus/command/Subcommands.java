@@ -14,6 +14,7 @@ final class Subcommands {
                     new Entry("check", CheckCommand::new),
                     new Entry("plan", PlanCommand::new),
                     new Entry("apply", ApplyCommand::new),
+                    new Entry("maintain", MaintainCommand::new),
                     new Entry("completion", CompletionCommand::new));
 
     private Subcommands() {}

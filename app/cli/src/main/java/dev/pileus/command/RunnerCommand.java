@@ -1,0 +1,78 @@
+package dev.pileus.command;
+
+import dev.pileus.model.rolling.RollingControl;
+import dev.pileus.model.rolling.RollingRunner;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import java.util.List;
+import picocli.CommandLine.Mixin;
+
+/// The base of the commands of `pileus maintain`: opens the cluster and its runner, and turns the
+/// runner's refusals into an exit status.
+abstract class RunnerCommand extends ConsoleCommand {
+    /// The exit status when a run has not ended, and can be resumed.
+    static final int PAUSED = 3;
+
+    /// The exit status when a guard or the user says no.
+    static final int REFUSED = 4;
+
+    /// The exit status when a run has ended without doing everything.
+    static final int INCOMPLETE = 5;
+
+    @Mixin private final ConnectOptions connect = new ConnectOptions();
+
+    /// A statement that the user confirms at the terminal or with an option.
+    record Statement(Phrase text, String option, boolean given) {}
+
+    abstract int run(RollingControl runner, ConnectedCluster cluster, Invocation invocation)
+            throws InterruptedException;
+
+    @Override
+    protected final int run(Invocation invocation) throws InterruptedException {
+        try (var cluster = connect.open(invocation);
+                var runner =
+                        RollingRunner.of(
+                                cluster.connection(), invocation.directory(), invocation.clock())) {
+            return run(runner, cluster, invocation);
+        } catch (RollingRunner.RefusedException refused) {
+            throw refusal(refused.remarks());
+        }
+    }
+
+    static CommandFailure refusal(List<Remark> reasons) {
+        return new CommandFailure(
+                new Phrase.Joined("\n", reasons.stream().map(Remark::sentences).toList()), REFUSED);
+    }
+
+    static void requireWritable(ConnectedCluster cluster) {
+        if (cluster.connection().mark().readOnly()) {
+            throw new CommandFailure(Phrase.of("plan.readOnly"), REFUSED);
+        }
+    }
+
+    /// Returns the statement for a production cluster; it counts as given for any other.
+    static Statement production(ConnectedCluster cluster, boolean given) {
+        return new Statement(
+                Phrase.of("plan.production", cluster.name()),
+                "--production",
+                given || !cluster.connection().mark().isProduction());
+    }
+
+    /// Asks for the statements that no option has confirmed.
+    ///
+    /// @throws CommandFailure if one is declined, or there is no terminal to ask at
+    static void confirm(Invocation invocation, List<Statement> statements) {
+        var open = statements.stream().filter(one -> !one.given()).toList();
+        if (!open.isEmpty() && !invocation.isInteractive()) {
+            var lines =
+                    open.stream()
+                            .map(one -> Phrase.of("rolling.cli.option", one.option(), one.text()));
+            throw new CommandFailure(
+                    Phrase.of("rolling.cli.noTerminal", new Phrase.Joined("\n", lines.toList())),
+                    REFUSED);
+        }
+        if (!open.stream().allMatch(one -> invocation.confirm(one.text()))) {
+            throw new CommandFailure(Phrase.of("rolling.cli.declined"), REFUSED);
+        }
+    }
+}
