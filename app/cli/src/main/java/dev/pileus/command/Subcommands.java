@@ -15,6 +15,7 @@ final class Subcommands {
                     new Entry("plan", PlanCommand::new),
                     new Entry("apply", ApplyCommand::new),
                     new Entry("maintain", MaintainCommand::new),
+                    new Entry("history", HistoryCommand::new),
                     new Entry("completion", CompletionCommand::new));
 
     private Subcommands() {}

@@ -16,6 +16,7 @@ import dev.pileus.desktop.formation.FormationActions;
 import dev.pileus.desktop.groups.GroupActions;
 import dev.pileus.desktop.health.HealthWiring;
 import dev.pileus.desktop.history.ClusterHistory;
+import dev.pileus.desktop.history.HistoryView;
 import dev.pileus.desktop.history.RecentChanges;
 import dev.pileus.desktop.inspector.Inspector;
 import dev.pileus.desktop.instances.InstanceActions;
@@ -120,7 +121,9 @@ final class OpenCluster implements AutoCloseable {
         new FigureTabs(context, services.time()).addTo(inspector);
         lifetime.atEnd(operations::close);
         lifetime.atEnd(history::close);
-        new ActivityFeed(activity, shown).follow(operations, history, lifetime);
+        var feed = new ActivityFeed(activity, shown);
+        feed.follow(operations, history, lifetime);
+        new HistoryView(recorded, lifetime).offer(feed, services.time().instant());
         var cancelling =
                 new Cancelling(
                         shell,

@@ -76,7 +76,9 @@ final class ActivityCell extends ListCell<ActivityLine> {
 
     private void show(PastEvent past) {
         problem = past.problem();
-        time.setText(messages.moments().secondOf(past.at()));
+        var moments = messages.moments();
+        boolean today = moments.date(past.at()).equals(moments.date(moments.now()));
+        time.setText(today ? moments.secondOf(past.at()) : moments.full(past.at()));
         what.setText(messages.text(past.what()));
         detail.setText(messages.text(past.detail()));
         ToneStyle.paint(event, past.tone());

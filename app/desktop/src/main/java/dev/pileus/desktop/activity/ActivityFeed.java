@@ -7,17 +7,21 @@ import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.model.history.History;
 import dev.pileus.model.history.History.HistoryEntry;
 import dev.pileus.model.history.HistoryLine;
+import dev.pileus.model.history.RecordedEntry;
 import dev.pileus.model.operations.OperationBoard;
 import dev.pileus.model.operations.RunningOperation;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Keeps the activity pane in sync with a cluster's running operations and event history.
 public final class ActivityFeed {
     private final Activity activity;
     private final ShownCluster cluster;
+    private List<Activity.PastEvent> present = List.of();
+    private List<Activity.PastEvent> earlier = List.of();
 
     /// Creates a feed for a pane.
     ///
@@ -59,11 +63,21 @@ public final class ActivityFeed {
     /// Replaces the events of the pane, which thus holds no more than the bounded history.
     void showHistory(List<HistoryEntry> entries) {
         var clients = Clients.of(cluster.image().get().certificates());
-        activity.events()
-                .setAll(
-                        HistoryLine.of(entries).stream()
-                                .map(line -> HistoryTexts.row(line, clients))
-                                .toList());
+        present =
+                HistoryLine.of(entries).stream()
+                        .map(line -> HistoryTexts.row(line, clients))
+                        .toList();
+        showEvents();
+    }
+
+    /// Sets the entries from before the connection was opened, which follow its own events.
+    public void showEarlier(List<RecordedEntry> entries) {
+        earlier = entries.stream().map(HistoryTexts::row).toList();
+        showEvents();
+    }
+
+    private void showEvents() {
+        activity.events().setAll(Stream.concat(present.stream(), earlier.stream()).toList());
     }
 
     private void show(List<RunningOperation> rows) {

@@ -3,10 +3,12 @@ package dev.pileus.desktop.activity;
 import dev.pileus.desktop.activity.Activity.PastEvent;
 import dev.pileus.desktop.activity.ActivityFeed.Clients;
 import dev.pileus.desktop.shell.Problem;
+import dev.pileus.model.history.EntryTexts;
 import dev.pileus.model.history.EventNames;
 import dev.pileus.model.history.History.HistoryEntry;
 import dev.pileus.model.history.History.Occurrence;
 import dev.pileus.model.history.HistoryLine;
+import dev.pileus.model.history.RecordedEntry;
 import dev.pileus.model.status.States;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -31,6 +33,25 @@ final class HistoryTexts {
                 detail(line, clients),
                 tone(entry),
                 problem(entry));
+    }
+
+    static PastEvent row(RecordedEntry entry) {
+        var title = EntryTexts.title(entry);
+        var summary = EntryTexts.summary(entry);
+        var author = entry.author().name();
+        var by = Phrase.of("activity.by", author);
+        var detail =
+                entry.changes().isEmpty() ? by : new Phrase.Joined(" · ", List.of(summary, by));
+        var time = new Problem.Fact(Phrase.of("activity.fact.time"), new Phrase.Moment(entry.at()));
+        return new PastEvent(
+                "recorded-" + entry.id(),
+                entry.at(),
+                title,
+                author.isEmpty() ? summary : detail,
+                entry.tone(),
+                Optional.of(EntryTexts.message(entry))
+                        .filter(words -> entry.tone() == Tone.DANGER && !words.isEmpty())
+                        .map(words -> new Problem(title, words, List.of(time), Optional.empty())));
     }
 
     private static Phrase what(HistoryEntry entry) {

@@ -48,6 +48,10 @@ final class EntryJoiner {
         private Instant waitsUntil;
         private boolean inherited;
 
+        /// Whether the event of a profile followed, which servers send after those of its
+        /// instances.
+        private boolean beforeProfile;
+
         Open(RecordedEntry entry, Duration waits) {
             this.entry = entry;
             waitsUntil = entry.at().plus(waits);
@@ -67,6 +71,8 @@ final class EntryJoiner {
         var now = event.at();
         if (subject.kind() == Kind.PROFILE && changesValues(event)) {
             profileChanged(now);
+            recent.values()
+                    .forEach(all -> all.forEach(one -> one.beforeProfile = one.entry.id() == 0));
         }
         var list = recent.computeIfAbsent(subject, _ -> new ArrayList<>());
         var last = list.isEmpty() ? null : list.getLast();
@@ -147,9 +153,8 @@ final class EntryJoiner {
     /// Stores a change that no event explains so far.
     void observe(Connection database, HistorySubject subject, RecordedEntry change)
             throws SQLException {
-        var waits = subject.kind() == Kind.PROFILE ? PROFILE_TAKES : DIFFERENCE_WAITS;
         recent.computeIfAbsent(subject, _ -> new ArrayList<>())
-                .add(new Open(EntryTable.save(database, change), waits));
+                .add(new Open(EntryTable.save(database, change), DIFFERENCE_WAITS));
     }
 
     /// Gives the recent entries about a subject another display name.
@@ -183,8 +188,12 @@ final class EntryJoiner {
     }
 
     private Stream<Open> waiting(HistorySubject subject, Instant now) {
-        return recent.getOrDefault(subject, List.of()).stream()
-                .filter(open -> open.waits(now) && changesValues(open.entry));
+        var all =
+                recent.getOrDefault(subject, List.of()).stream()
+                        .filter(open -> open.waits(now) && changesValues(open.entry))
+                        .toList();
+        boolean direct = all.stream().anyMatch(open -> !open.beforeProfile);
+        return all.stream().filter(open -> !direct || !open.beforeProfile);
     }
 
     private void profileChanged(Instant now) {

@@ -77,6 +77,9 @@ public final class EntryTexts {
                                         title,
                                         new Phrase.Joined(" · ", changes)));
             }
+            if (gap.total() > gap.differences().size()) {
+                lines.add(Phrase.more(gap.total() - gap.differences().size()));
+            }
         }
         return lines;
     }

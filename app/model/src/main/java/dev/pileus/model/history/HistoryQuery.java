@@ -3,7 +3,8 @@ package dev.pileus.model.history;
 import java.time.Instant;
 import java.util.Optional;
 
-/// Selects entries of a history.
+/// Selects entries of a history. Gaps pass the filters for kind, author and failures, since any
+/// such entry may be missing there.
 ///
 /// @param words all must occur in an entry's English or Japanese text, in any case; may be empty
 /// @param since inclusive
@@ -24,5 +25,9 @@ public record HistoryQuery(
     public static HistoryQuery before(Instant until) {
         return new HistoryQuery(
                 "", Optional.empty(), Optional.of(until), Optional.empty(), "", false);
+    }
+
+    HistoryQuery between(Optional<Instant> from, Optional<Instant> to) {
+        return new HistoryQuery(words, from, to, kind, author, failures);
     }
 }

@@ -1,6 +1,8 @@
 package dev.pileus.model.history;
 
 import dev.pileus.model.text.Tone;
+import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -89,5 +91,35 @@ public final class HistoryStore {
             position = Optional.of(rows.getLast());
         }
         return List.copyOf(found);
+    }
+
+    /// Receives entries one by one.
+    @FunctionalInterface
+    public interface Visitor {
+        void visit(RecordedEntry entry, long index) throws IOException;
+    }
+
+    /// Visits at most `most` entries that match, newest first, and returns their number.
+    ///
+    /// @throws InterruptedIOException if the thread is interrupted
+    public long forEach(HistoryQuery query, long most, Visitor visitor)
+            throws HistoryFault, IOException {
+        long count = 0;
+        var last = Optional.<RecordedEntry>empty();
+        while (count < most) {
+            int wanted = (int) Math.min(CHUNK, most - count);
+            var page = find(query, last, wanted);
+            if (Thread.currentThread().isInterrupted()) {
+                throw new InterruptedIOException();
+            }
+            for (var entry : page) {
+                visitor.visit(entry, count++);
+            }
+            if (page.size() < wanted) {
+                break;
+            }
+            last = Optional.of(page.getLast());
+        }
+        return count;
     }
 }

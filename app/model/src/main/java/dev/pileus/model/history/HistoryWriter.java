@@ -134,7 +134,7 @@ final class HistoryWriter {
         var next = new PeriodWriter(tracks, now, image);
         file.write(database -> {
             PeriodTable.extend(database, unended, lastWrite, Ending.UNWRITABLE);
-            next.begin(database);
+            next.begin(database, status == Status.FAILING);
             next.write(database, now, image, news);
             return prune(database, now);
         });

@@ -62,7 +62,9 @@ final class PeriodWriter {
     }
 
     /// Begins the period, and describes the gap since the previous one.
-    void begin(Connection database) throws SQLException {
+    ///
+    /// @param afterFault whether a fault of the file has prolonged the gap
+    void begin(Connection database, boolean afterFault) throws SQLException {
         var previous = PeriodTable.last(database);
         id = PeriodTable.begin(database, start);
         maker.learnNames(image);
@@ -76,7 +78,8 @@ final class PeriodWriter {
         }
         if (previous.isPresent()) {
             var since = previous.get().end().isAfter(start) ? start : previous.get().end();
-            var reason = previous.get().ending();
+            var ending = previous.get().ending();
+            var reason = afterFault && ending != Ending.UNWRITABLE ? Ending.NONE : ending;
             var content = new Gap(since, reason, List.of(), List.of(), true);
             gap = RecordedEntry.of(start, Tone.NEUTRAL, content, HistorySubject.server());
             if (reason == Ending.LINK_LOST || reason == Ending.SUSPENDED) {
@@ -192,7 +195,8 @@ final class PeriodWriter {
         for (var tracker : trackers) {
             complete &= tracker.hasBegun() || !KnownValues.hasAny(database, tracker.kind());
         }
-        if (missed.isEmpty() && old.since().plus(SHORTEST_GAP).isAfter(start)) {
+        boolean closed = old.reason() == Ending.CLOSED || old.reason() == Ending.NONE;
+        if (closed && missed.isEmpty() && old.since().plus(SHORTEST_GAP).isAfter(start)) {
             return;
         }
         var listed =

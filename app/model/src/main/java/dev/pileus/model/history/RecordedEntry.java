@@ -109,6 +109,11 @@ public record RecordedEntry(
             counts = List.copyOf(counts);
         }
 
+        /// Returns the number of all net differences.
+        public int total() {
+            return counts.stream().mapToInt(Count::number).sum();
+        }
+
         /// The number of objects of one kind that differ in one way.
         public record Count(HistorySubject.Kind kind, SubjectDifference.Type type, int number) {}
     }

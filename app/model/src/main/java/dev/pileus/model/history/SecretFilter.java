@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 /// Keeps secrets out of the history. In doubt it leaves a value out.
@@ -63,6 +64,11 @@ final class SecretFilter {
                     "Instance is not running",
                     "Instance is frozen",
                     "Timed out waiting for websockets to connect");
+
+    /// Caches by key whether it is secret, since thousands of instances have the same few keys.
+    private static final Map<String, Boolean> VERDICTS = new ConcurrentHashMap<>();
+
+    private static final int REMEMBERED = 10_000;
 
     private SecretFilter() {}
 
@@ -131,14 +137,17 @@ final class SecretFilter {
     }
 
     private static boolean hides(String key, String value) {
-        if (value.equals(HIDDEN)
+        if (VERDICTS.size() > REMEMBERED) {
+            VERDICTS.clear();
+        }
+        return value.equals(HIDDEN)
                 || value.length() > LONGEST_VALUE
                 || value.contains("\n")
-                || FREE_KEY.matcher(key).find()) {
-            return true;
-        }
-        return !key.endsWith("_expiry")
-                && !key.endsWith("_authentication")
-                && SECRET_KEY.matcher(key).find();
+                || VERDICTS.computeIfAbsent(key, SecretFilter::isSecret);
+    }
+
+    private static boolean isSecret(String key) {
+        boolean harmless = key.endsWith("_expiry") || key.endsWith("_authentication");
+        return FREE_KEY.matcher(key).find() || (!harmless && SECRET_KEY.matcher(key).find());
     }
 }

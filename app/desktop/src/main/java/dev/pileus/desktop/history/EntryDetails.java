@@ -1,0 +1,155 @@
+package dev.pileus.desktop.history;
+
+import static dev.pileus.desktop.history.RecentChanges.label;
+
+import dev.pileus.model.history.EntryTexts;
+import dev.pileus.model.history.RecordedEntry;
+import dev.pileus.model.history.RecordedEntry.Gap;
+import dev.pileus.model.text.Messages;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.layout.ColumnConstraints;
+import javafx.scene.layout.GridPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+
+/// All that the selected entry holds, below the list.
+final class EntryDetails {
+    /// The time after an event by which the console has usually read its effect.
+    private static final Duration EFFECT = Duration.ofSeconds(2);
+
+    private final ClusterHistory history;
+    private final Messages messages;
+    private final VBox body = new VBox(8);
+    private final ScrollPane node = new ScrollPane(body);
+    private Optional<RecordedEntry> shown = Optional.empty();
+
+    EntryDetails(ClusterHistory history, Messages messages) {
+        this.history = history;
+        this.messages = messages;
+        node.setId("history-details");
+        node.getStyleClass().add("history-details");
+        node.setFitToWidth(true);
+        node.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
+        node.setMinHeight(0);
+        node.managedProperty().bind(node.visibleProperty());
+        node.setVisible(false);
+        body.getStyleClass().add("history-details-body");
+    }
+
+    Region node() {
+        return node;
+    }
+
+    void show(Optional<RecordedEntry> selected) {
+        if (selected.equals(shown)) {
+            return;
+        }
+        shown = selected;
+        node.setVisible(selected.isPresent());
+        node.setVvalue(0);
+        body.getChildren().clear();
+        selected.ifPresent(entry -> {
+            body.getChildren().addAll(heading(entry), wrapped(facts(entry), "history-quiet"));
+            if (!entry.changes().isEmpty()) {
+                body.getChildren().add(values(entry));
+                return;
+            }
+            for (var line : EntryTexts.lines(entry)) {
+                body.getChildren().add(wrapped(messages.text(line), "history-sentence"));
+            }
+        });
+    }
+
+    private Node heading(RecordedEntry entry) {
+        var title = wrapped(messages.text(EntryTexts.title(entry)), "verdict-title");
+        title.setMaxWidth(Double.MAX_VALUE);
+        HBox.setHgrow(title, Priority.ALWAYS);
+        var heading = new HBox(12, title);
+        heading.setAlignment(Pos.CENTER_LEFT);
+        history.map()
+                .ifPresent(map -> {
+                    var link = new Button(messages.text("history.showMap"));
+                    link.setId("history-show-map");
+                    link.getStyleClass().addAll("link", "history-link");
+                    link.setMinWidth(Region.USE_PREF_SIZE);
+                    link.setOnAction(_ -> map.accept(moment(entry)));
+                    heading.getChildren().add(link);
+                });
+        return heading;
+    }
+
+    private Instant moment(RecordedEntry entry) {
+        if (!(entry.content() instanceof RecordedEntry.Reported)) {
+            return entry.at();
+        }
+        var now = messages.moments().now();
+        return entry.at().plus(EFFECT).isAfter(now) ? now : entry.at().plus(EFFECT);
+    }
+
+    private String facts(RecordedEntry entry) {
+        var moments = messages.moments();
+        if (entry.content() instanceof Gap gap) {
+            return messages.text(
+                    "history.details.gap", moments.full(gap.since()), moments.full(entry.at()));
+        }
+        var facts = new ArrayList<String>();
+        facts.add(moments.date(entry.at()) + " " + moments.secondOf(entry.at()));
+        if (!entry.location().isEmpty()) {
+            facts.add(messages.text("activity.on", entry.location()));
+        }
+        var author = messages.text(EntryTexts.author(entry));
+        if (!author.isEmpty()) {
+            facts.add(messages.text("history.details.author", author));
+        }
+        Stream.of(entry.author().protocol(), entry.author().address())
+                .filter(fact -> fact.length() > 1)
+                .forEach(facts::add);
+        return String.join(" · ", facts);
+    }
+
+    private Node values(RecordedEntry entry) {
+        var grid = new GridPane(16, 6);
+        for (var column : new String[] {"key", "before", "after"}) {
+            var third = new ColumnConstraints();
+            third.setPercentWidth(100 / 3.0);
+            grid.getColumnConstraints().add(third);
+            grid.addRow(0, label(messages.text("history.details." + column), "history-heading"));
+        }
+        for (var change : entry.changes()) {
+            int row = grid.getRowCount();
+            grid.add(wrapped(change.key(), "history-sentence"), 0, row);
+            if (change.hidden()) {
+                var hidden = wrapped(messages.text("history.details.hidden"), "quiet-text");
+                grid.add(hidden, 1, row, 2, 1);
+            } else {
+                grid.add(value(change.before()), 1, row);
+                grid.add(value(change.after()), 2, row);
+            }
+        }
+        return grid;
+    }
+
+    private Node value(String value) {
+        return wrapped(
+                messages.text(EntryTexts.value(value)),
+                value.isEmpty() ? "quiet-text" : "history-sentence");
+    }
+
+    private static Label wrapped(String text, String style) {
+        var label = label(text, style);
+        label.setWrapText(true);
+        label.setMinHeight(Region.USE_PREF_SIZE);
+        return label;
+    }
+}
