@@ -3,6 +3,7 @@ package dev.pileus.model.text;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 
@@ -22,6 +23,10 @@ public final class Moments {
 
     public Instant now() {
         return clock.instant();
+    }
+
+    public ZoneId zone() {
+        return clock.getZone();
     }
 
     /// Formats as `15:41`, or as `2026-11-18 15:41` if the date is not today, in every language.

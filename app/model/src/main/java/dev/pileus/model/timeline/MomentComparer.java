@@ -1,0 +1,65 @@
+package dev.pileus.model.timeline;
+
+import dev.pileus.api.Instance;
+import dev.pileus.model.history.HistoryFault;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Phrase;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Reconstructs moments and compares them with the present. It keeps the last moment and the last
+/// present, since usually only one of them changes. Thread-safe.
+public final class MomentComparer {
+    private final Timeline timeline;
+    private @Nullable PastMoment past;
+    private List<Instance> listed = List.of();
+    private Map<InstanceKey, RecordedInstance> instances = Map.of();
+
+    public MomentComparer(Timeline timeline) {
+        this.timeline = timeline;
+    }
+
+    /// A past moment, and what has changed since.
+    ///
+    /// @param since empty if the map of that moment, or of the present, is not known
+    public record Comparison(PastMoment moment, Optional<MapDifference> since) {
+        /// Returns the sentence on what has changed since, or on why that is not known.
+        public Phrase words() {
+            return switch (moment) {
+                case PastMoment.Unrecorded unrecorded -> unrecorded.words();
+                case PastMoment.Damaged _ -> Phrase.of("timeline.damaged");
+                case PastMoment.Recorded _ ->
+                        since.map(MapDifference::summary)
+                                .map(all ->
+                                        all.isEmpty()
+                                                ? Phrase.of("timeline.since.nothing")
+                                                : Phrase.of("timeline.since", all.words()))
+                                .orElse(Phrase.of("timeline.since.unknown"));
+            };
+        }
+    }
+
+    /// Blocks while it reads the file.
+    @SuppressWarnings("ReferenceEquality") // an image keeps the list while it is unchanged
+    public synchronized Comparison compare(Instant moment, ClusterImage present)
+            throws HistoryFault {
+        if (!(past instanceof PastMoment.Recorded known && known.at().equals(moment))) {
+            past = timeline.at(moment);
+        }
+        var then = Objects.requireNonNull(past);
+        if (!(then instanceof PastMoment.Recorded recorded) || !MapState.isCurrent(present)) {
+            return new Comparison(then, Optional.empty());
+        }
+        if (listed != present.instances()) {
+            listed = present.instances();
+            instances = MapState.instancesOf(listed);
+        }
+        var now = MapState.of(present, instances);
+        return new Comparison(then, Optional.of(MapDifference.between(recorded.state(), now)));
+    }
+}

@@ -1,0 +1,142 @@
+package dev.pileus.model.timeline;
+
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.timeline.RecordedMember.Presence;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Encodes the step from one [MapState] to the next, and replays such steps. A checkpoint is the
+/// step from the empty state.
+///
+/// A step holds the viewer, then the removed members, the new or changed members, the removed
+/// instances and the new or changed instances.
+final class StateCodec {
+    /// Neighbours in this order are alike, which halves a compressed checkpoint.
+    private static final Comparator<RecordedInstance> ORDER =
+            Comparator.comparing((RecordedInstance one) -> one.key().project())
+                    .thenComparing(one -> one.key().name());
+
+    private StateCodec() {}
+
+    /// Encodes a step. Instances that do not change may be left out of both states.
+    static byte[] encode(MapState before, MapState after) {
+        var out = new Packing.Writer();
+        out.word(after.viewer());
+        members(before.members(), after.members(), out);
+        var gone =
+                before.instances().keySet().stream()
+                        .filter(key -> !after.instances().containsKey(key))
+                        .toList();
+        out.number(gone.size());
+        gone.forEach(key -> write(key, out));
+        var fresh =
+                after.instances().values().stream()
+                        .filter(one -> !one.equals(before.instances().get(one.key())))
+                        .sorted(ORDER)
+                        .toList();
+        out.number(fresh.size());
+        fresh.forEach(instance -> write(instance, out));
+        return out.finish();
+    }
+
+    private static void members(
+            List<RecordedMember> before, List<RecordedMember> after, Packing.Writer out) {
+        var kept = new LinkedHashMap<String, RecordedMember>();
+        before.forEach(member -> kept.put(member.name(), member));
+        kept.keySet()
+                .retainAll(after.stream().map(RecordedMember::name).collect(Collectors.toSet()));
+        var leading = after.stream().limit(kept.size()).map(RecordedMember::name).toList();
+        if (!leading.equals(List.copyOf(kept.keySet()))) {
+            kept.clear(); // a replay appends new members, so another order needs all of them anew
+        }
+        out.words(
+                before.stream()
+                        .map(RecordedMember::name)
+                        .filter(name -> !kept.containsKey(name))
+                        .toList());
+        var fresh = after.stream().filter(one -> !one.equals(kept.get(one.name()))).toList();
+        out.number(fresh.size());
+        fresh.forEach(member -> write(member, out));
+    }
+
+    private static void write(RecordedMember member, Packing.Writer out) {
+        out.word(member.name());
+        out.text(member.url());
+        out.word(member.status());
+        out.word(member.presence().name());
+        out.text(member.silentSince().map(Instant::toString).orElse(""));
+        out.words(member.roles());
+        out.word(member.failureDomain());
+        out.words(member.groups());
+        out.number(member.disputed() ? 1 : 0);
+    }
+
+    private static void write(InstanceKey key, Packing.Writer out) {
+        out.word(key.project());
+        out.text(key.name());
+    }
+
+    private static void write(RecordedInstance instance, Packing.Writer out) {
+        write(instance.key(), out);
+        out.word(instance.type());
+        out.word(instance.status());
+        out.number(instance.statusCode());
+        out.word(instance.location());
+    }
+
+    /// Returns the state after a checkpoint and the steps that follow it.
+    ///
+    /// @throws IOException if a step is damaged, or of a later format
+    static MapState replay(List<byte[]> steps) throws IOException {
+        var viewer = "";
+        var members = new LinkedHashMap<String, RecordedMember>();
+        var instances = new HashMap<InstanceKey, RecordedInstance>();
+        try {
+            for (var step : steps) {
+                var in = new Packing.Reader(step);
+                viewer = in.word();
+                in.words().forEach(members::remove);
+                for (int left = in.number(); left > 0; left--) {
+                    var member = member(in);
+                    members.put(member.name(), member);
+                }
+                instances(in, instances);
+                in.finish();
+            }
+        } catch (RuntimeException malformed) {
+            throw new IOException("A recorded moment is damaged", malformed);
+        }
+        return new MapState(viewer, new ArrayList<>(members.values()), instances);
+    }
+
+    private static RecordedMember member(Packing.Reader in) {
+        return new RecordedMember(
+                in.word(),
+                in.text(),
+                in.word(),
+                Presence.valueOf(in.word()),
+                Optional.of(in.text()).filter(text -> !text.isEmpty()).map(Instant::parse),
+                in.words(),
+                in.word(),
+                in.words(),
+                in.number() == 1);
+    }
+
+    private static void instances(Packing.Reader in, Map<InstanceKey, RecordedInstance> all) {
+        for (int left = in.number(); left > 0; left--) {
+            all.remove(new InstanceKey(in.word(), in.text()));
+        }
+        for (int left = in.number(); left > 0; left--) {
+            var key = new InstanceKey(in.word(), in.text());
+            all.put(key, new RecordedInstance(key, in.word(), in.word(), in.number(), in.word()));
+        }
+    }
+}
