@@ -38,6 +38,7 @@ import dev.pileus.desktop.planfile.PlanFileActions;
 import dev.pileus.desktop.repair.RepairActions;
 import dev.pileus.desktop.rolling.RollingWiring;
 import dev.pileus.desktop.shell.Shell;
+import dev.pileus.desktop.timeline.TimeSlider;
 import dev.pileus.desktop.warnings.WarningActions;
 import dev.pileus.desktop.wizards.connect.ConnectServices;
 import dev.pileus.model.connections.ClusterConnection;
@@ -139,6 +140,7 @@ final class OpenCluster implements AutoCloseable {
         new PlanFileActions(context, services).offer();
         RepairActions.offer(context, services.time());
         CertificateActions.offer(context, services);
+        new TimeSlider(shell, shown, map, recorded).offer(services.time(), tasks, lifetime);
         shell.views().add(map.view(), lifetime);
         map.offerRaft(lifetime);
         new FormationActions(context, services).offer();

@@ -11,6 +11,8 @@ import dev.pileus.model.store.MemberImage.MemberLoad;
 import dev.pileus.model.store.Reachability;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
+import dev.pileus.model.timeline.RecordedInstance;
+import dev.pileus.model.timeline.RecordedMember;
 import java.net.URI;
 import java.util.Collection;
 import java.util.Comparator;
@@ -20,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The data shown on a member's card. A card with equal content is not repainted.
 ///
@@ -52,13 +55,24 @@ record CardContent(
     record Presence(Tone tone, Phrase name, Reachability reachability, boolean current) {}
 
     static CardContent of(MemberImage image, Collection<Instance> instances) {
-        return of(image, instances, false, true);
+        return of(image, dots(image, instances), false, true);
+    }
+
+    /// Returns a past card, which never says that the quorum needs its member.
+    static CardContent of(RecordedMember member, Collection<RecordedInstance> instances) {
+        var image = member.image();
+        var dots = instances.stream().map(instance -> InstanceDot.of(instance, image.answers()));
+        return of(image, dots, false, !member.disputed());
+    }
+
+    private static Stream<InstanceDot> dots(MemberImage image, Collection<Instance> instances) {
+        return instances.stream().map(instance -> InstanceDot.of(instance, image.answers()));
     }
 
     /// @param tight whether losing one more voter would lose quorum
     /// @param current whether the member list is current
     private static CardContent of(
-            MemberImage image, Collection<Instance> instances, boolean tight, boolean current) {
+            MemberImage image, Stream<InstanceDot> dots, boolean tight, boolean current) {
         var member = image.member();
         var answers = image.answers();
         return new CardContent(
@@ -71,10 +85,7 @@ record CardContent(
                 RoleBadge.of(member),
                 member.failureDomain(),
                 member.groups().stream().sorted().toList(),
-                instances.stream()
-                        .map(instance -> InstanceDot.of(instance, answers))
-                        .sorted(DOT_ORDER)
-                        .toList(),
+                dots.sorted(DOT_ORDER).toList(),
                 answers ? image.load() : Optional.empty(),
                 tight && answers && member.isVoter());
     }
@@ -94,7 +105,10 @@ record CardContent(
                                 member ->
                                         of(
                                                 member,
-                                                byMember.getOrDefault(member.name(), List.of()),
+                                                dots(
+                                                        member,
+                                                        byMember.getOrDefault(
+                                                                member.name(), List.of())),
                                                 tight,
                                                 current),
                                 (first, second) -> first,

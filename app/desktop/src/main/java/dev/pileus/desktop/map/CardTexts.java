@@ -194,6 +194,12 @@ final class CardTexts {
         };
     }
 
+    /// Returns the label that says how a past card differs from the present; empty for none.
+    String difference(PastMap.Marks marks, CardContent card) {
+        var tag = marks.tags().get(card.member());
+        return tag == null ? "" : messages.text(tag);
+    }
+
     String accessible(CardContent card) {
         var roles =
                 card.badges().stream()

@@ -31,6 +31,12 @@ final class DropRow extends Region {
         setPrefHeight(viewHeight < LOW_VIEW ? LOW_HEIGHT : HEIGHT);
     }
 
+    /// Sets whether the row leaves its room to the map.
+    void fold(boolean folded) {
+        setVisible(!folded);
+        setManaged(!folded);
+    }
+
     boolean isLow() {
         return getPrefHeight() < HEIGHT;
     }

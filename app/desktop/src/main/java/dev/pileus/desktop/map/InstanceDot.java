@@ -3,6 +3,7 @@ package dev.pileus.desktop.map;
 import dev.pileus.api.Instance;
 import dev.pileus.api.StatusCode;
 import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.timeline.RecordedInstance;
 
 /// One instance on a card.
 ///
@@ -20,13 +21,26 @@ record InstanceDot(String project, String name, String status, Tone tone) {
     }
 
     static InstanceDot of(Instance instance, boolean memberAnswers) {
-        var tone = tone(instance.statusCode());
+        return new InstanceDot(
+                instance.project(),
+                instance.name(),
+                instance.status(),
+                tone(instance.statusCode(), memberAnswers));
+    }
+
+    static InstanceDot of(RecordedInstance instance, boolean memberAnswers) {
+        return new InstanceDot(
+                instance.key().project(),
+                instance.key().name(),
+                instance.status(),
+                tone(instance.statusCode(), memberAnswers));
+    }
+
+    private static Tone tone(int statusCode, boolean memberAnswers) {
+        var tone = tone(statusCode);
         // The server reports Error for every instance that it cannot reach, although it may still
         // run, and an outdated Running proves nothing either.
-        if (tone != Tone.STOPPED && !memberAnswers) {
-            tone = Tone.UNKNOWN;
-        }
-        return new InstanceDot(instance.project(), instance.name(), instance.status(), tone);
+        return tone == Tone.STOPPED || memberAnswers ? tone : Tone.UNKNOWN;
     }
 
     /// Returns whether the instance is known to run, so that a failure of its member stops it.

@@ -6,6 +6,8 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import javafx.scene.Group;
 import javafx.scene.paint.Color;
 import javafx.scene.shape.Circle;
@@ -40,6 +42,7 @@ final class InstanceDots extends Group {
     private final MapColours colours;
     private List<InstanceDot> dots = List.of();
     private @Nullable InstanceKey marked;
+    private Set<InstanceKey> ringed = Set.of();
     private boolean named;
     private boolean failing;
 
@@ -109,6 +112,21 @@ final class InstanceDots extends Group {
             if (concerned) {
                 repaint();
             }
+        }
+    }
+
+    /// Draws rings around the dots of those instances that are here.
+    void ring(Set<InstanceKey> instances) {
+        var here =
+                instances.isEmpty()
+                        ? instances
+                        : dots.stream()
+                                .map(InstanceDot::key)
+                                .filter(instances::contains)
+                                .collect(Collectors.toSet());
+        if (!here.equals(ringed)) {
+            ringed = here;
+            repaint();
         }
     }
 
@@ -182,8 +200,10 @@ final class InstanceDots extends Group {
                     .append(' ')
                     .append((float) y)
                     .append(outline);
-            if (dots.get(i).key().equals(marked)) {
+            var key = dots.get(i).key();
+            if (key.equals(marked) || ringed.contains(key)) {
                 var ring = new Circle(x, y, radius + 2, Color.TRANSPARENT);
+                ring.getStyleClass().add("instance-ring");
                 ring.setStroke(colours.accent());
                 ring.setStrokeWidth(2);
                 shapes.add(ring);

@@ -37,6 +37,11 @@ final class MaintenanceTray extends HBox {
     private final Map<String, TrayCard> cards = new LinkedHashMap<>();
     private @Nullable DragForecast forecast;
     private boolean low;
+    private boolean past;
+
+    /// The cards of a past moment. They are kept apart, since a card remembers whether its member
+    /// was away.
+    private final Map<CardContent, TrayCard> pastCards = new LinkedHashMap<>();
 
     MaintenanceTray(Messages messages, Supplier<TrayCard> newCard) {
         this.messages = messages;
@@ -72,6 +77,8 @@ final class MaintenanceTray extends HBox {
             Map<String, TrayProgress> underway,
             boolean nowLow) {
         low = nowLow;
+        past = false;
+        pastCards.clear();
         cards.keySet().retainAll(members.stream().map(CardContent::member).toList());
         for (var member : members) {
             var card = cards.computeIfAbsent(member.member(), _ -> newCard.get());
@@ -83,6 +90,26 @@ final class MaintenanceTray extends HBox {
         refresh();
     }
 
+    /// Shows the members that were in maintenance at a past moment.
+    void showPast(List<CardContent> members, PastMap.Marks marks, boolean nowLow) {
+        low = nowLow;
+        past = true;
+        pastCards.keySet().retainAll(Set.copyOf(members));
+        for (var member : members) {
+            var card = pastCards.computeIfAbsent(member, _ -> newCard.get());
+            card.show(member, Optional.empty(), low);
+            card.showDifference(marks);
+        }
+        row.getChildren().setAll(members.stream().map(pastCards::get).toList());
+        refresh();
+    }
+
+    void repaint() {
+        cards.values().forEach(TrayCard::repaint);
+        pastCards.values().forEach(TrayCard::repaint);
+    }
+
+    /// Returns the cards of the present.
     List<TrayCard> cards() {
         return List.copyOf(cards.values());
     }
@@ -111,14 +138,17 @@ final class MaintenanceTray extends HBox {
     private void refresh() {
         var said = forecast;
         var invitation = low ? "map.trayEmpty.short" : "map.trayEmpty";
-        var hasCards = !cards.isEmpty();
+        var hasCards = !row.getChildren().isEmpty();
+        if (past) {
+            invitation = "timeline.trayEmpty";
+        }
         scroll.setVisible(hasCards && said == null);
         scroll.setManaged(hasCards && said == null);
         sentence.setText(
                 said != null
                         ? said.sentence()
                         : messages.text(hasCards ? "map.trayBack" : invitation));
-        boolean explains = !low || !hasCards || said != null;
+        boolean explains = !(low || past) || !hasCards || said != null;
         sentence.setVisible(explains);
         sentence.setManaged(explains);
         sentence.setMaxWidth(said == null && hasCards ? 190 : Double.MAX_VALUE);

@@ -1,6 +1,5 @@
 package dev.pileus.desktop.map;
 
-import dev.pileus.desktop.FxThread;
 import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.actions.Actions;
 import dev.pileus.desktop.map.MapActions.LaneMode;
@@ -24,6 +23,7 @@ import java.util.function.Function;
 import javafx.beans.property.ObjectProperty;
 import javafx.fxml.FXML;
 import javafx.geometry.Insets;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
@@ -41,12 +41,6 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignU;
 /// Controls the map view: renders a cluster image on the stage and in the maintenance tray. FX
 /// thread only.
 public final class MapController {
-    /// The width that the toolbar must have to spare before it takes the zoom buttons back.
-    private static final double ZOOM_SPARE = 48;
-
-    /// The toolbar's width below which the button for the rolling maintenance shows only its icon.
-    private static final double NARROW = 720;
-
     private final Messages messages;
     private final Look look;
     private final Actions menu;
@@ -63,6 +57,8 @@ public final class MapController {
     private final RaftPanel raft;
     private final MapSelection selection;
     private ClusterImage shown = ClusterImage.nothing();
+    private Optional<PastMap> past = Optional.empty();
+    private @Nullable PastLabels pastLabels;
 
     /// The card columns of the present layout; 0 to arrange the cards anew.
     private int columns;
@@ -143,8 +139,7 @@ public final class MapController {
                 });
         lifetime.follow(lanes, this::showLanes);
         stage.onCameraMoved(() -> zoom.setText(messages.quantities().share(stage.camera().zoom())));
-        toolbar.widthProperty().subscribe(() -> FxThread.later(this::makeRoom));
-        add.visibleProperty().subscribe(() -> FxThread.later(this::makeRoom));
+        new ZoomPlacement(toolbar, footer, zooming, maintain, add).install();
         stage.widthProperty().subscribe(this::refresh);
         stage.heightProperty().subscribe(this::refresh);
         var places = new MapGestures.Places(root, dragLayer, stage, tray, bin, newDomain);
@@ -168,24 +163,42 @@ public final class MapController {
                                                 : ExpectedMember.DEFAULT));
     }
 
-    /// Moves the zoom buttons below the map while the toolbar is too narrow for them.
-    private void makeRoom() {
-        maintain.setContentDisplay(
-                toolbar.getWidth() < NARROW
-                        ? ContentDisplay.GRAPHIC_ONLY
-                        : ContentDisplay.TEXT_ONLY);
-        boolean above = toolbar.getChildren().contains(zooming);
-        var needed = toolbar.prefWidth(-1) + (above ? 0 : zooming.prefWidth(-1) + ZOOM_SPARE);
-        if (above && needed > toolbar.getWidth()) {
-            footer.getChildren().add(zooming);
-        } else if (!above && needed <= toolbar.getWidth()) {
-            toolbar.getChildren().add(toolbar.getChildren().indexOf(add), zooming);
+    /// Adds a node below the tray.
+    void addBelow(Node node) {
+        content.getChildren().add(node);
+    }
+
+    /// Shows a past moment, on which nothing can be selected or changed; empty for the present.
+    void showPast(Optional<PastMap> moment) {
+        if (moment.equals(past)) {
+            return;
         }
+        past = moment;
+        if (pastLabels == null) {
+            pastLabels = new PastLabels(messages, root, toolbar);
+        }
+        pastLabels.show(past);
+        selection.lock(past.isPresent());
+        footer.offerPreview(past.isEmpty());
+        raft.setVisible(lanes.get() == LaneMode.RAFT && past.isEmpty());
+        if (past.isEmpty()) {
+            show(shown);
+            return;
+        }
+        alone.setVisible(false);
+        loading.setVisible(false);
+        List.of(stage, tray, footer)
+                .forEach(part -> part.setVisible(!past.get().cards().isEmpty()));
+        offerToGrow();
+        refresh();
     }
 
     /// Brings the map up to date. Cheap when nothing visible has changed.
     public void show(ClusterImage image) {
         shown = image;
+        if (past.isPresent()) {
+            return;
+        }
         cards = CardContent.allOf(image);
         impacts = impacts(image);
         expected = ExpectedMember.of(image);
@@ -221,6 +234,12 @@ public final class MapController {
         menu.offer(add, MapMenu.ADD);
         menu.offer(form, "cluster.form");
         menu.offer(maintain, MapMenu.MAINTAIN);
+        if (past.isPresent()) {
+            for (var button : List.of(add, form, maintain)) {
+                button.setVisible(false);
+                button.setManaged(false);
+            }
+        }
     }
 
     private void showLanes(LaneMode mode) {
@@ -229,7 +248,7 @@ public final class MapController {
             case GROUPS -> byGroup.setSelected(true);
             case RAFT -> byRaft.setSelected(true);
         }
-        raft.setVisible(mode == LaneMode.RAFT);
+        raft.setVisible(mode == LaneMode.RAFT && past.isEmpty());
         fit();
     }
 
@@ -262,7 +281,7 @@ public final class MapController {
 
     private void repaint() {
         stage.repaint();
-        tray.cards().forEach(TrayCard::repaint);
+        tray.repaint();
     }
 
     private LaneMode modeOf(Object toggle) {
@@ -273,6 +292,23 @@ public final class MapController {
     }
 
     private void refresh() {
+        past.ifPresentOrElse(this::drawPast, this::drawPresent);
+    }
+
+    /// Draws cards alone: no expected member, failure impact or Raft forecast.
+    private void drawPast(PastMap map) {
+        var resting =
+                map.cards().stream().filter(card -> card.condition().inMaintenance()).toList();
+        tray.showPast(resting, map.marks(), dropRow.isLow());
+        dropRow.fold(dropRow.isLow() && resting.isEmpty());
+        var view = new MapLayout.Viewport(stage.getWidth(), stage.getHeight(), columns);
+        var layout = MapLayout.of(lanes.get(), map.cards(), List.of(), List.of(), view);
+        stage.showPast(layout, map.marks());
+        footer.show(stage.edges(), "");
+    }
+
+    private void drawPresent() {
+        dropRow.fold(false);
         var resting =
                 cards.values().stream().filter(card -> card.condition().inMaintenance()).toList();
         tray.show(resting, selection.members(), underway, dropRow.isLow());
@@ -302,6 +338,9 @@ public final class MapController {
     }
 
     private void showSelection() {
+        if (past.isPresent()) {
+            return;
+        }
         var members = selection.members();
         var failure = FailureMarks.NONE;
         var remark = "";

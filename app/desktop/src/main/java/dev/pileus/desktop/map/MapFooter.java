@@ -68,6 +68,10 @@ final class MapFooter extends HBox {
         return whatIf.selectedProperty();
     }
 
+    void offerPreview(boolean offered) {
+        whatIf.setVisible(offered);
+    }
+
     /// @param text replaces the legend unless it is empty
     void show(List<EdgeLine.Edge> edges, String text) {
         remark.setText(text);

@@ -103,7 +103,7 @@ final class MapGestures {
             return;
         }
         var point = scenePoint(event);
-        drag = dragAt(point);
+        drag = selection.isLocked() ? null : dragAt(point);
         if (drag == null && isOver(stage, point) && !stage.isExpectedAt(point)) {
             panFrom = point;
         }
@@ -193,6 +193,9 @@ final class MapGestures {
         var moved = ended.isMoving();
         var dropped = targetAt(ended, scenePoint(event), event.isShiftDown());
         end();
+        if (selection.isLocked()) {
+            return; // a key has opened the past during the drag
+        }
         if (moved) {
             dropped.ifPresent(place -> actions.drop(ended.subject(), place));
         } else if (event.isShortcutDown()) {
@@ -222,7 +225,7 @@ final class MapGestures {
     }
 
     private void clicked(MouseEvent event) {
-        if (!event.isStillSincePress() || isOnExpected(scenePoint(event))) {
+        if (selection.isLocked() || !event.isStillSincePress() || isOnExpected(scenePoint(event))) {
             return;
         }
         var tapped = cardAt(scenePoint(event));

@@ -51,6 +51,9 @@ final class MapKeys {
     }
 
     private boolean acted(KeyCode key) {
+        if (selection.isLocked()) {
+            return key.isArrowKey(); // keeps the focus on the map
+        }
         return switch (key) {
             case LEFT -> step(-1, 0);
             case RIGHT -> step(1, 0);

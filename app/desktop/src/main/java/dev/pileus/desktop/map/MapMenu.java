@@ -38,6 +38,15 @@ final class MapMenu {
             MaintenanceTray tray,
             MapSelection selection,
             Consumer<MapLayout.Lane> add) {
+        for (Node area : List.of(stage, tray)) {
+            area.addEventFilter(
+                    ContextMenuEvent.CONTEXT_MENU_REQUESTED,
+                    event -> {
+                        if (selection.isLocked()) {
+                            event.consume();
+                        }
+                    });
+        }
         stage.addEventHandler(
                 ContextMenuEvent.CONTEXT_MENU_REQUESTED,
                 event -> {

@@ -14,10 +14,20 @@ final class MapSelection {
     private final Runnable changed;
     private Set<String> members = Set.of();
     private @Nullable InstanceKey instance;
+    private boolean locked;
 
     MapSelection(MapActions actions, Runnable changed) {
         this.actions = actions;
         this.changed = changed;
+    }
+
+    /// Sets whether the cards are out of reach of mouse, keys and menus, as those of the past are.
+    void lock(boolean nowLocked) {
+        locked = nowLocked;
+    }
+
+    boolean isLocked() {
+        return locked;
     }
 
     Set<String> members() {

@@ -45,6 +45,7 @@ final class MapStage extends Region {
     private @Nullable String lifted;
     private Map<String, Integer> arrivals = Map.of();
     private FailureMarks failure = FailureMarks.NONE;
+    private PastMap.Marks differing = PastMap.Marks.NONE;
     private Function<CardContent, String> duties = _ -> "";
 
     /// @param newExpected creates the card of a server that is expected to join
@@ -76,6 +77,21 @@ final class MapStage extends Region {
     /// @param newDuties gives the text that a card shows in place of its instances; empty for none
     void show(MapLayout newLayout, Function<CardContent, String> newDuties) {
         duties = newDuties;
+        differing = PastMap.Marks.NONE;
+        draw(newLayout);
+    }
+
+    /// Shows a past map, with nothing selected and no failure previewed.
+    void showPast(MapLayout newLayout, PastMap.Marks newDiffering) {
+        duties = _ -> "";
+        differing = newDiffering;
+        failure = FailureMarks.NONE;
+        selected = Set.of();
+        marked = null;
+        draw(newLayout);
+    }
+
+    private void draw(MapLayout newLayout) {
         layout = newLayout;
         drawLanes();
         drawEdges();
@@ -221,7 +237,8 @@ final class MapStage extends Region {
         expectedLayer.setVisible(detail != Detail.MARK);
         if (detail == Detail.MARK) {
             pool.keep(new HashSet<>());
-            marks.paint(layout, camera, selected, lifted);
+            var ringed = selected.isEmpty() ? differing.tags().keySet() : selected;
+            marks.paint(layout, camera, ringed, lifted);
         } else {
             marks.clear();
             showCards(detail);
@@ -241,6 +258,7 @@ final class MapStage extends Region {
             card.showEffect(failure.on(place.card()));
             card.select(selected.contains(member));
             card.mark(marked);
+            card.showDifference(differing);
             card.lift(member.equals(lifted));
             card.showArrivals(arrivals.getOrDefault(member, 0));
             card.relocate(place.bounds().getMinX(), place.bounds().getMinY());

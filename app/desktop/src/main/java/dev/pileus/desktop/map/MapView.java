@@ -34,12 +34,25 @@ public final class MapView implements Content {
     private final MapActions actions;
     private final ObjectProperty<LaneMode> lanes =
             new SimpleObjectProperty<>(LaneMode.FAILURE_DOMAINS);
+    private final ObjectProperty<Optional<PastMap>> past =
+            new SimpleObjectProperty<>(Optional.empty());
+    private Optional<Content> below = Optional.empty();
     private @Nullable MapController drawn;
 
     public MapView(Shell shell, ShownCluster cluster, MapActions actions) {
         this.shell = shell;
         this.cluster = cluster;
         this.actions = actions;
+    }
+
+    /// Sets what is shown below the map; call it before the map is opened.
+    public void showBelow(Content content) {
+        below = Optional.of(content);
+    }
+
+    /// Returns the past moment that is shown in place of the present, if any.
+    public ObjectProperty<Optional<PastMap>> past() {
+        return past;
     }
 
     /// Registers the action that shows the Raft view, until `lifetime` ends.
@@ -76,12 +89,14 @@ public final class MapView implements Content {
                 new MapController(
                         messages, shell.look(), actions, shell.actions(), lanes, lifetime);
         var node = Screens.MAP_VIEW.open(messages, map);
+        below.ifPresent(content -> map.addBelow(content.open(messages, lifetime)));
         drawn = map;
         lifetime.atEnd(() -> drawn = null);
         // Updates pause while another view is shown, and resume with the latest image.
         lifetime.follow(cluster.image().when(node.parentProperty().isNotNull()), map::show);
         lifetime.follow(
                 shell.selection().entity(), entity -> map.mark(members(entity), instance(entity)));
+        lifetime.follow(past, map::showPast);
         return node;
     }
 

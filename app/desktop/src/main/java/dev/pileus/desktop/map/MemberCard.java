@@ -49,6 +49,7 @@ final class MemberCard extends Pane {
     private @Nullable Tooltip fullText;
     private @Nullable CardContent content;
     private String duty = "";
+    private String difference = "";
     private int arriving;
     private FailureMarks.Effect effect = FailureMarks.Effect.NONE;
     private Detail detail = Detail.FULL;
@@ -175,12 +176,24 @@ final class MemberCard extends Pane {
         }
     }
 
+    /// Shows how the member and its instances differ from the present.
+    void showDifference(PastMap.Marks marks) {
+        dots.ring(marks.instances());
+        var text = content == null ? "" : texts.difference(marks, content);
+        if (!text.equals(difference)) {
+            difference = text;
+            pseudoClassStateChanged(TrayCard.DIFFERS, !text.isEmpty());
+            updateTag();
+        }
+    }
+
     /// Updates the label in the top right corner, which takes the place of the address.
     private void updateTag() {
         var previewed = content == null ? "" : texts.effect(effect, content);
-        tag.setText(arriving > 0 ? texts.arrivals(arriving) : previewed);
+        tag.setText(arriving > 0 ? texts.arrivals(arriving) : previewed + difference);
         tag.setVisible(!tag.getText().isEmpty());
-        boolean harmless = arriving > 0 || effect == FailureMarks.Effect.PROMOTED;
+        boolean harmless =
+                arriving > 0 || effect == FailureMarks.Effect.PROMOTED || !difference.isEmpty();
         ToneStyle.paint(tag, harmless ? Tone.ACCENT : Tone.DANGER);
         address.setVisible(detail == Detail.FULL && !tag.isVisible());
         requestLayout();

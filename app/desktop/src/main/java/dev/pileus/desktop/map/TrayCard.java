@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The card of a member in the maintenance tray: evacuated, evacuating or restoring.
 final class TrayCard extends VBox {
+    static final PseudoClass DIFFERS = PseudoClass.getPseudoClass("differs");
+
     private static final PseudoClass LIFTED = PseudoClass.getPseudoClass("lifted");
     private static final PseudoClass SELECTED = PseudoClass.getPseudoClass("selected");
     private static final PseudoClass SILENT = PseudoClass.getPseudoClass("silent");
@@ -99,6 +101,13 @@ final class TrayCard extends VBox {
 
     void repaint() {
         dots.repaint();
+    }
+
+    /// Marks the member and its instances where they differ from the present.
+    void showDifference(PastMap.Marks marks) {
+        dots.ring(marks.instances());
+        pseudoClassStateChanged(
+                DIFFERS, content != null && marks.tags().containsKey(content.member()));
     }
 
     void lift(boolean lifted) {

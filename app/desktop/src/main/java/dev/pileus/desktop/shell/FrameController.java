@@ -64,6 +64,7 @@ final class FrameController {
         fill(inspector, shell.inspector());
         fill(activity, shell.activity());
         lifetime.follow(shell.inspectorOpen(), _ -> showInspector());
+        lifetime.follow(shell.inspectorNeeded(), _ -> showInspector());
         lifetime.follow(shell.selection().entity(), _ -> showInspector());
         lifetime.follow(root.widthProperty(), _ -> showInspector());
         lifetime.follow(shell.activity(), content -> bottom.show(content.isPresent()));
@@ -113,7 +114,9 @@ final class FrameController {
     private void showInspector() {
         boolean narrow = root.getWidth() > 0 && root.getWidth() < NARROW;
         boolean empty = shell.selection().entity().get().isEmpty();
-        right.show(shell.inspectorOpen().get() && !(narrow && empty));
+        right.show(
+                shell.inspectorNeeded().get()
+                        || (shell.inspectorOpen().get() && !(narrow && empty)));
     }
 
     private void show(Optional<View> wanted) {

@@ -55,6 +55,7 @@ public final class Shell {
     private final ObjectProperty<Optional<Content>> dialog = empty();
     private final UnfinishedWork unfinished = new UnfinishedWork(dialog);
     private final BooleanProperty inspectorOpen = new SimpleBooleanProperty(true);
+    private final BooleanProperty inspectorNeeded = new SimpleBooleanProperty();
     private final BooleanProperty activityOpen = new SimpleBooleanProperty(true);
     private final NoticeBoard noticeBoard = new NoticeBoard();
     private final ObservableList<Notice> notices = noticeBoard.all();
@@ -155,6 +156,11 @@ public final class Shell {
 
     public BooleanProperty inspectorOpen() {
         return inspectorOpen;
+    }
+
+    /// Whether the inspector's pane is shown even if it is closed or nothing is selected.
+    public BooleanProperty inspectorNeeded() {
+        return inspectorNeeded;
     }
 
     /// What the pane at the bottom shows.

@@ -1,0 +1,42 @@
+package dev.pileus.desktop.map;
+
+import dev.pileus.model.text.Messages;
+import java.util.Optional;
+import javafx.css.PseudoClass;
+import javafx.scene.control.Label;
+import javafx.scene.layout.Pane;
+import javafx.scene.layout.Region;
+
+/// Marks the map as past: tints it, dates it in the toolbar, and says why it has no members.
+final class PastLabels {
+    private static final PseudoClass PAST = PseudoClass.getPseudoClass("past");
+
+    private final Messages messages;
+    private final Pane root;
+    private final Label date = new Label();
+    private final Label absence = new Label();
+
+    PastLabels(Messages messages, Pane root, Pane toolbar) {
+        this.messages = messages;
+        this.root = root;
+        date.setId("map-date");
+        date.setMinWidth(Region.USE_PREF_SIZE);
+        date.managedProperty().bind(date.visibleProperty());
+        absence.setId("map-absence");
+        absence.getStyleClass().add("empty-detail");
+        absence.setWrapText(true);
+        absence.setMouseTransparent(true);
+        toolbar.getChildren().add(date);
+        root.getChildren().add(absence);
+    }
+
+    void show(Optional<PastMap> past) {
+        root.pseudoClassStateChanged(PAST, past.isPresent());
+        date.setVisible(past.isPresent());
+        date.setText(
+                past.map(map -> messages.text("timeline.badge", messages.moments().at(map.at())))
+                        .orElse(""));
+        absence.setText(past.flatMap(PastMap::absence).map(messages::text).orElse(""));
+        absence.setVisible(!absence.getText().isEmpty());
+    }
+}

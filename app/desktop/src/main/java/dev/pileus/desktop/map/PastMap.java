@@ -1,0 +1,128 @@
+package dev.pileus.desktop.map;
+
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.timeline.MapChange;
+import dev.pileus.model.timeline.MapDifference;
+import dev.pileus.model.timeline.MapState;
+import dev.pileus.model.timeline.RecordedInstance;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// The map of a past moment, ready to be drawn. Its cards carry no verdict and no load. Immutable;
+/// create it in the background, since that takes time linear in the number of instances.
+public final class PastMap {
+    private final Instant at;
+    private final List<CardContent> cards;
+    private final Marks marks;
+    private final Optional<Phrase> absence;
+
+    private PastMap(Instant at, List<CardContent> cards, Marks marks, Optional<Phrase> absence) {
+        this.at = at;
+        this.cards = cards;
+        this.marks = marks;
+        this.absence = absence;
+    }
+
+    /// Returns the map of a recorded state.
+    ///
+    /// @param marked the changes since then that are marked on the cards
+    public static PastMap of(Instant at, MapState state, MapDifference marked) {
+        var byMember =
+                state.instances().values().stream()
+                        .collect(Collectors.groupingBy(RecordedInstance::location));
+        var cards =
+                state.members().stream()
+                        .map(one ->
+                                CardContent.of(one, byMember.getOrDefault(one.name(), List.of())))
+                        .toList();
+        return cards.isEmpty()
+                ? blank(at, Phrase.of("timeline.alone"))
+                : new PastMap(at, cards, Marks.of(state, marked), Optional.empty());
+    }
+
+    /// Returns a map without members.
+    ///
+    /// @param reason shown in their place
+    public static PastMap blank(Instant at, Phrase reason) {
+        return new PastMap(at, List.of(), Marks.NONE, Optional.of(reason));
+    }
+
+    Instant at() {
+        return at;
+    }
+
+    List<CardContent> cards() {
+        return cards;
+    }
+
+    Marks marks() {
+        return marks;
+    }
+
+    Optional<Phrase> absence() {
+        return absence;
+    }
+
+    /// The members and instances that differ from the present.
+    ///
+    /// @param tags for each such member, a word or two on how it differs
+    record Marks(Map<String, Phrase> tags, Set<InstanceKey> instances) {
+        static final Marks NONE = new Marks(Map.of(), Set.of());
+
+        static Marks of(MapState past, MapDifference difference) {
+            var tags = new HashMap<String, Phrase>();
+            var instances = new HashSet<InstanceKey>();
+            var gone = new HashMap<String, Integer>();
+            var come = new HashMap<String, Integer>();
+            for (var change : difference.changes()) {
+                change.instance().ifPresent(instances::add);
+                switch (change.kind()) {
+                    case MOVED -> {
+                        gone.merge(change.before(), 1, Integer::sum);
+                        come.merge(change.after(), 1, Integer::sum);
+                    }
+                    case DELETED -> gone.merge(change.before(), 1, Integer::sum);
+                    case CREATED -> come.merge(change.after(), 1, Integer::sum);
+                    default -> {
+                        var member =
+                                change.instance()
+                                        .map(past.instances()::get)
+                                        .map(RecordedInstance::location)
+                                        .orElse(change.name());
+                        boolean counted = gone.containsKey(member) || come.containsKey(member);
+                        if (!counted) {
+                            tags.putIfAbsent(member, tag(change));
+                        }
+                    }
+                }
+            }
+            for (var member : past.members()) {
+                int fewer = gone.getOrDefault(member.name(), 0);
+                int more = come.getOrDefault(member.name(), 0);
+                if (fewer + more > 0) {
+                    var counts = (fewer > 0 ? "−" + fewer : "") + (more > 0 ? " +" + more : "");
+                    tags.putIfAbsent(member.name(), Phrase.verbatim(counts.strip()));
+                }
+            }
+            return new Marks(tags, instances);
+        }
+
+        private static Phrase tag(MapChange change) {
+            return Phrase.of(
+                    switch (change.kind()) {
+                        case OFFLINE -> "timeline.tag.offline";
+                        case LEFT -> "timeline.tag.left";
+                        case EVACUATED -> "timeline.tag.evacuated";
+                        case BACK -> "timeline.tag.back";
+                        default -> "timeline.tag.changed";
+                    });
+        }
+    }
+}

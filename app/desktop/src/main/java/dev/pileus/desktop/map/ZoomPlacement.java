@@ -1,0 +1,38 @@
+package dev.pileus.desktop.map;
+
+import dev.pileus.desktop.FxThread;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.ContentDisplay;
+import javafx.scene.layout.HBox;
+
+/// Moves the zoom buttons below the map while the toolbar is too narrow for them.
+///
+/// @param maintain the button for the rolling maintenance, which shrinks to its icon first
+/// @param next the node of the toolbar that follows the zoom buttons
+record ZoomPlacement(HBox toolbar, HBox footer, HBox zooming, Button maintain, Node next) {
+    /// The width that the toolbar must have to spare before it takes the zoom buttons back.
+    private static final double SPARE = 48;
+
+    /// The toolbar's width below which the button for the rolling maintenance shows only its icon.
+    private static final double NARROW = 720;
+
+    void install() {
+        toolbar.widthProperty().subscribe(() -> FxThread.later(this::place));
+        next.visibleProperty().subscribe(() -> FxThread.later(this::place));
+    }
+
+    private void place() {
+        maintain.setContentDisplay(
+                toolbar.getWidth() < NARROW
+                        ? ContentDisplay.GRAPHIC_ONLY
+                        : ContentDisplay.TEXT_ONLY);
+        boolean above = toolbar.getChildren().contains(zooming);
+        var needed = toolbar.prefWidth(-1) + (above ? 0 : zooming.prefWidth(-1) + SPARE);
+        if (above && needed > toolbar.getWidth()) {
+            footer.getChildren().add(zooming);
+        } else if (!above && needed <= toolbar.getWidth()) {
+            toolbar.getChildren().add(toolbar.getChildren().indexOf(next), zooming);
+        }
+    }
+}

@@ -1,0 +1,285 @@
+package dev.pileus.desktop.timeline;
+
+import dev.pileus.desktop.LatestTask;
+import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.Tasks;
+import dev.pileus.desktop.map.PastMap;
+import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.history.HistoryFault;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.timeline.MapDifference;
+import dev.pileus.model.timeline.MomentComparer;
+import dev.pileus.model.timeline.MomentComparer.Comparison;
+import dev.pileus.model.timeline.Overview;
+import dev.pileus.model.timeline.PastMoment;
+import dev.pileus.model.timeline.Timeline;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.function.Consumer;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.value.ObservableValue;
+import org.jspecify.annotations.Nullable;
+
+/// The position of the time slider, and what was read for it. Reads run in the background, and
+/// positions that pass during a read are skipped. FX thread only.
+final class SliderState {
+    /// The longest time for which the overview may lag behind the file.
+    private static final Duration LAG = Duration.ofSeconds(5);
+
+    /// How far the slider reaches back.
+    enum Range {
+        HOUR(Duration.ofHours(1), "timeline.range.hour"),
+        DAY(Duration.ofDays(1), "timeline.range.day"),
+        WEEK(Duration.ofDays(7), "timeline.range.week"),
+        ALL(ChronoUnit.MILLENNIA.getDuration(), "timeline.range.all");
+
+        private final Duration length;
+        private final String key;
+
+        Range(Duration length, String key) {
+            this.length = length;
+            this.key = key;
+        }
+
+        Phrase title() {
+            return Phrase.of(key);
+        }
+    }
+
+    /// A moment as the window shows it.
+    ///
+    /// @param recorded whether its map is known
+    /// @param words what has changed since, or why that is not known
+    record Shown(
+            Instant at,
+            boolean recorded,
+            Phrase words,
+            Optional<MapDifference> since,
+            PastMap map) {}
+
+    private interface Read<T> {
+        T get() throws HistoryFault;
+    }
+
+    final ObjectProperty<Range> range = new SimpleObjectProperty<>(Range.DAY);
+    final BooleanProperty comparing = new SimpleBooleanProperty();
+    private final ObjectProperty<Optional<Overview>> overview = empty();
+    private final ObjectProperty<Optional<Phrase>> fault = empty();
+    private final ObjectProperty<Optional<Instant>> position = empty();
+    private final ObjectProperty<Optional<Shown>> shown = empty();
+    private final Timeline timeline;
+    private final ObservableValue<ClusterImage> present;
+    private final InstantSource time;
+    private final Tasks tasks;
+    private final Lifetime lifetime;
+    private final Consumer<Read<Optional<Overview>>> overviews;
+    private @Nullable Visit visit;
+
+    SliderState(
+            Timeline timeline,
+            ObservableValue<ClusterImage> present,
+            InstantSource time,
+            Tasks tasks,
+            Lifetime lifetime) {
+        this.timeline = timeline;
+        this.present = present;
+        this.time = time;
+        this.tasks = tasks;
+        this.lifetime = lifetime;
+        overviews =
+                reader(
+                        lifetime,
+                        found -> {
+                            fault.set(Optional.empty());
+                            overview.set(found);
+                        },
+                        failure -> fault.set(Optional.of(failure)));
+        lifetime.follow(range, _ -> refresh());
+        lifetime.follow(comparing, _ -> read());
+        lifetime.follow(present, _ -> read());
+        lifetime.atEnd(this::showLive);
+    }
+
+    /// Returns the marks and gaps of the range; empty while nothing is recorded.
+    ObservableValue<Optional<Overview>> overview() {
+        return overview;
+    }
+
+    /// Returns why the overview cannot be read, if so.
+    ObservableValue<Optional<Phrase>> fault() {
+        return fault;
+    }
+
+    /// Returns the moment that the slider points at; empty for the present.
+    ObservableValue<Optional<Instant>> position() {
+        return position;
+    }
+
+    /// Returns the moment that was read last, which may lag behind the position.
+    ObservableValue<Optional<Shown>> shown() {
+        return shown;
+    }
+
+    void refresh() {
+        var length = range.get().length;
+        overviews.accept(() -> timeline.overview(length));
+    }
+
+    /// Refreshes the overview, unless the time since the last one is both short and less than a
+    /// thousandth of the slider's length.
+    void refreshIfDue() {
+        var fresh =
+                overview.get()
+                        .filter(last -> {
+                            var age = Duration.between(last.to(), time.instant());
+                            var length = Duration.between(last.from(), last.to());
+                            return age.isPositive()
+                                    && age.compareTo(LAG) < 0
+                                    && age.compareTo(length.dividedBy(1000)) < 0;
+                        });
+        if (fresh.isEmpty()) {
+            refresh();
+        }
+    }
+
+    /// Points at a moment, and widens the range if it lies outside.
+    void show(Instant moment) {
+        var age = Duration.between(moment, overview.get().map(Overview::to).orElse(time.instant()));
+        if (age.compareTo(range.get().length) > 0) {
+            range.set(
+                    Arrays.stream(Range.values())
+                            .filter(one -> age.compareTo(one.length) < 0)
+                            .findFirst()
+                            .orElse(Range.ALL));
+        }
+        position.set(Optional.of(moment));
+        read();
+    }
+
+    void showLive() {
+        if (visit != null) {
+            visit.stay.close();
+            visit = null;
+        }
+        position.set(Optional.empty());
+        shown.set(Optional.empty());
+        comparing.set(false);
+    }
+
+    /// Steps to the previous change; stays where there is none.
+    void previous() {
+        var from = position.get().orElse(time.instant().plusSeconds(1));
+        visit().steps
+                .accept(() ->
+                        timeline.previous(from)
+                                .or(() -> Optional.of(from).filter(time.instant()::isAfter)));
+    }
+
+    /// Steps to the next change, and after the last to the present.
+    void next() {
+        position.get().ifPresent(from -> visit().steps.accept(() -> timeline.next(from)));
+    }
+
+    private void read() {
+        position.get().ifPresent(moment -> visit().read(moment));
+    }
+
+    private Visit visit() {
+        if (visit == null) {
+            visit = new Visit();
+        }
+        return visit;
+    }
+
+    /// The reads between leaving the present and returning to it. None is delivered afterwards.
+    private final class Visit {
+        private final Lifetime stay = lifetime.child();
+        private final MomentComparer comparer = new MomentComparer(timeline);
+        private final Consumer<Read<Shown>> moments =
+                reader(stay, found -> shown.set(Optional.of(found)), this::failed);
+        private final Consumer<Read<Optional<Instant>>> steps =
+                reader(
+                        stay,
+                        found ->
+                                found.ifPresentOrElse(
+                                        SliderState.this::show, SliderState.this::showLive),
+                        this::failed);
+
+        /// The last result with whether it was marked; used by one read at a time.
+        private volatile Optional<Marked> last = Optional.empty();
+
+        void read(Instant moment) {
+            var image = present.getValue();
+            boolean marked = comparing.get();
+            moments.accept(() -> drawn(comparer.compare(moment, image), marked));
+        }
+
+        /// Returns the last result again if nothing has changed, which saves drawing it.
+        private Shown drawn(Comparison found, boolean marked) {
+            var at = found.moment().at();
+            var same = last.filter(old -> old.marked() == marked && old.is(found));
+            if (same.isPresent()) {
+                return same.get().shown();
+            }
+            var marks = found.since().filter(_ -> marked).orElse(MapDifference.NONE);
+            var next =
+                    found.moment() instanceof PastMoment.Recorded(_, var state)
+                            ? new Shown(
+                                    at,
+                                    true,
+                                    found.words(),
+                                    found.since(),
+                                    PastMap.of(at, state, marks))
+                            : blank(at, found.words());
+            last = Optional.of(new Marked(next, marked));
+            return next;
+        }
+
+        private void failed(Phrase reason) {
+            shown.set(Optional.of(blank(position.get().orElse(time.instant()), reason)));
+        }
+    }
+
+    private record Marked(Shown shown, boolean marked) {
+        boolean is(Comparison found) {
+            return shown.recorded()
+                    && shown.at().equals(found.moment().at())
+                    && shown.since().equals(found.since());
+        }
+    }
+
+    private static Shown blank(Instant at, Phrase reason) {
+        return new Shown(at, false, reason, Optional.empty(), PastMap.blank(at, reason));
+    }
+
+    private <T> Consumer<Read<T>> reader(
+            Lifetime owner, Consumer<T> found, Consumer<Phrase> failed) {
+        return new LatestTask<Read<T>, Runnable>(
+                        tasks,
+                        "read the timeline",
+                        owner,
+                        read -> {
+                            try {
+                                T result = read.get();
+                                return () -> found.accept(result);
+                            } catch (HistoryFault unreadable) {
+                                return () -> failed.accept(unreadable.text());
+                            }
+                        },
+                        Runnable::run,
+                        failure -> failed.accept(ErrorTexts.of(failure)))
+                ::take;
+    }
+
+    private static <T> ObjectProperty<Optional<T>> empty() {
+        return new SimpleObjectProperty<>(Optional.empty());
+    }
+}
