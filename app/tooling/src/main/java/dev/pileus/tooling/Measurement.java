@@ -2,6 +2,7 @@ package dev.pileus.tooling;
 
 import dev.pileus.desktop.ConsoleDriver;
 import dev.pileus.desktop.ConsoleMain;
+import dev.pileus.desktop.FxThread;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.model.store.ClusterImage;
@@ -34,7 +35,7 @@ import javafx.scene.control.skin.VirtualFlow;
 import javafx.scene.input.ScrollEvent;
 
 /// Prints performance figures for `./pileus bench console`: the time to the first map, the CPU time
-/// per frame during interaction, and memory use.
+/// per frame during interaction, memory use, and the steps of the time slider.
 public final class Measurement {
     private static final int FRAMES = 120;
 
@@ -52,7 +53,7 @@ public final class Measurement {
     private final ObservableValue<ClusterImage> image;
     private final Runnable refresh;
     private final Scene scene;
-    private final Runnable finished;
+    private final SliderSteps slider;
     private final Consumer<String> failed;
     private final Deque<Phase> phases = new ArrayDeque<>();
 
@@ -61,7 +62,7 @@ public final class Measurement {
         this.image = session.image();
         this.refresh = session.refresh();
         this.scene = session.scene();
-        this.finished = session.finished();
+        this.slider = new SliderSteps(session);
         this.failed = session.failed();
     }
 
@@ -144,11 +145,11 @@ public final class Measurement {
                 });
     }
 
-    private static void say(String what, double value, String unit) {
+    static void say(String what, double value, String unit) {
         System.out.printf(Locale.ROOT, "%-24s %8.1f %s%n", what, value, unit);
     }
 
-    private static void say(String what, double value, String unit, int goal) {
+    static void say(String what, double value, String unit, int goal) {
         System.out.printf(
                 Locale.ROOT,
                 "%-24s %8.1f %-10s goal: %5d%s%n",
@@ -242,7 +243,7 @@ public final class Measurement {
                 () -> {
                     say("reading all again", uptime() - began, "ms");
                     memory();
-                    finished.run();
+                    FxThread.later(slider::run);
                 });
         refresh.run();
     }

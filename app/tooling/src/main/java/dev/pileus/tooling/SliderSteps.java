@@ -1,0 +1,126 @@
+package dev.pileus.tooling;
+
+import dev.pileus.desktop.ConsoleDriver;
+import dev.pileus.desktop.FxThread;
+import dev.pileus.desktop.shell.View;
+import java.lang.management.ManagementFactory;
+import java.util.Arrays;
+import java.util.Random;
+import javafx.animation.AnimationTimer;
+import javafx.event.Event;
+import javafx.event.EventType;
+import javafx.geometry.Point3D;
+import javafx.scene.Node;
+import javafx.scene.control.Labeled;
+import javafx.scene.image.WritableImage;
+import javafx.scene.input.MouseButton;
+import javafx.scene.input.MouseEvent;
+import javafx.scene.input.PickResult;
+import org.jspecify.annotations.Nullable;
+
+/// Measures jumps of the time slider to random moments: the time from the click until the whole
+/// window is painted with that moment.
+final class SliderSteps extends AnimationTimer {
+    private static final int STEPS = 100;
+    private static final int WARM_UP = 20;
+    private static final int GOAL = 100;
+    private static final double MILLION = 1e6;
+
+    /// The frames between two steps, in which the regular painting of the last one ends.
+    private static final int REST = 6;
+
+    private final ConsoleDriver.Session session;
+    private final Random random = new Random(1);
+    private final double[] times = new double[STEPS];
+    private final double[] costs = new double[STEPS];
+    private @Nullable WritableImage picture;
+    private int step = -WARM_UP;
+    private int idle;
+    private long began;
+    private long spent;
+
+    SliderSteps(ConsoleDriver.Session session) {
+        this.session = session;
+    }
+
+    /// Runs all steps and ends the session.
+    void run() {
+        session.shell().views().show(View.Place.MAP);
+        session.scene().getRoot().applyCss();
+        if (!(session.scene().lookup("#timeline-title") instanceof Labeled title)) {
+            session.failed().accept("The map has no time slider");
+            return;
+        }
+        title.textProperty().subscribe((_, _) -> FxThread.later(this::paint));
+        start();
+    }
+
+    @Override
+    public void handle(long now) {
+        if (++idle < REST) {
+            return;
+        }
+        stop();
+        var slider = session.scene().lookup("#timeline-slider");
+        if (!slider.isVisible()) {
+            System.out.println("slider step: not measured, since nothing is recorded");
+            session.finished().run();
+            return;
+        }
+        double x = slider.getLayoutBounds().getWidth() * random.nextDouble(0.02, 0.9);
+        began = System.nanoTime();
+        spent = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+        fire(slider, MouseEvent.MOUSE_PRESSED, x);
+        fire(slider, MouseEvent.MOUSE_RELEASED, x);
+    }
+
+    private void paint() {
+        picture = session.scene().snapshot(picture);
+        if (session.scene().lookup("#map-absence").isVisible()) {
+            session.failed().accept("The slider has met a moment that is not recorded");
+            return;
+        }
+        if (step >= 0) {
+            times[step] = (System.nanoTime() - began) / MILLION;
+            costs[step] =
+                    (ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - spent)
+                            / MILLION;
+        }
+        if (++step < STEPS) {
+            idle = 0;
+            start();
+            return;
+        }
+        Arrays.sort(times);
+        Arrays.sort(costs);
+        Measurement.say("slider step", times[STEPS / 2], "ms", GOAL);
+        Measurement.say("  slowest in twenty", times[STEPS * 19 / 20], "ms", GOAL);
+        Measurement.say("  on the FX thread", costs[STEPS / 2], "ms");
+        session.finished().run();
+    }
+
+    private static void fire(Node slider, EventType<MouseEvent> type, double x) {
+        var point = slider.localToScene(x, 1);
+        Event.fireEvent(
+                slider,
+                new MouseEvent(
+                        type,
+                        point.getX(),
+                        point.getY(),
+                        0,
+                        0,
+                        MouseButton.PRIMARY,
+                        1,
+                        false,
+                        false,
+                        false,
+                        false,
+                        true,
+                        false,
+                        false,
+                        false,
+                        false,
+                        true,
+                        new PickResult(slider, new Point3D(x, 1, 0), 0)));
+    }
+}
