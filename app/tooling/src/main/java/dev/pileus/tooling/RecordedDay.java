@@ -29,7 +29,10 @@ import tools.jackson.databind.node.ObjectNode;
 public final class RecordedDay {
     /// The time between two changes. Each has its lifecycle event; a third of them are moves, and
     /// the others starts and stops.
-    private static final Duration INTERVAL = Duration.ofSeconds(20);
+    private static final Duration INTERVAL = Duration.ofMinutes(1);
+
+    /// The writes in each interval, since a longer silence would leave a gap.
+    private static final int HEARTBEATS = 3;
 
     private static final Duration DAY = Duration.ofDays(1);
     private static final double MILLION = 1e6;
@@ -85,7 +88,10 @@ public final class RecordedDay {
         long before = Files.size(recorder.store().path());
         long changes = DAY.dividedBy(INTERVAL);
         for (long change = 0; change < changes; change++) {
-            now = now.plus(INTERVAL);
+            for (int beat = 0; beat < HEARTBEATS; beat++) {
+                now = now.plus(INTERVAL.dividedBy(HEARTBEATS));
+                recorder.flush();
+            }
             int index = random.nextInt(instances.size());
             var old = instances.get(index);
             ObjectNode next = Json.mapper().valueToTree(old);

@@ -14,6 +14,7 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
+import javafx.stage.PopupWindow.AnchorLocation;
 import org.jspecify.annotations.Nullable;
 
 /// Draws the slider: a rail with gaps and marks, the thumb, and a time scale. It is laid out from
@@ -223,9 +224,11 @@ final class SliderTrack extends Pane {
             hint = new Tooltip();
             hint.setWrapText(true);
             hint.setMaxWidth(420);
+            hint.setAnchorLocation(AnchorLocation.WINDOW_BOTTOM_LEFT);
         }
         hint.setText(part.get().getAccessibleText());
-        hint.show(this, event.getScreenX() + 12, event.getScreenY() + 14);
+        // above the track, so that its window never lies under the pointer and takes a click
+        hint.show(this, event.getScreenX(), event.getScreenY() - event.getY() - 2);
     }
 
     private void hideHint() {

@@ -28,7 +28,7 @@ final class StateCodec {
 
     /// Encodes a step. Instances that do not change may be left out of both states.
     static byte[] encode(MapState before, MapState after) {
-        var out = new Packing.Writer();
+        var out = new PackedBytes.Writer();
         out.word(after.viewer());
         members(before.members(), after.members(), out);
         var gone =
@@ -48,7 +48,7 @@ final class StateCodec {
     }
 
     private static void members(
-            List<RecordedMember> before, List<RecordedMember> after, Packing.Writer out) {
+            List<RecordedMember> before, List<RecordedMember> after, PackedBytes.Writer out) {
         var kept = new LinkedHashMap<String, RecordedMember>();
         before.forEach(member -> kept.put(member.name(), member));
         kept.keySet()
@@ -67,7 +67,7 @@ final class StateCodec {
         fresh.forEach(member -> write(member, out));
     }
 
-    private static void write(RecordedMember member, Packing.Writer out) {
+    private static void write(RecordedMember member, PackedBytes.Writer out) {
         out.word(member.name());
         out.text(member.url());
         out.word(member.status());
@@ -79,12 +79,12 @@ final class StateCodec {
         out.number(member.disputed() ? 1 : 0);
     }
 
-    private static void write(InstanceKey key, Packing.Writer out) {
+    private static void write(InstanceKey key, PackedBytes.Writer out) {
         out.word(key.project());
         out.text(key.name());
     }
 
-    private static void write(RecordedInstance instance, Packing.Writer out) {
+    private static void write(RecordedInstance instance, PackedBytes.Writer out) {
         write(instance.key(), out);
         out.word(instance.type());
         out.word(instance.status());
@@ -101,7 +101,7 @@ final class StateCodec {
         var instances = new HashMap<InstanceKey, RecordedInstance>();
         try {
             for (var step : steps) {
-                var in = new Packing.Reader(step);
+                var in = new PackedBytes.Reader(step);
                 viewer = in.word();
                 in.words().forEach(members::remove);
                 for (int left = in.number(); left > 0; left--) {
@@ -117,7 +117,7 @@ final class StateCodec {
         return new MapState(viewer, new ArrayList<>(members.values()), instances);
     }
 
-    private static RecordedMember member(Packing.Reader in) {
+    private static RecordedMember member(PackedBytes.Reader in) {
         return new RecordedMember(
                 in.word(),
                 in.text(),
@@ -130,7 +130,7 @@ final class StateCodec {
                 in.number() == 1);
     }
 
-    private static void instances(Packing.Reader in, Map<InstanceKey, RecordedInstance> all) {
+    private static void instances(PackedBytes.Reader in, Map<InstanceKey, RecordedInstance> all) {
         for (int left = in.number(); left > 0; left--) {
             all.remove(new InstanceKey(in.word(), in.text()));
         }

@@ -16,14 +16,14 @@ import java.util.zip.InflaterInputStream;
 
 /// Packs numbers and strings into few bytes. The first byte names the format. Numbers take seven
 /// bits to a byte; a word is a string that is written once and then referred to by its number.
-final class Packing {
+final class PackedBytes {
     private static final int PLAIN = 1;
     private static final int DEFLATED = 2;
 
     /// The size in bytes from which compression pays.
     private static final int DEFLATE_FROM = 200;
 
-    private Packing() {}
+    private PackedBytes() {}
 
     static final class Writer {
         private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
