@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.MemberStatus;
+import dev.pileus.desktop.shell.View;
 import dev.pileus.model.history.HistoryFolder;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
@@ -56,6 +57,7 @@ class TimelineIT {
                     .extracting(gap -> messages.text(gap.words()))
                     .anyMatch(words -> words.contains("c2 created"));
 
+            Desktop.act(() -> window.console().shell().views().show(View.Place.MAP));
             window.awaitClickable("#timeline-slider");
             var first = timeline(window).next(Instant.EPOCH).orElseThrow();
             Desktop.act(window.node("#timeline-slider")::requestFocus);
