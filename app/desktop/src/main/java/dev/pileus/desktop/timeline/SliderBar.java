@@ -59,8 +59,9 @@ final class SliderBar extends VBox {
         getChildren().addAll(heading, row());
         track.addEventHandler(KeyEvent.KEY_PRESSED, this::keyPressed);
         track.addEventHandler(MouseEvent.MOUSE_PRESSED, event -> pointed(event, true));
-        track.addEventHandler(MouseEvent.MOUSE_DRAGGED, event -> pointed(event, false));
-        track.addEventHandler(MouseEvent.MOUSE_RELEASED, _ -> released());
+        // a drag goes on beside the track
+        addEventFilter(MouseEvent.MOUSE_DRAGGED, event -> pointed(event, false));
+        addEventFilter(MouseEvent.MOUSE_RELEASED, _ -> released());
         track.addEventHandler(MouseEvent.MOUSE_ENTERED, _ -> state.refreshIfDue());
         lifetime.follow(state.overview(), _ -> showOverview());
         lifetime.follow(state.fault(), _ -> showOverview());
@@ -157,7 +158,7 @@ final class SliderBar extends VBox {
     }
 
     private void pointed(MouseEvent event, boolean pressed) {
-        if (event.getButton() == MouseButton.PRIMARY) {
+        if (pressed ? event.getButton() == MouseButton.PRIMARY : dragging) {
             dragging = true;
             track.requestFocus();
             go(track.momentAt(event, pressed));

@@ -84,9 +84,8 @@ final class SliderTrack extends Pane {
                         instanceof Overview.Mark mark) {
             return Optional.of(mark.at());
         }
-        return event.getX() >= getWidth() - THUMB_WIDTH / 2
-                ? Optional.empty()
-                : momentAt(event.getX() / getWidth());
+        double x = sceneToLocal(event.getSceneX(), event.getSceneY()).getX();
+        return x >= getWidth() - THUMB_WIDTH / 2 ? Optional.empty() : momentAt(x / getWidth());
     }
 
     /// Returns the moment at a share of the length; empty at its end.
