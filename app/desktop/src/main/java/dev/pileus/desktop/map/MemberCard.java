@@ -226,14 +226,15 @@ final class MemberCard extends Pane {
         var nameLeft = compact ? 46 : 34;
         var addressWidth = address.isVisible() ? Math.min(address.prefWidth(-1), 110) : 0;
         var tagWidth = tag.isVisible() ? Math.max(44, tag.prefWidth(-1)) : 0;
+        boolean tagBelow = compact || (detail == Detail.MEDIUM && !difference.isEmpty());
         var nameHeight = name.prefHeight(-1);
         name.resizeRelocate(
                 nameLeft,
                 (compact ? 36 : 23) - nameHeight / 2,
-                right - nameLeft - Math.max(addressWidth, compact ? 0 : tagWidth) - 4,
+                right - nameLeft - Math.max(addressWidth, tagBelow ? 0 : tagWidth) - 4,
                 nameHeight);
         address.resizeRelocate(right - addressWidth, 15, addressWidth, address.prefHeight(-1));
-        tag.resizeRelocate(right + 6 - tagWidth, compact ? 150 : 10, tagWidth, 24);
+        tag.resizeRelocate(right + 6 - tagWidth, tagBelow ? 150 : 10, tagWidth, 24);
         badges.resizeRelocate(
                 LEFT,
                 compact ? 84 : 42,
