@@ -33,7 +33,8 @@ final class HoldPane {
         return slot;
     }
 
-    void show(RunState run) {
+    /// Returns whether a pause has begun, has ended, or asks something else.
+    boolean show(RunState run) {
         var hold = run.hold().filter(_ -> run.status() == RunState.Status.PAUSED);
         // a newer wording of the same question keeps the buttons, and with them the focus
         var before = shown;
@@ -45,6 +46,7 @@ final class HoldPane {
                         .isPresent();
         shown = same ? before : hold;
         slot.show(shown, () -> hold.map(this::draw).orElse(List.of()));
+        return !shown.equals(before);
     }
 
     private List<Node> draw(Hold hold) {

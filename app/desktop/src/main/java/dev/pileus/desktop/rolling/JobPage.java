@@ -30,11 +30,11 @@ import org.jspecify.annotations.Nullable;
 /// Draws the wizard's first page: the job and its pace, and beside it the members.
 record JobPage(JobInputs inputs, Messages messages, Lifetime lifetime) {
     private static final double ROW = 30;
-    private static final int MOST_ROWS = 7;
+    private static final int MOST_ROWS = 6;
 
     /// The height in pixels that the members and the pace need; the side panel gets no more than
     /// the page has.
-    private static final double HEIGHT = 440;
+    private static final double HEIGHT = 400;
 
     Node job(ClusterImage image) {
         var options =

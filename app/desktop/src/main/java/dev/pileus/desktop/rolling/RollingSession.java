@@ -253,6 +253,10 @@ final class RollingSession {
 
     /// Tells of a pause or the end while another view is shown.
     private void announce(RunState earlier, RunState later) {
+        if (later.status() == Status.INTERRUPTED) {
+            // the cause, such as a full disk, is not in the file that is read again later
+            problems.set(later.notes().stream().skip(earlier.notes().size()).toList());
+        }
         boolean otherHold =
                 later.hold()
                         .filter(hold -> earlier.hold().filter(hold::asksTheSame).isEmpty())

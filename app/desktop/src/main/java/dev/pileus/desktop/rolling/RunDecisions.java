@@ -49,7 +49,7 @@ record RunDecisions(RollingContext context, RollingSession session) {
 
     /// Answers a hold. Repeating or omitting a step has to be confirmed.
     void choose(Hold hold, Hold.Choice choice) {
-        if (context.refuseIfReadOnly()) {
+        if (session.busy.get() || context.refuseIfReadOnly()) {
             return;
         }
         if (choice != Hold.Choice.RETRY && choice != Hold.Choice.SKIP) {

@@ -1,5 +1,6 @@
 package dev.pileus.desktop.rolling;
 
+import dev.pileus.desktop.FxThread;
 import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.plan.RemarkBox;
 import dev.pileus.desktop.rolling.RollingNodes.Slot;
@@ -42,8 +43,6 @@ final class RunPane {
         this.session = decisions.session();
         this.messages = messages;
         hold = new HoldPane(decisions, messages);
-        hold.node().disableProperty().bind(session.busy);
-        lifetime.atEnd(hold.node().disableProperty()::unbind);
         table = new RunTable(messages);
         banner.setId("rolling-banner");
         gates.setId("rolling-gates");
@@ -68,7 +67,10 @@ final class RunPane {
     }
 
     void show(RunState run) {
-        hold.show(run);
+        if (hold.show(run)) {
+            // later, since a focus that leaves a removed button scrolls to the table
+            FxThread.later(() -> scroll.setVvalue(0));
+        }
         table.show(run);
         showGates(run);
         showOutput();
