@@ -221,9 +221,9 @@ public final class Tour {
                     new Shot("profiles", View.Place.PROFILES)
                             .of(new Entity.Profile("default", "default")),
                     new Shot("health", View.Place.HEALTH),
-new Shot("rolling", View.Place.MAP).doing("rolling.start"),
-new Shot("settings", View.Place.SETTINGS),
-new Shot("certificate", View.Place.CERTIFICATES).doing("cluster.certificate"),
+                    new Shot("rolling", View.Place.MAP).doing("rolling.start"),
+                    new Shot("settings", View.Place.SETTINGS),
+                    new Shot("certificate", View.Place.CERTIFICATES).doing("cluster.certificate"),
                     new Shot("repair", View.Place.MAP).doing("cluster.repair"));
 
     private void start() {
