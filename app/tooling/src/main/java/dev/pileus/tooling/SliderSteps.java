@@ -29,6 +29,11 @@ final class SliderSteps extends AnimationTimer {
     /// The frames between two steps, in which the regular painting of the last one ends.
     private static final int REST = 6;
 
+    /// The frames after which a click counts as having hit the moment that is shown already.
+    private static final int PATIENCE = 120;
+
+    private static final int MOST_MISSES = 10;
+
     private final ConsoleDriver.Session session;
     private final Random random = new Random(1);
     private final double[] times = new double[STEPS];
@@ -36,6 +41,8 @@ final class SliderSteps extends AnimationTimer {
     private @Nullable WritableImage picture;
     private int step = -WARM_UP;
     private int idle;
+    private int misses;
+    private boolean clicked;
     private long began;
     private long spent;
 
@@ -57,12 +64,19 @@ final class SliderSteps extends AnimationTimer {
 
     @Override
     public void handle(long now) {
-        if (++idle < REST) {
+        if (++idle < (clicked ? PATIENCE : REST)) {
             return;
         }
-        stop();
+        idle = 0;
+        if (clicked && ++misses > MOST_MISSES) {
+            stop();
+            session.failed().accept("The slider does not react to clicks");
+            return;
+        }
+        clicked = true;
         var slider = session.scene().lookup("#timeline-slider");
         if (!slider.isVisible()) {
+            stop();
             System.out.println("slider step: not measured, since nothing is recorded");
             session.finished().run();
             return;
@@ -75,6 +89,12 @@ final class SliderSteps extends AnimationTimer {
     }
 
     private void paint() {
+        if (!clicked) {
+            return;
+        }
+        clicked = false;
+        misses = 0;
+        stop();
         picture = session.scene().snapshot(picture);
         if (session.scene().lookup("#map-absence").isVisible()) {
             session.failed().accept("The slider has met a moment that is not recorded");
