@@ -37,6 +37,7 @@ final class SliderSteps extends AnimationTimer {
     private final ConsoleDriver.Session session;
     private final Random random = new Random(1);
     private final double[] times = new double[STEPS];
+    private final double[] layouts = new double[STEPS];
     private final double[] costs = new double[STEPS];
     private @Nullable WritableImage picture;
     private int step = -WARM_UP;
@@ -95,12 +96,16 @@ final class SliderSteps extends AnimationTimer {
         clicked = false;
         misses = 0;
         stop();
+        session.scene().getRoot().applyCss();
+        session.scene().getRoot().layout();
+        long laidOut = System.nanoTime();
         picture = session.scene().snapshot(picture);
         if (session.scene().lookup("#map-absence").isVisible()) {
             session.failed().accept("The slider has met a moment that is not recorded");
             return;
         }
         if (step >= 0) {
+            layouts[step] = (laidOut - began) / MILLION;
             times[step] = (System.nanoTime() - began) / MILLION;
             costs[step] =
                     (ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - spent)
@@ -115,6 +120,8 @@ final class SliderSteps extends AnimationTimer {
         Arrays.sort(costs);
         Measurement.say("slider step", times[STEPS / 2], "ms", GOAL);
         Measurement.say("  slowest in twenty", times[STEPS * 19 / 20], "ms", GOAL);
+        Arrays.sort(layouts);
+        Measurement.say("  without rasterizing", layouts[STEPS / 2], "ms");
         Measurement.say("  on the FX thread", costs[STEPS / 2], "ms");
         session.finished().run();
     }
