@@ -193,7 +193,11 @@ final class EntryJoiner {
                         .filter(open -> open.waits(now) && changesValues(open.entry))
                         .toList();
         boolean direct = all.stream().anyMatch(open -> !open.beforeProfile);
-        return all.stream().filter(open -> !direct || !open.beforeProfile);
+        var candidates = all.stream().filter(open -> !direct || !open.beforeProfile).toList();
+        // Incus names no author in the events that a changed profile causes for its instances
+        boolean named = candidates.stream().anyMatch(open -> isClient(open.entry.author()));
+        return candidates.stream()
+                .filter(open -> !named || !open.inherited || isClient(open.entry.author()));
     }
 
     private void profileChanged(Instant now) {
