@@ -109,6 +109,10 @@ record SubjectValues<T>(
         }
         boolean sameMember =
                 before.getOrDefault(ANSWERED_BY, "").equals(after.getOrDefault(ANSWERED_BY, ""));
+        // a member of LXD 5.0 that has just joined reports no cluster-wide key
+        if (!sameMember && !(hasClusterKey(before) && hasClusterKey(after))) {
+            return List.of();
+        }
         var keys = new TreeSet<>(before.keySet());
         keys.addAll(after.keySet());
         keys.remove(ANSWERED_BY);
@@ -121,6 +125,13 @@ record SubjectValues<T>(
             }
         }
         return changes;
+    }
+
+    private static boolean hasClusterKey(Map<String, String> values) {
+        return values.entrySet().stream()
+                .filter(one -> !one.getValue().isEmpty())
+                .map(Map.Entry::getKey)
+                .anyMatch(key -> !key.equals(ANSWERED_BY) && !MEMBER_KEY.matcher(key).matches());
     }
 
     private static Map<String, String> server(Server server) {
