@@ -236,7 +236,7 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
 
     @Override
     public String dump(String run) {
-        throw new UnsupportedOperationException("not a socket");
+        throw new AssertionError("Only a connection over a unix socket may ask for a dump");
     }
 
     private boolean isReached(MemberRun member) {

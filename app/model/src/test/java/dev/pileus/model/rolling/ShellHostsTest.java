@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs the scripts in a real shell, as the present user and in a temporary directory.
-@DisabledOnOs(OS.WINDOWS)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "The scripts need a POSIX shell")
 class ShellHostsTest {
     private final ShellHosts hosts = new ShellHosts(_ -> new OwnShell(), Duration.ofMinutes(1));
 
