@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /// The map of a past moment, ready to be drawn. Its cards carry no verdict and no load. Immutable;
 /// create it in the background, since that takes time linear in the number of instances.
@@ -33,15 +32,8 @@ public final class PastMap {
     /// Returns the map of a recorded state.
     ///
     /// @param marked the changes since then that are marked on the cards
-    public static PastMap of(Instant at, MapState state, MapDifference marked) {
-        var byMember =
-                state.instances().values().stream()
-                        .collect(Collectors.groupingBy(RecordedInstance::location));
-        var cards =
-                state.members().stream()
-                        .map(one ->
-                                CardContent.of(one, byMember.getOrDefault(one.name(), List.of())))
-                        .toList();
+    public static PastMap of(Instant at, MapState state, MapDifference marked, PastCards maker) {
+        var cards = maker.of(state);
         return cards.isEmpty()
                 ? blank(at, Phrase.of("timeline.alone"))
                 : new PastMap(at, cards, Marks.of(state, marked), Optional.empty());

@@ -3,6 +3,7 @@ package dev.pileus.desktop.timeline;
 import dev.pileus.desktop.LatestTask;
 import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.Tasks;
+import dev.pileus.desktop.map.PastCards;
 import dev.pileus.desktop.map.PastMap;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.history.HistoryFault;
@@ -203,6 +204,7 @@ final class SliderState {
     private final class Visit {
         private final Lifetime stay = lifetime.child();
         private final MomentComparer comparer = new MomentComparer(timeline);
+        private final PastCards cards = new PastCards();
         private final Consumer<Read<Shown>> moments =
                 reader(stay, found -> shown.set(Optional.of(found)), this::failed);
         private final Consumer<Read<Optional<Instant>>> steps =
@@ -237,7 +239,7 @@ final class SliderState {
                                     true,
                                     found.words(),
                                     found.since(),
-                                    PastMap.of(at, state, marks))
+                                    PastMap.of(at, state, marks, cards))
                             : blank(at, found.words());
             last = Optional.of(new Marked(next, marked));
             return next;

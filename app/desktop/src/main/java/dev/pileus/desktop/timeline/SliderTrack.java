@@ -65,8 +65,10 @@ final class SliderTrack extends Pane {
     }
 
     void show(Overview shown) {
-        overview = shown;
-        draw();
+        if (!shown.equals(overview)) {
+            overview = shown;
+            draw();
+        }
     }
 
     /// Moves the thumb; empty for the present.

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// present, since usually only one of them changes. Thread-safe.
 public final class MomentComparer {
     private final Timeline timeline;
+    private final Replayer replayer = new Replayer();
     private @Nullable PastMoment past;
     private List<Instance> listed = List.of();
     private Map<InstanceKey, RecordedInstance> instances = Map.of();
@@ -49,7 +50,7 @@ public final class MomentComparer {
     public synchronized Comparison compare(Instant moment, ClusterImage present)
             throws HistoryFault {
         if (!(past instanceof PastMoment.Recorded known && known.at().equals(moment))) {
-            past = timeline.at(moment);
+            past = timeline.at(moment, replayer);
         }
         var then = Objects.requireNonNull(past);
         if (!(then instanceof PastMoment.Recorded recorded) || !MapState.isCurrent(present)) {

@@ -96,9 +96,18 @@ final class StateCodec {
     ///
     /// @throws IOException if a step is damaged, or of a later format
     static MapState replay(List<byte[]> steps) throws IOException {
-        var viewer = "";
+        return replay(MapState.EMPTY, steps);
+    }
+
+    /// Returns the state after steps that follow `base`, with which it shares all that is
+    /// unchanged.
+    ///
+    /// @throws IOException if a step is damaged, or of a later format
+    static MapState replay(MapState base, List<byte[]> steps) throws IOException {
+        var viewer = base.viewer();
         var members = new LinkedHashMap<String, RecordedMember>();
-        var instances = new HashMap<InstanceKey, RecordedInstance>();
+        base.members().forEach(member -> members.put(member.name(), member));
+        var instances = new HashMap<>(base.instances());
         try {
             for (var step : steps) {
                 var in = new PackedBytes.Reader(step);

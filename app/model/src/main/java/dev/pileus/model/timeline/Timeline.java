@@ -38,6 +38,10 @@ public final class Timeline {
 
     /// Reconstructs the map at a moment.
     public PastMoment at(Instant moment) throws HistoryFault {
+        return at(moment, new Replayer());
+    }
+
+    PastMoment at(Instant moment, Replayer replayer) throws HistoryFault {
         var now = time.instant();
         var coverage = coverage(now);
         if (!coverage.covers(moment)) {
@@ -51,7 +55,7 @@ public final class Timeline {
         try {
             return steps.isEmpty()
                     ? new PastMoment.Unrecorded(moment, Optional.empty())
-                    : new PastMoment.Recorded(moment, StateCodec.replay(steps));
+                    : new PastMoment.Recorded(moment, replayer.replay(steps));
         } catch (IOException damaged) {
             LOG.warn("Cannot read the map at {} from {}", moment, store.path(), damaged);
             return new PastMoment.Damaged(moment);

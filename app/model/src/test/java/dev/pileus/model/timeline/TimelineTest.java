@@ -219,4 +219,17 @@ class TimelineTest {
                 .contains("c1")
                 .doesNotContain(Maps.SECRET);
     }
+
+    @Test
+    void aLaterMomentLeavesNoTraceInAnEarlierOneOfItsCheckpoint() throws Exception {
+        var early = recording.see(image(running("c1", "m1")));
+        var late = recording.see(image(running("c1", "m2"), running("c2", "m1")));
+        var comparer = new MomentComparer(recording.timeline());
+
+        for (var moment : List.of(late, early, late)) {
+            assertThat(comparer.compare(moment, image()).moment())
+                    .isInstanceOf(PastMoment.Recorded.class)
+                    .isEqualTo(recording.timeline().at(moment));
+        }
+    }
 }

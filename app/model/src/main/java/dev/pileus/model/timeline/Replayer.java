@@ -1,0 +1,24 @@
+package dev.pileus.model.timeline;
+
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+
+/// Replays recorded steps, and keeps the last checkpoint decoded: it holds every instance, and
+/// neighbouring moments mostly share it. For one thread at a time.
+final class Replayer {
+    private byte[] checkpoint = {};
+    private MapState decoded = MapState.EMPTY;
+
+    /// Returns the state after a checkpoint and the steps that follow it.
+    ///
+    /// @throws IOException if a step is damaged, or of a later format
+    MapState replay(List<byte[]> steps) throws IOException {
+        var first = steps.getFirst();
+        if (checkpoint.length == 0 || !Arrays.equals(first, checkpoint)) {
+            decoded = StateCodec.replay(List.of(first));
+            checkpoint = first;
+        }
+        return StateCodec.replay(decoded, steps.subList(1, steps.size()));
+    }
+}
