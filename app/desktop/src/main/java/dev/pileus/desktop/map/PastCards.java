@@ -3,10 +3,11 @@ package dev.pileus.desktop.map;
 import dev.pileus.model.timeline.MapState;
 import dev.pileus.model.timeline.RecordedInstance;
 import dev.pileus.model.timeline.RecordedMember;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /// Makes the cards of past moments. It keeps those of the last moment, since a step of the time
 /// slider changes few members. For one thread at a time.
@@ -15,9 +16,11 @@ public final class PastCards {
 
     /// Returns a card for each member, in the state's order.
     List<CardContent> of(MapState state) {
-        var byMember =
-                state.instances().values().stream()
-                        .collect(Collectors.groupingBy(RecordedInstance::location));
+        var byMember = HashMap.<String, List<RecordedInstance>>newHashMap(state.members().size());
+        state.instances()
+                .forEach((_, instance) ->
+                        byMember.computeIfAbsent(instance.location(), _ -> new ArrayList<>())
+                                .add(instance));
         var made = new LinkedHashMap<String, Made>();
         for (var member : state.members()) {
             var instances = byMember.getOrDefault(member.name(), List.of());

@@ -18,6 +18,8 @@ public final class MomentComparer {
     private final Timeline timeline;
     private final Replayer replayer = new Replayer();
     private @Nullable PastMoment past;
+    private @Nullable ClusterImage image;
+    private MapState current = MapState.EMPTY;
     private List<Instance> listed = List.of();
     private Map<InstanceKey, RecordedInstance> instances = Map.of();
 
@@ -46,7 +48,6 @@ public final class MomentComparer {
     }
 
     /// Blocks while it reads the file.
-    @SuppressWarnings("ReferenceEquality") // an image keeps the list while it is unchanged
     public synchronized Comparison compare(Instant moment, ClusterImage present)
             throws HistoryFault {
         if (!(past instanceof PastMoment.Recorded known && known.at().equals(moment))) {
@@ -56,11 +57,21 @@ public final class MomentComparer {
         if (!(then instanceof PastMoment.Recorded recorded) || !MapState.isCurrent(present)) {
             return new Comparison(then, Optional.empty());
         }
+        var now = stateOf(present);
+        return new Comparison(then, Optional.of(MapDifference.between(recorded.state(), now)));
+    }
+
+    @SuppressWarnings(
+            "ReferenceEquality") // images are immutable, and equals would read all instances
+    private MapState stateOf(ClusterImage present) {
         if (listed != present.instances()) {
             listed = present.instances();
             instances = MapState.instancesOf(listed);
         }
-        var now = MapState.of(present, instances);
-        return new Comparison(then, Optional.of(MapDifference.between(recorded.state(), now)));
+        if (image != present) {
+            image = present;
+            current = MapState.of(present, instances);
+        }
+        return current;
     }
 }
