@@ -16,13 +16,15 @@ import java.util.Map;
 ///   and LXD require at least 11 s
 /// @param config server configuration, set before the others join
 /// @param environment additional environment variables of the daemons
+/// @param namespaces whether each member has a network namespace of its own
 public record ClusterOptions(
         List<String> members,
         Map<String, String> failureDomains,
         Map<String, List<String>> groups,
         Duration offlineThreshold,
         Map<String, String> config,
-        Map<String, String> environment) {
+        Map<String, String> environment,
+        boolean namespaces) {
     /// The lowest offline threshold that Incus and LXD accept.
     public static final Duration SHORTEST_OFFLINE_THRESHOLD = Duration.ofSeconds(11);
 
@@ -48,7 +50,8 @@ public record ClusterOptions(
                 Map.of(),
                 SHORTEST_OFFLINE_THRESHOLD,
                 Map.of(),
-                Map.of());
+                Map.of(),
+                false);
     }
 
     /// Returns options for members named `m1` to `mN`.
@@ -67,17 +70,25 @@ public record ClusterOptions(
                 groups,
                 offlineThreshold,
                 config,
-                environment);
+                environment,
+                namespaces);
     }
 
     public ClusterOptions group(String group, String... members) {
         var changed = with(groups, group, List.of(members));
         return new ClusterOptions(
-                this.members, failureDomains, changed, offlineThreshold, config, environment);
+                this.members,
+                failureDomains,
+                changed,
+                offlineThreshold,
+                config,
+                environment,
+                namespaces);
     }
 
     public ClusterOptions offlineThreshold(Duration threshold) {
-        return new ClusterOptions(members, failureDomains, groups, threshold, config, environment);
+        return new ClusterOptions(
+                members, failureDomains, groups, threshold, config, environment, namespaces);
     }
 
     public ClusterOptions config(String key, String value) {
@@ -87,12 +98,20 @@ public record ClusterOptions(
                 groups,
                 offlineThreshold,
                 with(config, key, value),
-                environment);
+                environment,
+                namespaces);
     }
 
     public ClusterOptions environment(Map<String, String> variables) {
         return new ClusterOptions(
-                members, failureDomains, groups, offlineThreshold, config, variables);
+                members, failureDomains, groups, offlineThreshold, config, variables, namespaces);
+    }
+
+    /// Gives each member a network namespace of its own, with `eth0` on a private subnet that has
+    /// no route out. Needs root.
+    public ClusterOptions inNamespaces() {
+        return new ClusterOptions(
+                members, failureDomains, groups, offlineThreshold, config, environment, true);
     }
 
     /// The groups of a member, `default` first.

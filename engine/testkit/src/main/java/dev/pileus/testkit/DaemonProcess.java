@@ -43,6 +43,7 @@ final class DaemonProcess {
     private final Map<String, String> environment;
     private Optional<Path> otherLauncher = Optional.empty();
     private Optional<Path> otherProgram = Optional.empty();
+    private Optional<MemberNamespace> namespace = Optional.empty();
     private List<String> prefix = List.of();
     private @Nullable Process process;
     private @Nullable Instant restartedAt;
@@ -60,7 +61,11 @@ final class DaemonProcess {
     synchronized PeerMember member() {
         return new PeerMember(
                 name,
-                URI.create("https://127.0.0.1:" + port),
+                URI.create(
+                        "https://%s:%d"
+                                .formatted(
+                                        namespace.map(MemberNamespace::address).orElse("127.0.0.1"),
+                                        port)),
                 socket(),
                 stateDir,
                 process == null ? -1 : process.pid(),
@@ -69,6 +74,11 @@ final class DaemonProcess {
 
     synchronized boolean isRunning() {
         return process != null && process.isAlive();
+    }
+
+    /// Moves the following starts into a namespace.
+    synchronized void runIn(MemberNamespace own) {
+        namespace = Optional.of(own);
     }
 
     /// Selects the program of the next start of a Pileus daemon.
@@ -108,6 +118,7 @@ final class DaemonProcess {
         });
         otherProgram.ifPresent(program -> builder.command().set(0, program.toString()));
         builder.command().addAll(0, prefix);
+        namespace.ifPresent(own -> builder.command().addAll(0, own.prefix()));
         restartedAt = process == null ? null : Instant.now();
         try {
             process = builder.start();

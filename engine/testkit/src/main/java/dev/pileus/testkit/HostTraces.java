@@ -118,6 +118,7 @@ record HostTraces(Path root) {
                 .until(() -> endProcesses(System.nanoTime() < patientUntil));
         unmount();
         new HostLinks(root).deleteOurs();
+        PrivateSubnet.erase(root);
         delete();
     }
 

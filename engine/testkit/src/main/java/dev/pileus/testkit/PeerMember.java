@@ -5,7 +5,7 @@ import java.nio.file.Path;
 
 /// A member of a real cluster, as it is now.
 ///
-/// @param address `https://127.0.0.1:port`
+/// @param address `https://127.0.0.1:port`, or with the address of its namespace
 /// @param socket the unix socket that gives full trust
 /// @param stateDir the member's `INCUS_DIR` or `LXD_DIR`
 /// @param pid of the daemon; of the last one while it is down

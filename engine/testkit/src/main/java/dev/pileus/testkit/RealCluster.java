@@ -37,6 +37,7 @@ public abstract sealed class RealCluster implements AutoCloseable
     private final Peer peer;
     private final ClusterOptions options;
     private final HostTraces traces;
+    private final Optional<PrivateSubnet> subnet;
     private final Map<String, DaemonProcess> daemons = new LinkedHashMap<>();
     private final Thread closing = new Thread(this::erase, "testkit-closing");
     private boolean closed;
@@ -50,11 +51,30 @@ public abstract sealed class RealCluster implements AutoCloseable
         this.options = options;
         HostTraces.eraseAbandoned();
         this.traces = HostTraces.inNewDirectory();
-        options.members()
-                .forEach(name ->
-                        daemons.put(
-                                name,
-                                new DaemonProcess(peer, root(), name, options.environment())));
+        try {
+            this.subnet =
+                    options.namespaces()
+                            ? Optional.of(PrivateSubnet.create(root()))
+                            : Optional.empty();
+            options.members().forEach(name -> daemons.put(name, newDaemon(name)));
+        } catch (RuntimeException e) {
+            traces.erase();
+            throw e;
+        }
+    }
+
+    private DaemonProcess newDaemon(String name) {
+        var daemon = new DaemonProcess(peer, root(), name, options.environment());
+        subnet.ifPresent(own -> daemon.runIn(own.namespaceOf(name)));
+        return daemon;
+    }
+
+    /// Returns the members' subnet.
+    ///
+    /// @throws IllegalStateException without [ClusterOptions#inNamespaces]
+    final PrivateSubnet privateSubnet() {
+        return subnet.orElseThrow(
+                () -> new IllegalStateException("The members have no namespaces"));
     }
 
     /// Forms an Incus or LXD cluster, with one retry: in rare cases their daemons exit while
@@ -244,8 +264,7 @@ public abstract sealed class RealCluster implements AutoCloseable
     /// Starts a daemon that belongs to no cluster yet, for tests of joining. From then on it is one
     /// of [#members()], and it ends with the cluster.
     public PeerMember startNewcomer(String name) {
-        if (daemons.putIfAbsent(name, new DaemonProcess(peer, root(), name, options.environment()))
-                != null) {
+        if (daemons.putIfAbsent(name, newDaemon(name)) != null) {
             throw new IllegalArgumentException("There is a member " + name + " already");
         }
         startDaemon(name);
