@@ -2,6 +2,7 @@ package dev.pileus.testkit;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.pileus.trust.files.DirectoryMounts;
 import dev.pileus.trust.files.DirectoryTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,7 +14,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
@@ -108,7 +108,7 @@ record HostTraces(Path root) {
         return fields.length > 20 ? process.pid() + " " + fields[20] : "";
     }
 
-    /// Ends the processes, removes mounts, bridges and files.
+    /// Ends the processes, removes mounts, loop devices, bridges and files.
     void erase() {
         long patientUntil = System.nanoTime() + MONITOR_TIMEOUT.toNanos();
         await("end of all processes of " + root)
@@ -127,6 +127,9 @@ record HostTraces(Path root) {
         for (var process : processes) {
             if (!(sparingMonitors && isMonitor(process))) {
                 process.destroyForcibly();
+            } else {
+                // a guest on a pool with a file system of its own is known only by its monitor
+                process.children().forEach(ProcessHandle::destroyForcibly);
             }
         }
         return processes.isEmpty();
@@ -173,21 +176,17 @@ record HostTraces(Path root) {
     /// Mount points below the directory, in the order of mounting.
     List<String> mounts() {
         try {
-            return Files.readAllLines(Path.of("/proc/self/mounts")).stream()
-                    .map(line -> line.split(" ", -1)[1])
-                    .filter(mountPoint -> mountPoint.startsWith(root + "/"))
-                    .toList();
+            return new DirectoryMounts(root).mountPoints();
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot read the mounts", e);
         }
     }
 
     private void unmount() {
-        var mounts = mounts();
-        if (!mounts.isEmpty()) {
-            var command = new ArrayList<String>(List.of("umount", "--lazy"));
-            command.addAll(mounts.reversed());
-            Command.of(command).output();
+        try {
+            new DirectoryMounts(root).release();
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot release the mounts", e);
         }
     }
 

@@ -4,6 +4,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.pileus.cli.CommandException;
+import dev.pileus.trust.files.DirectoryMounts;
 import dev.pileus.trust.files.DirectoryTree;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -107,6 +108,9 @@ final class SandboxFolder {
     void delete() {
         try {
             for (var member : members()) {
+                if (Files.exists(member.folder())) {
+                    new DirectoryMounts(member.folder().toRealPath()).release();
+                }
                 DirectoryTree.delete(member.folder());
             }
             Files.deleteIfExists(file());
