@@ -144,8 +144,7 @@ public final class Daemon implements AutoCloseable {
                         clusterPeers.presented());
         var peers = new PeerClient(clusterPeers, base.liveness, base.cluster);
         var definitions = new DefinitionWiring(base, directory.path(), peers);
-        var storage =
-                new ImageAndVolumeWiring(base, directory.path(), definitions::poolPlace, peers);
+        var storage = new ImageAndVolumeWiring(base, directory.path(), definitions.pools(), peers);
         var clusterWiring = new ClusterWiring(base, clusterPeers, peers, definitions, storage);
         var instances =
                 started(
@@ -195,6 +194,7 @@ public final class Daemon implements AutoCloseable {
                 () -> {
                     gate.close(); // so that nothing starts them again
                     instances.end();
+                    definitions.pools().deactivate();
                 };
         gate.whenOpen(() -> stopping.prepareWith(moves.shutdown()));
         LOG.info("Serves {}", directory.socket());
@@ -228,6 +228,7 @@ public final class Daemon implements AutoCloseable {
                         base.config,
                         mesh::mode,
                         definitions.resources(),
+                        definitions.pools(),
                         forwarding));
         routes.add(new MetadataRoutes());
         routes.add(new CertificateRoutes(base.certificates, admission));

@@ -1,7 +1,6 @@
 package dev.pileus.server;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.api.StoragePool;
 import dev.pileus.domain.definitions.Definition.HostTask;
 import dev.pileus.domain.images.ImagesService.ProjectImages;
 import dev.pileus.domain.instances.BridgedNics;
@@ -31,7 +30,7 @@ import dev.pileus.runtime.lxc.LxcSyntax;
 import dev.pileus.runtime.network.LinuxBridges;
 import dev.pileus.runtime.network.LinuxInterfaces;
 import dev.pileus.runtime.resources.LinuxHost;
-import dev.pileus.runtime.storage.DirDriver;
+import dev.pileus.runtime.storage.PoolDrivers;
 import dev.pileus.server.http.Routes;
 import dev.pileus.server.http.TargetForwarding;
 import dev.pileus.server.http.routes.NetworkRoutes;
@@ -70,7 +69,7 @@ final class DefinitionWiring {
                         base.global,
                         base.here,
                         peers,
-                        List.of(new DirDriver(stateDir)),
+                        PoolDrivers.all(stateDir),
                         List.of(references, instances, volumes),
                         base.events);
         bridges = new LinuxBridges(files, stateDir);
@@ -116,15 +115,8 @@ final class DefinitionWiring {
         return new Devices(networks::canBeUsed, LxcSyntax::complaint);
     }
 
-    /// Returns a pool's directory on this member; 400 if the pool is not created here.
-    Path poolPlace(String pool) {
-        var found = pools.here(pool);
-        var source = found.config().getOrDefault("source", "");
-        if (source.isEmpty() || !found.status().equals(StoragePool.CREATED)) {
-            throw new ApiException(
-                    400, "Storage pool \"%s\" is not created on this member".formatted(pool));
-        }
-        return Path.of(source);
+    StoragePoolsService pools() {
+        return pools;
     }
 
     /// Creates the service that manages the bridges on this member's host.

@@ -13,21 +13,19 @@ import dev.pileus.domain.images.ImageUpdates;
 import dev.pileus.domain.images.ImagesService;
 import dev.pileus.domain.images.RemoteImages;
 import dev.pileus.domain.instances.ImageSource;
-import dev.pileus.domain.instances.VolumeFolders.PoolFolders;
 import dev.pileus.domain.members.Architecture;
 import dev.pileus.domain.members.MemberHooks;
 import dev.pileus.domain.peers.MessageHandlers;
 import dev.pileus.domain.peers.Peers;
+import dev.pileus.domain.storage.LocalPools;
+import dev.pileus.domain.volumes.CustomVolumes;
 import dev.pileus.domain.volumes.VolumeCreation;
 import dev.pileus.domain.volumes.VolumeMemberHooks;
-import dev.pileus.domain.volumes.VolumePaths;
 import dev.pileus.domain.volumes.VolumeRecovery;
 import dev.pileus.domain.volumes.VolumeSender;
 import dev.pileus.domain.volumes.VolumeSnapshotsService;
 import dev.pileus.domain.volumes.VolumesService;
 import dev.pileus.runtime.images.ImageFolder;
-import dev.pileus.runtime.storage.DirFolders;
-import dev.pileus.runtime.storage.TarStreams;
 import dev.pileus.server.http.ApiResponse;
 import dev.pileus.server.http.Forwarder;
 import dev.pileus.server.http.Routes;
@@ -64,8 +62,8 @@ final class ImageAndVolumeWiring {
 
     /// Puts the services together.
     ///
-    /// @param pools resolves a pool's directory on this member
-    ImageAndVolumeWiring(BaseWiring base, Path stateDir, PoolFolders pools, Peers peers) {
+    /// @param pools opens this member's pools
+    ImageAndVolumeWiring(BaseWiring base, Path stateDir, LocalPools pools, Peers peers) {
         var time = base.sources.time();
         this.base = base;
         files = ImageFolder.in(stateDir.resolve("images"));
@@ -93,37 +91,25 @@ final class ImageAndVolumeWiring {
                         time);
         aliases = new ImageAliasesService(base.global, base.events);
         secrets = new ImageSecrets(base.global, base.tokens, base.sources.random());
-        var places = new VolumePaths(pools);
-        var folders = new DirFolders();
+        var places = new CustomVolumes(pools);
         var work = new KeyedLocks();
-        var streams = new TarStreams();
-        volumes = new VolumesService(base.global, base.here, places, folders, work, base.events);
-        sender = new VolumeSender(base.global, base.here, places, work, streams);
+        volumes = new VolumesService(base.global, base.here, places, work, base.events);
+        sender = new VolumeSender(base.global, base.here, places, work);
         creation =
                 new VolumeCreation(
                         base.global,
                         base.here,
                         places,
-                        folders,
                         work,
                         sender,
                         peers,
-                        streams,
                         base.operations,
                         base.events,
                         time);
         snapshots =
                 new VolumeSnapshotsService(
-                        base.global,
-                        base.here,
-                        places,
-                        folders,
-                        work,
-                        base.operations,
-                        base.events,
-                        time);
-        recovery =
-                new VolumeRecovery(base.global, base.here, places, folders, work, snapshots, time);
+                        base.global, base.here, places, work, base.operations, base.events, time);
+        recovery = new VolumeRecovery(base.global, base.here, places, work, snapshots, time);
     }
 
     /// Registers the handlers of messages from other members.

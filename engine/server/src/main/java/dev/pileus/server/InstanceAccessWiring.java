@@ -83,6 +83,6 @@ final class InstanceAccessWiring {
     }
 
     private HostedInstance guest(StoredInstance instance) {
-        return HostedInstance.of(instance, volumes.of(instance).rootfs());
+        return HostedInstance.of(instance, volumes.rootfs(instance));
     }
 }

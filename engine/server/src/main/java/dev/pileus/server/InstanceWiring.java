@@ -25,7 +25,6 @@ import dev.pileus.domain.instances.InstancesService;
 import dev.pileus.domain.instances.PowerService;
 import dev.pileus.domain.instances.RebuildService;
 import dev.pileus.domain.instances.SnapshotsService;
-import dev.pileus.domain.instances.VolumeFolders;
 import dev.pileus.domain.members.Architecture;
 import dev.pileus.domain.members.MembersService;
 import dev.pileus.domain.moves.MoveService;
@@ -57,7 +56,6 @@ final class InstanceWiring implements AutoCloseable {
     private final BaseWiring base;
     final LxcContainers containers;
     final KeyedLocks work = new KeyedLocks();
-    final VolumeFolders folders = new DirFolders();
     final PlacementService placement;
     private final LiveClusterData clusterData;
     final InstanceVolumes volumes;
@@ -92,9 +90,9 @@ final class InstanceWiring implements AutoCloseable {
                 new LxcContainers(
                         stateDir,
                         new GuestApiService(base.global, base.here, base.facts.hostName()));
-        volumes = new InstanceVolumes(definitions::poolPlace);
+        volumes = new InstanceVolumes(definitions.pools());
         networks = definitions.networkHost();
-        removal = new InstanceRemoval(base.global, containers, volumes, folders, base.events, work);
+        removal = new InstanceRemoval(base.global, containers, volumes, base.events, work);
         devices = new LxcDevices(containers);
         power =
                 new InstanceRunner(
@@ -119,7 +117,6 @@ final class InstanceWiring implements AutoCloseable {
                         power,
                         checks,
                         volumes,
-                        folders,
                         containers,
                         removal);
         powers = new PowerService(base.global, base.operations, base.events, work, power, removal);
@@ -132,7 +129,6 @@ final class InstanceWiring implements AutoCloseable {
                         power,
                         checks,
                         volumes,
-                        folders,
                         containers,
                         time);
         clusterData =
@@ -152,10 +148,8 @@ final class InstanceWiring implements AutoCloseable {
                         work,
                         power,
                         images,
-                        new Contents(base.global, images, volumes, folders));
-        relocation =
-                new InstanceRelocation(
-                        base.global, checks, volumes, folders, containers, base.events);
+                        new Contents(base.global, images, volumes, new DirFolders()));
+        relocation = new InstanceRelocation(base.global, checks, volumes, containers, base.events);
         access = new InstanceAccessWiring(base, stateDir, containers, work, volumes);
         tasks =
                 new InstanceTasks(
@@ -173,7 +167,6 @@ final class InstanceWiring implements AutoCloseable {
                                         containers,
                                         work,
                                         volumes,
-                                        folders,
                                         removal,
                                         time)),
                         networks,
@@ -202,7 +195,7 @@ final class InstanceWiring implements AutoCloseable {
                         sources.random()),
                 images,
                 checks,
-                new Contents(base.global, images, volumes, folders),
+                new Contents(base.global, images, volumes, new DirFolders()),
                 base.operations,
                 powers,
                 work,
@@ -230,7 +223,6 @@ final class InstanceWiring implements AutoCloseable {
                 instances,
                 containers,
                 volumes,
-                folders,
                 work,
                 files,
                 intake,

@@ -30,8 +30,7 @@ record MetricsWiring(BaseWiring base, DefinitionWiring definitions, InstanceWiri
     private List<HostedInstance> hosted() {
         return base.global.read(reader -> Instances.on(reader, base.here.id())).stream()
                 .filter(StoredInstance::whole)
-                .map(instance ->
-                        HostedInstance.of(instance, instances.volumes.of(instance).rootfs()))
+                .map(instance -> HostedInstance.of(instance, instances.volumes.rootfs(instance)))
                 .toList();
     }
 

@@ -16,7 +16,6 @@ import dev.pileus.domain.peers.Message.Done;
 import dev.pileus.domain.peers.MessageHandlers;
 import dev.pileus.domain.peers.Peers;
 import dev.pileus.domain.warnings.WarningsService;
-import dev.pileus.runtime.storage.TarStreams;
 import dev.pileus.server.InstanceTasks.Work;
 import java.util.List;
 
@@ -42,25 +41,18 @@ final class MoveWiring {
             InstanceWiring instanceWiring,
             Peers peers) {
         this.base = base;
-        var streams = new TarStreams();
         maintenance = new MaintenanceService(base.global);
         staleCopies =
                 new StaleCopies(
                         base.global,
                         base.here,
                         instanceWiring.work,
-                        definitions::poolPlace,
-                        instanceWiring.folders,
+                        instanceWiring.volumes,
                         instanceWiring.containers,
                         peers);
         incomingCopies =
                 new IncomingCopies(
-                        base.global,
-                        base.here,
-                        instanceWiring.work,
-                        definitions::poolPlace,
-                        instanceWiring.folders,
-                        streams);
+                        base.global, base.here, instanceWiring.work, instanceWiring.volumes);
         var migration =
                 new InstanceMigration(
                         base.global,
@@ -68,8 +60,6 @@ final class MoveWiring {
                         instanceWiring.power,
                         instanceWiring.volumes,
                         instanceWiring.snapshots,
-                        instanceWiring.folders,
-                        streams,
                         peers,
                         staleCopies,
                         base.events,
@@ -163,9 +153,9 @@ final class MoveWiring {
     void answer(MessageHandlers handlers) {
         rebalancing.answer(handlers);
         handlers.on(
-                        IncomingCopies.Receive.class,
-                        (copy, stream) -> {
-                            incomingCopies.receive(copy.attempt(), copy.snapshot(), stream);
+                        IncomingCopies.ReceiveFiles.class,
+                        (part, stream) -> {
+                            incomingCopies.receive(part, stream);
                             return new Done();
                         })
                 .on(

@@ -10,8 +10,7 @@ import dev.pileus.domain.instances.Containers;
 import dev.pileus.domain.instances.InstanceVolumes;
 import dev.pileus.domain.instances.InstancesService;
 import dev.pileus.domain.instances.StoredInstance;
-import dev.pileus.domain.instances.VolumeFolders;
-import java.nio.file.Path;
+import dev.pileus.domain.storage.OpenSnapshot;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.TreeMap;
@@ -24,7 +23,6 @@ public final class ImagePublishing {
     private final InstancesService instances;
     private final Containers containers;
     private final InstanceVolumes volumes;
-    private final VolumeFolders folders;
     private final KeyedLocks work;
     private final ImageFiles files;
     private final ImageImportService intake;
@@ -39,7 +37,6 @@ public final class ImagePublishing {
             InstancesService instances,
             Containers containers,
             InstanceVolumes volumes,
-            VolumeFolders folders,
             KeyedLocks work,
             ImageFiles files,
             ImageImportService intake,
@@ -49,7 +46,6 @@ public final class ImagePublishing {
         this.instances = instances;
         this.containers = containers;
         this.volumes = volumes;
-        this.folders = folders;
         this.work = work;
         this.files = files;
         this.intake = intake;
@@ -74,7 +70,7 @@ public final class ImagePublishing {
     ///   snapshot
     public Operation publish(StoredInstance instance, NewImage wanted) {
         var source = wanted.source().name();
-        folder(instance, source);
+        demandPublishable(instance, source);
         var algorithm =
                 wanted.compressionAlgorithm().isEmpty()
                         ? ImageSettings.of(database, settings, instance.project()).compression()
@@ -92,36 +88,35 @@ public final class ImagePublishing {
                     progress.put("create_image_from_container_pack_progress", "Packing the image");
                     work.<RuntimeException>alone(
                             instance.id(),
-                            _ ->
-                                    files.pack(
-                                            folder(instances.latest(instance), source),
-                                            manifest,
-                                            algorithm,
-                                            upload));
+                            _ -> {
+                                try (var folder = open(instances.latest(instance), source)) {
+                                    files.pack(folder.path(), manifest, algorithm, upload);
+                                }
+                            });
                     return new ImageImportService.Delivery(upload, ImageRequest.of(wanted), false);
                 });
     }
 
-    /// Returns the directory to pack. An instance must be stopped so that its files do not change;
-    /// a snapshot never changes.
-    private Path folder(StoredInstance instance, String name) {
+    /// Opens the files to pack.
+    private OpenSnapshot open(StoredInstance instance, String name) {
+        demandPublishable(instance, name);
+        var slash = name.indexOf('/');
+        return slash < 0
+                ? volumes.mount(instance)::folder
+                : volumes.of(instance).openSnapshot(name.substring(slash + 1));
+    }
+
+    /// Checks that the files cannot change: an instance must be stopped, and a snapshot must exist.
+    private void demandPublishable(StoredInstance instance, String name) {
         var slash = name.indexOf('/');
         if (slash < 0) {
             if (containers.power(instance.handle()).isUp()) {
                 throw new ApiException(400, "Cannot publish a running instance as an image");
             }
-            return volumes.of(instance).folder();
-        }
-        var snapshot = name.substring(slash + 1);
-        var place = volumes.of(instance).snapshot(snapshot);
-        // prevents path traversal: such names are never valid snapshot names
-        if (snapshot.isEmpty()
-                || snapshot.startsWith(".")
-                || snapshot.contains("/")
-                || !folders.exists(place)) {
+        } else if (name.startsWith(".", slash + 1)
+                || !volumes.of(instance).snapshots().contains(name.substring(slash + 1))) {
             throw new ApiException(404, "Instance snapshot not found");
         }
-        return place;
     }
 
     /// Returns the properties from the instance's `image.*` keys, overridden by the requested ones.

@@ -5,7 +5,6 @@ import dev.pileus.api.Network;
 import dev.pileus.domain.networks.NetworkHost.Reservation;
 import dev.pileus.domain.profiles.Devices;
 import dev.pileus.domain.profiles.InstanceOptions;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,7 +52,7 @@ public final class ContainerSpecFactory {
                 instance.handle(),
                 instance.name(),
                 instance.own().architecture(),
-                rootfs(instance),
+                volumes.rootfs(instance),
                 instance.flag("security.privileged"),
                 ids(instance),
                 instance.flag("security.nesting"),
@@ -92,10 +91,6 @@ public final class ContainerSpecFactory {
 
     private static Map<String, String> device(StoredInstance instance, String name) {
         return instance.expandedDevices().getOrDefault(name, Map.of());
-    }
-
-    private Path rootfs(StoredInstance instance) {
-        return volumes.of(instance).rootfs();
     }
 
     /// Returns the expanded keys that begin with the prefix, without it.

@@ -7,8 +7,9 @@ import dev.pileus.database.Database;
 import dev.pileus.domain.KeyedLocks.Held;
 import dev.pileus.domain.instances.ImageSource.BaseImage;
 import dev.pileus.domain.operations.Progress;
+import dev.pileus.domain.storage.PoolVolume;
+import dev.pileus.domain.storage.VolumeName;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,110 +18,97 @@ public final class Contents {
     private final Database database;
     private final ImageSource images;
     private final InstanceVolumes volumes;
-    private final VolumeFolders folders;
+    private final RootFolders roots;
 
     public Contents(
-            Database database, ImageSource images, InstanceVolumes volumes, VolumeFolders folders) {
+            Database database, ImageSource images, InstanceVolumes volumes, RootFolders roots) {
         this.database = database;
         this.images = images;
         this.volumes = volumes;
-        this.folders = folders;
+        this.roots = roots;
     }
 
-    /// Fills an instance's volume. The files are written to a staging directory that is then
+    /// Fills an instance's volume. The files are written to a temporary volume that is then
     /// renamed, so that no client can plant a symbolic link while root is still writing.
     void fill(StoredInstance instance, InstanceSource source, Progress progress)
             throws InterruptedException {
-        var volume = volumes.of(instance);
-        var incoming = volume.incoming(instance.id());
-        folders.delete(incoming);
         switch (source.type()) {
-            case "image" -> unpack(instance, source, incoming, progress);
-            case "copy" -> copy(instance, source, incoming);
-            default -> makeEmpty(incoming);
+            case "image" -> stage(instance, Optional.of(image(instance, source)), progress);
+            case "copy" -> copy(instance, source);
+            default -> stage(instance, Optional.empty(), progress);
         }
-        // fails if the instance was abandoned: a new one may own its name and directory
+        // fails if the instance was abandoned: a new one may own its name and volume
         database.readLatest(reader -> Instances.latest(reader, instance));
-        folders.delete(volume.folder());
-        folders.move(incoming, volume.folder());
+        incoming(instance).moveTo(volumes.of(instance));
     }
 
-    private void unpack(
-            StoredInstance instance, InstanceSource source, Path folder, Progress progress)
-            throws InterruptedException {
-        var image =
-                database.readLatest(reader -> images.find(reader, instance.project(), source))
-                        .orElseThrow(() -> new ApiException(404, "The image is no longer there"));
-        unpack(instance, image, folder, progress);
+    private BaseImage image(StoredInstance instance, InstanceSource source) {
+        return database.readLatest(reader -> images.find(reader, instance.project(), source))
+                .orElseThrow(() -> new ApiException(404, "The image is no longer there"));
     }
 
-    /// Prepares new files for an existing instance beside its present ones.
+    /// Prepares new files for an instance beside its present ones.
     ///
     /// @param image empty for an empty root file system
     void stage(StoredInstance instance, Optional<BaseImage> image, Progress progress)
             throws InterruptedException {
-        var incoming = volumes.of(instance).incoming(instance.id());
-        if (image.isPresent()) {
-            unpack(instance, image.get(), incoming, progress);
-        } else {
-            makeEmpty(incoming);
+        var incoming = incoming(instance);
+        incoming.create(volumes.settings(instance));
+        var files = new InstanceVolume(incoming.mount());
+        if (image.isEmpty()) {
+            roots.create(files.rootfs());
+            return;
         }
-    }
-
-    /// Replaces the instance's files with the staged ones. If the daemon dies between the two
-    /// renames, [InstanceRecovery] puts the old files back.
-    void swap(Held held, StoredInstance instance) {
-        var volume = volumes.of(instance);
-        var aside = volume.aside(held.row());
-        folders.moveIfThere(volume.folder(), aside);
-        try {
-            folders.move(volume.incoming(held.row()), volume.folder());
-        } catch (RuntimeException e) {
-            folders.moveIfThere(aside, volume.folder());
-            throw e;
-        }
-        folders.delete(aside);
-    }
-
-    /// Deletes what [#stage] has prepared.
-    void discard(StoredInstance instance) {
-        folders.delete(volumes.of(instance).incoming(instance.id()));
-    }
-
-    private void makeEmpty(Path folder) {
-        folders.make(folder);
-        folders.make(folder.resolve(InstanceVolume.ROOTFS));
-    }
-
-    private void unpack(StoredInstance instance, BaseImage image, Path folder, Progress progress)
-            throws InterruptedException {
-        folders.make(folder);
-        images.unpack(instance.project(), image, folder, progress);
-        if (!folders.exists(folder.resolve(InstanceVolume.ROOTFS))) {
+        images.unpack(instance.project(), image.get(), files.folder(), progress);
+        if (!roots.exists(files.rootfs())) {
             throw new ApiException(400, "The image has no rootfs");
         }
     }
 
-    private void copy(StoredInstance instance, InstanceSource source, Path folder)
-            throws InterruptedException {
+    /// Decides that the staged files replace the instance's. From then on [#swap], the next start
+    /// or [InstanceRecovery] puts them in place.
+    void commit(Held held, StoredInstance instance) {
+        var incoming = incoming(instance);
+        incoming.moveTo(incoming.temporary(VolumeName.Purpose.RESTORED, held.row()));
+    }
+
+    /// Replaces the instance's files with the committed ones.
+    void swap(StoredInstance instance) {
+        var _ = volumes.whole(instance);
+    }
+
+    /// Deletes what [#stage] has prepared.
+    void discard(StoredInstance instance) {
+        incoming(instance).delete();
+    }
+
+    private PoolVolume incoming(StoredInstance instance) {
+        return volumes.of(instance).temporary(VolumeName.Purpose.INCOMING, instance.id());
+    }
+
+    private void copy(StoredInstance instance, InstanceSource source) throws InterruptedException {
         var parts = source.source().split("/", 2);
         var project = source.project().isEmpty() ? instance.project() : source.project();
         var original = database.readLatest(reader -> Instances.known(reader, project, parts[0]));
         var from = volumes.of(original);
         var before = snapshots(original);
+        var settings = volumes.settings(instance);
         if (parts.length > 1) {
-            folders.copy(from.snapshot(parts[1]), folder);
+            incoming(instance).createFrom(from, parts[1], settings);
         } else {
-            folders.copy(from.folder(), folder);
-            if (!source.withoutSnapshots()) {
-                copySnapshots(original, instance);
-            }
+            var copied = source.withoutSnapshots() ? List.<StoredInstanceSnapshot>of() : before;
+            incoming(instance)
+                    .createCopyOf(
+                            from,
+                            copied.stream().map(StoredInstanceSnapshot::name).toList(),
+                            settings);
+            insert(instance, copied);
         }
         demandUnmoved(original, before);
     }
 
-    /// Throws 409 if the source or one of its snapshots was renamed during the copy. Directories
-    /// are found by name, so the copied files may belong to another instance or snapshot.
+    /// Throws 409 if the source or one of its snapshots was renamed during the copy. Volumes are
+    /// found by name, so the copied files may belong to another instance or snapshot.
     private void demandUnmoved(StoredInstance original, List<StoredInstanceSnapshot> snapshots) {
         var now = database.readLatest(reader -> Instances.latest(reader, original));
         if (!now.handle().equals(original.handle())
@@ -138,14 +126,9 @@ public final class Contents {
                 .anyMatch(one -> (one.id() == now.id()) != one.name().equals(now.name()));
     }
 
-    private void copySnapshots(StoredInstance original, StoredInstance instance)
-            throws InterruptedException {
-        var copied = new ArrayList<StoredInstanceSnapshot>();
-        for (var snapshot : snapshots(original)) {
-            var to = volumes.of(instance).snapshot(snapshot.name());
-            folders.delete(to);
-            folders.copy(volumes.of(original).snapshot(snapshot.name()), to);
-            copied.add(snapshot);
+    private void insert(StoredInstance instance, List<StoredInstanceSnapshot> copied) {
+        if (copied.isEmpty()) {
+            return;
         }
         database.change(reader -> {
             var batch = Batch.builder();
@@ -163,5 +146,14 @@ public final class Contents {
 
     private List<StoredInstanceSnapshot> snapshots(StoredInstance instance) {
         return database.read(reader -> SnapshotsRepository.all(reader, instance));
+    }
+
+    /// Creates and finds the root directories of instances in their mounted volumes.
+    public interface RootFolders {
+        /// Creates an empty directory that every user may read.
+        void create(Path rootfs);
+
+        /// Returns whether there is an entry of that name, without following a symbolic link.
+        boolean exists(Path rootfs);
     }
 }

@@ -126,7 +126,7 @@ public final class DeviceChecks {
             var keys = expansion.devices().getOrDefault(disk, Map.of());
             if (!keys.equals(now.expandedDevices().get(disk))) {
                 try {
-                    disks.mount(now, disk, keys);
+                    disks.check(now, disk, keys);
                 } catch (ApiException e) {
                     throw new ApiException(
                             400,

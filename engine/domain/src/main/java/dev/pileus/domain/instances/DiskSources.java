@@ -5,12 +5,14 @@ import dev.pileus.api.Flags;
 import dev.pileus.database.Database;
 import dev.pileus.domain.projects.Feature;
 import dev.pileus.domain.projects.Projects;
+import dev.pileus.domain.storage.PoolVolume;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 
 /// Resolves the sources of disk devices: host files and directories, and custom volumes.
 public final class DiskSources {
@@ -28,17 +30,33 @@ public final class DiskSources {
         this.exists = exists;
     }
 
-    /// Returns the mount for a non-root disk; empty if its source is missing and not required.
+    /// Returns the mount for a non-root disk, and mounts its volume on the host; empty if its
+    /// source is missing and not required.
     Optional<ContainerSpec.Mount> mount(
             StoredInstance instance, String device, Map<String, String> keys) {
+        return resolve(instance, device, keys, PoolVolume::mount);
+    }
+
+    /// Checks that the source of a required non-root disk is on this member, and mounts nothing.
+    void check(StoredInstance instance, String device, Map<String, String> keys) {
+        var _ = resolve(instance, device, keys, PoolVolume::path);
+    }
+
+    private Optional<ContainerSpec.Mount> resolve(
+            StoredInstance instance,
+            String device,
+            Map<String, String> keys,
+            Function<PoolVolume, Path> locate) {
         var pool = keys.getOrDefault("pool", "");
         var source = keys.getOrDefault("source", "");
-        var path =
+        var found =
                 pool.isEmpty()
-                        ? absolute(device, source)
-                        : volume(instance.project(), pool, source);
-        var within = pool.isEmpty() ? within(instance.project(), device, path) : path;
-        if (!exists.test(within, path)) {
+                        ? onHost(instance.project(), device, source)
+                        : Optional.of(volume(instance.project(), pool, source))
+                                .filter(PoolVolume::exists)
+                                .map(locate)
+                                .map(path -> new Source(path, path));
+        if (found.isEmpty()) {
             if (!Flags.isOn(keys.getOrDefault("required", "true"))) {
                 return Optional.empty();
             }
@@ -51,8 +69,8 @@ public final class DiskSources {
         }
         return Optional.of(
                 new ContainerSpec.Mount(
-                        within,
-                        path,
+                        found.get().within(),
+                        found.get().path(),
                         keys.getOrDefault("path", ""),
                         isOn(keys, "readonly"),
                         !instance.flag("security.privileged")
@@ -84,7 +102,16 @@ public final class DiskSources {
                 reader -> Restrictions.of(Projects.known(reader, project)).within(device, source));
     }
 
-    private Path volume(String project, String pool, String volume) {
+    private Optional<Source> onHost(String project, String device, String source) {
+        var path = absolute(device, source);
+        var within = within(project, device, path);
+        return exists.test(within, path) ? Optional.of(new Source(within, path)) : Optional.empty();
+    }
+
+    /// @param within the directory that symbolic links in `path` must not leave
+    private record Source(Path within, Path path) {}
+
+    private PoolVolume volume(String project, String pool, String volume) {
         if (volume.contains("/") || volume.startsWith(".")) {
             throw new ApiException(400, "Invalid volume name \"%s\"".formatted(volume));
         }

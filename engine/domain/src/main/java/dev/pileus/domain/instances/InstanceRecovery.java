@@ -6,12 +6,13 @@ import dev.pileus.database.DatabaseException;
 import dev.pileus.domain.KeyedLocks;
 import dev.pileus.domain.KeyedLocks.Held;
 import dev.pileus.domain.ThisMember;
-import java.nio.file.Path;
+import dev.pileus.domain.storage.Inventory;
+import dev.pileus.domain.storage.VolumeMoves;
+import dev.pileus.domain.storage.VolumeName.Purpose;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,8 +29,7 @@ public final class InstanceRecovery {
     private final Containers containers;
     private final KeyedLocks work;
     private final InstanceVolumes volumes;
-    private final VolumeFolders folders;
-    private final FolderMoves moves;
+    private final VolumeMoves moves;
     private final InstanceRemoval removal;
     private final InstantSource time;
 
@@ -39,7 +39,6 @@ public final class InstanceRecovery {
             Containers containers,
             KeyedLocks work,
             InstanceVolumes volumes,
-            VolumeFolders folders,
             InstanceRemoval removal,
             InstantSource time) {
         this.database = database;
@@ -47,8 +46,7 @@ public final class InstanceRecovery {
         this.containers = containers;
         this.work = work;
         this.volumes = volumes;
-        this.folders = folders;
-        this.moves = new FolderMoves(database, folders);
+        this.moves = new VolumeMoves(database);
         this.removal = removal;
         this.time = time;
     }
@@ -66,48 +64,32 @@ public final class InstanceRecovery {
 
     private void run(Duration commission) throws InterruptedException {
         var abandoned = time.instant().minus(commission);
-        var pools = volumes.pools(database.read(reader -> Instances.pools(reader, here.id())));
+        var pools = volumes.inventory(database.read(reader -> Instances.pools(reader, here.id())));
+        var temporary = pools.temporary().keySet();
         for (var instance : database.read(reader -> Instances.on(reader, here.id()))) {
             if (instance.whole()
-                    ? isInterrupted(instance, pools)
+                    ? isInterrupted(instance, pools, temporary)
                     : !instance.createdAt().isAfter(abandoned)) {
                 work.unlessBusy(instance.id(), held -> recover(held, pools));
             }
         }
     }
 
-    private boolean isInterrupted(StoredInstance instance, Map<String, Path> pools) {
-        var pool = pools.get(InstanceVolumes.rootPool(instance.expandedDevices()));
-        if (pool == null) {
-            return false;
-        }
-        var volume = new InstanceVolume(pool, instance.handle());
-        return Stream.of(
-                                volume.unfinishedSnapshot(instance.id()),
-                                volume.aside(instance.id()),
-                                volume.incoming(instance.id()))
-                        .anyMatch(folders::exists)
-                || moves.isUnfinished(instance.id(), places(instance, pools))
-                || !strayFolders(instance, volume).isEmpty();
+    /// @param temporary the row IDs that own a temporary volume
+    private boolean isInterrupted(StoredInstance instance, Inventory pools, Set<Long> temporary) {
+        var pool = InstanceVolumes.rootPool(instance.expandedDevices());
+        return pools.covers(pool)
+                && (temporary.contains(instance.id())
+                        || !strays(instance, pools.snapshots(pool, instance.handle())).isEmpty());
     }
 
-    /// Returns the snapshot directories without a matching row: being renamed, or never stored.
-    private List<Path> strayFolders(StoredInstance instance, InstanceVolume volume) {
-        var found = folders.list(volume.snapshots());
+    /// Returns the found snapshots that have no matching row: being renamed, or never stored.
+    private List<String> strays(StoredInstance instance, List<String> found) {
         if (found.isEmpty()) {
             return found;
         }
-        var known =
-                snapshots(instance).stream()
-                        .map(snapshot -> volume.snapshot(snapshot.name()))
-                        .toList();
-        return found.stream().filter(folder -> !known.contains(folder)).toList();
-    }
-
-    private static List<List<Path>> places(StoredInstance instance, Map<String, Path> pools) {
-        return pools.values().stream()
-                .map(pool -> new InstanceVolume(pool, instance.handle()).folders())
-                .toList();
+        var known = snapshots(instance).stream().map(StoredInstanceSnapshot::name).toList();
+        return found.stream().filter(name -> !known.contains(name)).toList();
     }
 
     private List<StoredInstanceSnapshot> snapshots(StoredInstance instance) {
@@ -115,7 +97,7 @@ public final class InstanceRecovery {
     }
 
     /// Recovers one instance, reloading it first because it may have changed since it was listed.
-    private void recover(Held held, Map<String, Path> pools) {
+    private void recover(Held held, Inventory pools) throws InterruptedException {
         var found =
                 database.readLatest(reader -> Instances.find(reader, held.row()))
                         .filter(instance -> instance.member() == here.id());
@@ -135,26 +117,28 @@ public final class InstanceRecovery {
         }
     }
 
-    private void finish(Held held, StoredInstance instance, Map<String, Path> pools) {
+    private void finish(Held held, StoredInstance instance, Inventory pools)
+            throws InterruptedException {
         var volume = volumes.of(instance);
-        moves.finish(held, volume.folders(), places(instance, pools));
+        moves.finish(held, volume, pools.everywhere(instance.handle()));
         for (var snapshot : snapshots(instance)) {
-            moves.finish(held.snapshot(snapshot.id()), volume.folders(snapshot.name()), List.of());
+            moves.finishSnapshot(held.snapshot(snapshot.id()), volume, snapshot.name());
         }
-        folders.delete(strayFolders(instance, volume).toArray(Path[]::new));
-        if (folders.exists(volume.unfinishedSnapshot(instance.id()))) {
+        strays(instance, volume.snapshots()).forEach(volume::deleteSnapshot);
+        var frozen = volume.temporary(Purpose.SNAPSHOT, instance.id());
+        if (frozen.exists()) {
             if (containers.power(instance.handle()) == PowerState.FROZEN) {
                 containers.unfreeze(instance.handle());
             }
-            folders.delete(volume.unfinishedSnapshot(instance.id()));
+            frozen.delete();
         }
-        if (folders.exists(volume.aside(instance.id()))) {
-            if (!folders.exists(volume.folder())) {
-                // a snapshot restore stopped between its two renames: put the original back
-                folders.move(volume.aside(instance.id()), volume.folder());
-            }
-            folders.delete(volume.aside(instance.id()));
+        var aside = volume.temporary(Purpose.ASIDE, instance.id());
+        if (!volume.exists()) {
+            // a restore stopped between its two renames: put the original back
+            volume.replaceWith(aside);
         }
-        folders.delete(volume.incoming(instance.id()));
+        aside.delete();
+        volume.replaceWith(volume.temporary(Purpose.RESTORED, instance.id()));
+        volume.temporary(Purpose.INCOMING, instance.id()).delete();
     }
 }

@@ -13,6 +13,7 @@ import dev.pileus.domain.events.LifecycleEvent;
 import dev.pileus.domain.options.Options;
 import dev.pileus.domain.projects.ProjectRoom;
 import dev.pileus.domain.projects.Projects;
+import dev.pileus.domain.storage.VolumeMoves;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -23,7 +24,7 @@ public final class InstanceRelocation {
     private final Database database;
     private final DeviceChecks checks;
     private final InstanceVolumes volumes;
-    private final FolderMoves moves;
+    private final VolumeMoves moves;
     private final Containers containers;
     private final EventHub events;
 
@@ -31,13 +32,12 @@ public final class InstanceRelocation {
             Database database,
             DeviceChecks checks,
             InstanceVolumes volumes,
-            VolumeFolders folders,
             Containers containers,
             EventHub events) {
         this.database = database;
         this.checks = checks;
         this.volumes = volumes;
-        this.moves = new FolderMoves(database, folders);
+        this.moves = new VolumeMoves(database);
         this.containers = containers;
         this.events = events;
     }
@@ -93,13 +93,17 @@ public final class InstanceRelocation {
     private StoredInstance apply(
             Held held, StoredInstance from, StoredInstance to, Function<Reader, Batch> change)
             throws InterruptedException {
-        var source = volumes.of(from).folders();
-        var target = volumes.of(to).folders();
+        var source = volumes.whole(from);
+        var target = volumes.of(to);
         if (source.equals(target)) {
             database.change(change);
         } else {
             if (!pool(from).equals(pool(to))) {
-                moves.copy(held, source, target);
+                var snapshots =
+                        database.read(reader -> SnapshotsRepository.all(reader, from)).stream()
+                                .map(StoredInstanceSnapshot::name)
+                                .toList();
+                moves.copy(held, source, target, snapshots, volumes.settings(to));
             }
             moves.move(held, source, target, change, reader -> restored(reader, from));
         }

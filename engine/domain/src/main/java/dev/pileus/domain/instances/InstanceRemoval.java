@@ -5,6 +5,8 @@ import dev.pileus.domain.KeyedLocks;
 import dev.pileus.domain.KeyedLocks.Held;
 import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.events.LifecycleEvent;
+import dev.pileus.domain.storage.PoolVolume;
+import dev.pileus.domain.storage.VolumeName.Purpose;
 
 /// Deletes instances on this member. The row is deleted last, so that an interrupted deletion is
 /// completed when the member restarts.
@@ -12,7 +14,6 @@ public final class InstanceRemoval {
     private final Database database;
     private final Containers containers;
     private final InstanceVolumes volumes;
-    private final VolumeFolders folders;
     private final EventHub events;
     private final KeyedLocks work;
 
@@ -20,13 +21,11 @@ public final class InstanceRemoval {
             Database database,
             Containers containers,
             InstanceVolumes volumes,
-            VolumeFolders folders,
             EventHub events,
             KeyedLocks work) {
         this.database = database;
         this.containers = containers;
         this.volumes = volumes;
-        this.folders = folders;
         this.events = events;
         this.work = work;
     }
@@ -55,16 +54,14 @@ public final class InstanceRemoval {
     private void clear(StoredInstance instance) {
         var volume = volumes.of(instance);
         clearUnfinished(instance, volume);
-        folders.delete(volume.snapshots(), volume.folder());
+        volume.delete();
         containers.forget(instance.handle());
     }
 
-    /// Deletes the temporary directories, which are named after the row ID.
-    private void clearUnfinished(StoredInstance instance, InstanceVolume volume) {
-        folders.delete(FolderMoves.asides(instance.id(), volume.folders()));
-        folders.delete(
-                volume.aside(instance.id()),
-                volume.incoming(instance.id()),
-                volume.unfinishedSnapshot(instance.id()));
+    /// Deletes the temporary volumes, which are named after the row ID.
+    private void clearUnfinished(StoredInstance instance, PoolVolume volume) {
+        for (var purpose : Purpose.values()) {
+            volume.temporary(purpose, instance.id()).delete();
+        }
     }
 }

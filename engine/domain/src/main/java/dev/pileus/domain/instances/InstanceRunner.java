@@ -144,9 +144,10 @@ public final class InstanceRunner {
         Restrictions.of(project).check(instance.expandedConfig(), instance.expandedDevices());
     }
 
-    /// Renders the image templates for the pending trigger, if any, and for the start trigger.
+    /// Mounts the volume, and renders the image templates for the pending trigger, if any, and for
+    /// the start trigger.
     private void write(StoredInstance instance) {
-        var volume = volumes.of(instance);
+        var volume = volumes.mount(instance);
         var due = instance.ownSetting(ImageTemplates.DUE);
         if (!due.isEmpty()) {
             templates.apply(volume, instance, due);

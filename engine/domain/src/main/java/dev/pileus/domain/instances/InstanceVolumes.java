@@ -3,46 +3,77 @@ package dev.pileus.domain.instances;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.InstanceUpdate;
 import dev.pileus.api.Project;
-import dev.pileus.domain.instances.VolumeFolders.PoolFolders;
+import dev.pileus.domain.options.Sizes;
+import dev.pileus.domain.storage.Inventory;
+import dev.pileus.domain.storage.LocalPools;
+import dev.pileus.domain.storage.PoolVolume;
+import dev.pileus.domain.storage.VolumeName;
+import dev.pileus.domain.storage.VolumeSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 
-/// Finds the files of instances on this member.
+/// Finds the volumes of instances on this member.
 public final class InstanceVolumes {
-    private final PoolFolders pools;
+    private final LocalPools pools;
 
-    public InstanceVolumes(PoolFolders pools) {
+    public InstanceVolumes(LocalPools pools) {
         this.pools = pools;
     }
 
-    /// Returns the paths of an instance's files in the pool of its root disk.
-    public InstanceVolume of(StoredInstance instance) {
-        return new InstanceVolume(
-                pools.place(rootPool(instance.expandedDevices())), instance.handle());
+    /// Returns an instance's volume in the pool of its root disk.
+    public PoolVolume of(StoredInstance instance) {
+        return of(rootPool(instance.expandedDevices()), instance.handle());
     }
 
-    /// Returns the paths that the instance would have in another pool.
-    InstanceVolume of(StoredInstance instance, String pool) {
-        return new InstanceVolume(pools.place(pool), instance.handle());
+    /// Returns the volume that an instance with this handle has, or would have, in a pool.
+    public PoolVolume of(String pool, String handle) {
+        return pools.volume(pool, VolumeName.container(handle));
     }
 
-    /// Returns the directories of the named pools, by name.
-    Map<String, Path> pools(List<String> names) {
-        return names.stream().collect(Collectors.toMap(Function.identity(), pools::place));
+    /// Returns an instance's volume after completing an interrupted restore or rebuild, so that its
+    /// files are whole. The caller holds the instance's lock.
+    public PoolVolume whole(StoredInstance instance) {
+        var volume = of(instance);
+        try {
+            volume.replaceWith(volume.temporary(VolumeName.Purpose.RESTORED, instance.id()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ApiException(500, "The restore was interrupted");
+        }
+        return volume;
     }
 
-    /// Returns the directory of a custom volume.
+    /// Mounts an instance's volume unless it is mounted. The caller holds the instance's lock.
+    public InstanceVolume mount(StoredInstance instance) {
+        return new InstanceVolume(whole(instance).mount());
+    }
+
+    /// Returns the directory that is an instance's `/` while its volume is mounted.
+    public Path rootfs(StoredInstance instance) {
+        return new InstanceVolume(of(instance).path()).rootfs();
+    }
+
+    /// Returns the settings for a new volume of the instance.
+    public VolumeSettings settings(StoredInstance instance) {
+        var devices = instance.expandedDevices();
+        var size = rootDevice(devices).map(devices::get).map(keys -> keys.get("size"));
+        return new VolumeSettings(size.map(Sizes::bytes).orElse(0L), "");
+    }
+
+    /// Lists the instance volumes in the named pools.
+    public Inventory inventory(List<String> names) {
+        return pools.inventory(names, VolumeName.Kind.CONTAINER);
+    }
+
+    /// Returns a custom volume.
     ///
     /// @param owner the project that it belongs to
-    Path custom(String pool, String owner, String volume) {
-        return pools.place(pool)
-                .resolve("custom")
-                .resolve((owner.isEmpty() ? Project.DEFAULT : owner) + "_" + volume);
+    PoolVolume custom(String pool, String owner, String volume) {
+        return pools.volume(
+                pool, VolumeName.custom(owner.isEmpty() ? Project.DEFAULT : owner, volume));
     }
 
     /// Returns the name of the root disk device.

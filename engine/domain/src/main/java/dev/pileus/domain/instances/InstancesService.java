@@ -16,6 +16,7 @@ import dev.pileus.domain.operations.BackgroundTask;
 import dev.pileus.domain.operations.OperationsService;
 import dev.pileus.domain.options.Options;
 import dev.pileus.domain.projects.ProjectRoom;
+import dev.pileus.domain.storage.VolumeMoves;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -33,7 +34,7 @@ public final class InstancesService {
     private final InstanceRunner power;
     private final DeviceChecks checks;
     private final InstanceVolumes volumes;
-    private final FolderMoves moves;
+    private final VolumeMoves moves;
     private final Containers containers;
     private final InstanceRemoval removal;
 
@@ -46,7 +47,6 @@ public final class InstancesService {
             InstanceRunner power,
             DeviceChecks checks,
             InstanceVolumes volumes,
-            VolumeFolders folders,
             Containers containers,
             InstanceRemoval removal) {
         this.database = database;
@@ -57,7 +57,7 @@ public final class InstancesService {
         this.power = power;
         this.checks = checks;
         this.volumes = volumes;
-        this.moves = new FolderMoves(database, folders);
+        this.moves = new VolumeMoves(database);
         this.containers = containers;
         this.removal = removal;
     }
@@ -204,7 +204,7 @@ public final class InstancesService {
                         .about("instances", instance.url()));
     }
 
-    /// Renames a stopped instance and its directories synchronously.
+    /// Renames a stopped instance and its volume synchronously.
     ///
     /// @throws ApiException 400 if it is running, 409 if the name is taken
     public void rename(Held held, StoredInstance which, String name) {
@@ -213,16 +213,16 @@ public final class InstancesService {
             throw new ApiException(400, "Renaming of running instance not allowed");
         }
         var volume = volumes.of(instance);
-        var renamed = volume.called(StoredInstance.handle(instance.project(), name));
+        var handle = StoredInstance.handle(instance.project(), name);
         moves.move(
                 held,
-                volume.folders(),
-                renamed.folders(),
+                volume,
+                volume.sibling(handle),
                 reader -> renamed(reader, instance, name),
                 reader ->
                         InstanceStatements.rename(
                                 Instances.latest(reader, instance), instance.name()));
-        containers.rename(instance.handle(), renamed.handle());
+        containers.rename(instance.handle(), handle);
         events.publish(
                 LifecycleEvent.of("instance-renamed", StoredInstance.url(instance.project(), name))
                         .in(instance.project())

@@ -93,12 +93,12 @@ public final class RebuildService {
         former.replaceAll((key, _) -> instance.ownSetting(key));
         try {
             contents.stage(instance, image, progress);
-            // before the swap: if the daemon dies in between, the old files are still in place
+            // before the commit: if the daemon dies in between, the old files are still in place
             database.change(reader -> {
                 ProjectRoom.demand(reader, instance.project());
                 return InstanceStatements.set(Instances.latest(reader, instance), keys);
             });
-            contents.swap(held, instance);
+            contents.commit(held, instance);
         } catch (RuntimeException | InterruptedException e) {
             try {
                 contents.discard(instance);
@@ -108,6 +108,7 @@ public final class RebuildService {
             }
             throw e;
         }
+        contents.swap(instance);
         events.publish(
                 LifecycleEvent.of("instance-updated", instance.url()).in(instance.project()));
     }

@@ -18,6 +18,11 @@ import dev.pileus.domain.operations.BackgroundTask;
 import dev.pileus.domain.operations.OperationsService;
 import dev.pileus.domain.projects.ProjectRoom;
 import dev.pileus.domain.projects.Projects;
+import dev.pileus.domain.storage.PoolFeature;
+import dev.pileus.domain.storage.PoolVolume;
+import dev.pileus.domain.storage.VolumeMoves;
+import dev.pileus.domain.storage.VolumeName.Purpose;
+import dev.pileus.domain.storage.VolumeSettings;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -37,11 +42,10 @@ public final class SnapshotsService {
     private final InstanceRunner power;
     private final DeviceChecks checks;
     private final InstanceVolumes volumes;
-    private final VolumeFolders folders;
     private final Containers containers;
     private final InstantSource time;
 
-    private final FolderMoves moves;
+    private final VolumeMoves moves;
     private final SnapshotNames names = new SnapshotNames();
 
     public SnapshotsService(
@@ -52,7 +56,6 @@ public final class SnapshotsService {
             InstanceRunner power,
             DeviceChecks checks,
             InstanceVolumes volumes,
-            VolumeFolders folders,
             Containers containers,
             InstantSource time) {
         this.database = database;
@@ -62,8 +65,7 @@ public final class SnapshotsService {
         this.power = power;
         this.checks = checks;
         this.volumes = volumes;
-        this.folders = folders;
-        this.moves = new FolderMoves(database, folders);
+        this.moves = new VolumeMoves(database);
         this.containers = containers;
         this.time = time;
     }
@@ -82,7 +84,8 @@ public final class SnapshotsService {
         return database.read(reader -> known(reader, instance, name)).shown();
     }
 
-    /// Starts an operation that takes a snapshot. A running instance is frozen during the copy.
+    /// Starts an operation that takes a snapshot. Where the pool has to copy the files, a running
+    /// instance is frozen meanwhile.
     ///
     /// @throws ApiException 400 for an invalid name or a stateful snapshot, 403 if the project
     ///   forbids snapshots, 409 if the name is taken
@@ -131,25 +134,13 @@ public final class SnapshotsService {
             demandFree(reader, instance, name);
             return name;
         });
-        var volume = volumes.of(instance);
-        var unfinished = volume.unfinishedSnapshot(instance.id());
-        folders.make(unfinished);
-        var copy = unfinished.resolve("copy");
-        var runs = containers.power(instance.handle()) == PowerState.RUNNING;
-        if (runs) {
-            // so that the copied files are consistent
-            containers.freeze(instance.handle());
+        var volume = volumes.whole(instance);
+        if (volume.has(PoolFeature.COPY_ON_WRITE)
+                || containers.power(instance.handle()) != PowerState.RUNNING) {
+            volume.snapshot(name);
+        } else {
+            snapshotFrozen(instance, volume, name);
         }
-        try {
-            folders.copy(volume.folder(), copy);
-        } finally {
-            if (runs) {
-                containers.unfreeze(instance.handle());
-            }
-        }
-        folders.delete(volume.snapshot(name));
-        folders.move(copy, volume.snapshot(name));
-        folders.delete(unfinished);
         var now = time.instant();
         var end =
                 wanted.expiresAt() == null
@@ -162,6 +153,21 @@ public final class SnapshotsService {
                     instance.id(), name, Instances.latest(reader, instance).own(), now, end);
         });
         publish("instance-snapshot-created", instance, name);
+    }
+
+    /// Freezes the instance so that the copied files are consistent. A marker tells
+    /// [InstanceRecovery] to resume it if the daemon dies meanwhile.
+    private void snapshotFrozen(StoredInstance instance, PoolVolume volume, String name)
+            throws InterruptedException {
+        var marker = volume.temporary(Purpose.SNAPSHOT, instance.id());
+        marker.create(VolumeSettings.DEFAULT);
+        containers.freeze(instance.handle());
+        try {
+            volume.snapshot(name);
+        } finally {
+            containers.unfreeze(instance.handle());
+            marker.delete();
+        }
     }
 
     /// Changes a snapshot's expiry date.
@@ -195,10 +201,11 @@ public final class SnapshotsService {
     private void rename(Held held, StoredInstance instance, String name, String newName) {
         var volume = volumes.of(instance);
         var snapshot = database.read(reader -> known(reader, instance, name));
-        moves.move(
+        moves.renameSnapshot(
                 held.snapshot(snapshot.id()),
-                volume.folders(name),
-                volume.folders(newName),
+                volume,
+                name,
+                newName,
                 reader -> {
                     demandFree(reader, instance, newName);
                     return InstanceStatements.renameSnapshot(
@@ -242,7 +249,7 @@ public final class SnapshotsService {
     private void delete(StoredInstance instance, StoredInstanceSnapshot snapshot) {
         database.change(reader -> InstanceStatements.deleteSnapshot(snapshot));
         // row first: orphaned files are cleaned up later, but lost files cannot be restored
-        folders.delete(volumes.of(instance).snapshot(snapshot.name()));
+        volumes.of(instance).deleteSnapshot(snapshot.name());
         publish("instance-snapshot-deleted", instance, snapshot.name());
     }
 
@@ -260,26 +267,24 @@ public final class SnapshotsService {
         var snapshot = database.read(reader -> known(reader, instance, name));
         // validate before any file is changed
         database.read(reader -> restored(reader, instance, snapshot));
-        var volume = volumes.of(instance);
-        folders.delete(volume.incoming(instance.id()));
-        folders.copy(volume.snapshot(name), volume.incoming(instance.id()));
+        var volume = volumes.whole(instance);
+        var incoming = volume.temporary(Purpose.INCOMING, instance.id());
+        incoming.createFrom(volume, name, VolumeSettings.DEFAULT);
         var wasUp = power.power(instance).isUp();
         if (wasUp) {
             power.restarting(held);
         }
         power.end(held, instance, TIMEOUT);
-        folders.delete(volume.aside(instance.id()));
-        folders.move(volume.folder(), volume.aside(instance.id()));
-        folders.move(volume.incoming(instance.id()), volume.folder());
         try {
             database.change(reader -> restored(reader, instance, snapshot));
         } catch (RuntimeException e) {
-            folders.move(volume.folder(), volume.incoming(instance.id()));
-            folders.move(volume.aside(instance.id()), volume.folder());
-            folders.delete(volume.incoming(instance.id()));
+            incoming.delete();
             throw e;
         }
-        folders.delete(volume.aside(instance.id()));
+        // under this name, recovery completes the replacement if the daemon dies
+        var restored = volume.temporary(Purpose.RESTORED, instance.id());
+        incoming.moveTo(restored);
+        volume.replaceWith(restored);
         events.publish(
                 LifecycleEvent.of("instance-restored", instance.url())
                         .in(instance.project())

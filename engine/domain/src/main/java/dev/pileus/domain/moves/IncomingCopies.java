@@ -4,20 +4,16 @@ import dev.pileus.api.ApiException;
 import dev.pileus.database.Database;
 import dev.pileus.domain.KeyedLocks;
 import dev.pileus.domain.ThisMember;
-import dev.pileus.domain.instances.FolderMoves;
-import dev.pileus.domain.instances.InstanceVolume;
 import dev.pileus.domain.instances.InstanceVolumes;
 import dev.pileus.domain.instances.Instances;
-import dev.pileus.domain.instances.VolumeFolders;
-import dev.pileus.domain.instances.VolumeFolders.FolderStreams;
-import dev.pileus.domain.instances.VolumeFolders.PoolFolders;
 import dev.pileus.domain.moves.CopiesRepository.InstanceCopy;
 import dev.pileus.domain.peers.Message;
 import dev.pileus.domain.peers.Message.Done;
+import dev.pileus.domain.storage.VolumeMoves;
+import dev.pileus.domain.storage.VolumeSettings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -28,46 +24,44 @@ public final class IncomingCopies {
     private final Database database;
     private final ThisMember here;
     private final KeyedLocks work;
-    private final PoolFolders pools;
-    private final VolumeFolders folders;
-    private final FolderMoves moves;
-    private final FolderStreams streams;
+    private final InstanceVolumes volumes;
+    private final VolumeMoves moves;
 
     public IncomingCopies(
-            Database database,
-            ThisMember here,
-            KeyedLocks work,
-            PoolFolders pools,
-            VolumeFolders folders,
-            FolderStreams streams) {
+            Database database, ThisMember here, KeyedLocks work, InstanceVolumes volumes) {
         this.database = database;
         this.here = here;
         this.work = work;
-        this.pools = pools;
-        this.folders = folders;
-        this.moves = new FolderMoves(database, folders);
-        this.streams = streams;
+        this.volumes = volumes;
+        this.moves = new VolumeMoves(database);
     }
 
-    /// Receives the directory of an instance or snapshot, and returns once it is durable on disk.
+    /// Receives the files of an instance or snapshot, and returns once they are durable on disk.
+    /// They get a temporary name, since another instance on this member may have the same name
+    /// until the commit.
     ///
-    /// @param snapshot the snapshot's name; empty for the instance itself, which is sent first
     /// @throws ApiException 404 if the migration is unknown or was aborted
-    public void receive(String attempt, String snapshot, InputStream stream)
-            throws InterruptedException {
-        var expected = expected(attempt);
+    public void receive(ReceiveFiles part, InputStream stream) throws InterruptedException {
+        if (!part.snapshot().isEmpty() && !SNAPSHOT.matcher(part.snapshot()).matches()) {
+            throw new ApiException(400, "Invalid snapshot name");
+        }
+        // reads the migration again: it may have been aborted while this waited for the lock
         work.alone(
-                expected.instance(),
-                _ -> {
-                    // the migration may have been aborted while this waited for the lock
-                    var copy = expected(attempt);
-                    unpack(stream, place(copy, snapshot));
-                });
+                expected(part.attempt()).instance(),
+                _ -> store(expected(part.attempt()), part, stream));
     }
 
-    private void unpack(InputStream stream, Path place) {
+    private void store(InstanceCopy copy, ReceiveFiles part, InputStream stream)
+            throws InterruptedException {
         try {
-            streams.receive(stream, place);
+            var staged = VolumeMoves.aside(copy.instance(), volumes.of(copy.pool(), copy.handle()));
+            if (part.first()) {
+                staged.create(
+                        database.read(reader -> Instances.find(reader, copy.instance()))
+                                .map(volumes::settings)
+                                .orElse(VolumeSettings.DEFAULT));
+            }
+            staged.receive(part.snapshot(), stream);
         } catch (ApiException refused) {
             drain(stream);
             throw refused;
@@ -83,32 +77,26 @@ public final class IncomingCopies {
         }
     }
 
-    /// Sends the directory of an instance or snapshot to the migration's target.
+    /// Sends the files of an instance or snapshot to the migration's target.
     ///
-    /// @param snapshot the snapshot's name; empty for the instance itself, which is sent first
-    public record Receive(String attempt, String snapshot) implements Message<Done> {
+    /// @param snapshot the snapshot's name; empty for the instance itself, which is sent last
+    /// @param first whether no other part of this migration has been sent
+    public record ReceiveFiles(String attempt, String snapshot, boolean first)
+            implements Message<Done> {
         @Override
         public Class<Done> answer() {
             return Done.class;
         }
     }
 
-    /// Moves the received files to their final paths, if the instance is located on this member.
+    /// Gives the received volume its final name, if the instance is located on this member.
     public void settle(long instance) throws InterruptedException {
         work.alone(
                 instance,
                 held ->
                         database.readLatest(reader -> Instances.find(reader, instance))
                                 .filter(now -> now.member() == here.id())
-                                .ifPresent(now ->
-                                        moves.finish(
-                                                held,
-                                                volume(
-                                                                InstanceVolumes.rootPool(
-                                                                        now.expandedDevices()),
-                                                                now.handle())
-                                                        .folders(),
-                                                List.of())));
+                                .ifPresent(now -> moves.finish(held, volumes.of(now), List.of())));
     }
 
     /// Notifies the target that the migration is committed, so that it moves the files into place.
@@ -119,29 +107,9 @@ public final class IncomingCopies {
         }
     }
 
-    private InstanceVolume volume(String pool, String handle) {
-        return new InstanceVolume(pools.place(pool), handle);
-    }
-
     private InstanceCopy expected(String attempt) {
         return database.readLatest(reader -> CopiesRepository.find(reader, attempt, here.id()))
                 .filter(InstanceCopy::arriving)
                 .orElseThrow(() -> new ApiException(404, "No such move is under way"));
-    }
-
-    /// Clears and returns a staging path. The final path cannot be used before the commit, since
-    /// another instance on this member may have the same name.
-    private Path place(InstanceCopy copy, String snapshot) {
-        var volume = volume(copy.pool(), copy.handle());
-        if (snapshot.isEmpty()) {
-            folders.delete(FolderMoves.asides(copy.instance(), volume.folders()));
-            return FolderMoves.aside(copy.instance(), volume.folder());
-        }
-        if (!SNAPSHOT.matcher(snapshot).matches()) {
-            throw new ApiException(400, "Invalid snapshot name");
-        }
-        var place = FolderMoves.aside(copy.instance(), volume.snapshots()).resolve(snapshot);
-        folders.delete(place);
-        return place;
     }
 }

@@ -10,26 +10,26 @@ import dev.pileus.domain.ThisMember;
 import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.events.LifecycleEvent;
 import dev.pileus.domain.instances.DeviceChecks;
-import dev.pileus.domain.instances.FolderMoves;
 import dev.pileus.domain.instances.InstanceRunner;
 import dev.pileus.domain.instances.InstanceVolumes;
 import dev.pileus.domain.instances.Instances;
 import dev.pileus.domain.instances.SnapshotsService;
 import dev.pileus.domain.instances.StoredInstance;
-import dev.pileus.domain.instances.VolumeFolders;
-import dev.pileus.domain.instances.VolumeFolders.FolderStreams;
 import dev.pileus.domain.members.Member;
 import dev.pileus.domain.members.MemberPhase;
 import dev.pileus.domain.members.MembersReader;
 import dev.pileus.domain.moves.CopiesRepository.InstanceCopy;
 import dev.pileus.domain.peers.Peers;
+import dev.pileus.domain.storage.PoolVolume;
+import dev.pileus.domain.storage.VolumeDriver;
+import dev.pileus.domain.storage.VolumeMoves;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,8 +42,7 @@ public final class InstanceMigration {
     private final InstanceRunner power;
     private final InstanceVolumes volumes;
     private final SnapshotsService snapshots;
-    private final FolderMoves moves;
-    private final FolderStreams streams;
+    private final VolumeMoves moves;
     private final Peers peers;
     private final StaleCopies staleCopies;
     private final EventHub events;
@@ -55,8 +54,6 @@ public final class InstanceMigration {
             InstanceRunner power,
             InstanceVolumes volumes,
             SnapshotsService snapshots,
-            VolumeFolders folders,
-            FolderStreams streams,
             Peers peers,
             StaleCopies staleCopies,
             EventHub events,
@@ -66,8 +63,7 @@ public final class InstanceMigration {
         this.power = power;
         this.volumes = volumes;
         this.snapshots = snapshots;
-        this.moves = new FolderMoves(database, folders);
-        this.streams = streams;
+        this.moves = new VolumeMoves(database);
         this.peers = peers;
         this.staleCopies = staleCopies;
         this.events = events;
@@ -114,8 +110,8 @@ public final class InstanceMigration {
         try {
             announce(instance, copy);
             deliver(instance, copy, target, progress);
-            // frees the paths: after the commit another instance may take its name here
-            moves.setAside(held, volumes.of(instance).folders());
+            // frees the name: after the commit another instance may take its name here
+            moves.setAside(held, volumes.of(instance));
             commit(instance, copy, target, phase, keys);
         } catch (RuntimeException | InterruptedException e) {
             giveUp(copy);
@@ -140,7 +136,7 @@ public final class InstanceMigration {
             if (database.readLatest(reader -> Instances.find(reader, instance.id()))
                     .filter(now -> now.member() == here.id())
                     .isPresent()) {
-                moves.finish(held, volumes.of(instance).folders(), List.of());
+                moves.finish(held, volumes.of(instance), List.of());
             }
         } catch (DatabaseException e) {
             LOG.warn("Puts the files of {} back later: {}", instance.url(), e.getMessage());
@@ -193,29 +189,31 @@ public final class InstanceMigration {
     private void deliver(
             StoredInstance instance, InstanceCopy copy, Member target, TransferProgress progress)
             throws InterruptedException {
-        var volume = volumes.of(instance);
-        var names = snapshots.list(instance).stream().map(snapshot -> snapshot.name()).toList();
-        progress.expect(
-                streams.size(volume.folder())
-                        + (names.isEmpty() ? 0 : streams.size(volume.snapshots())));
-        deliver(volume.folder(), copy, "", target, progress);
-        for (var name : names) {
-            deliver(volume.snapshot(name), copy, name, target, progress);
+        var volume = volumes.whole(instance);
+        var parts =
+                Stream.concat(
+                                snapshots.list(instance).stream().map(snapshot -> snapshot.name()),
+                                Stream.of(VolumeDriver.CURRENT))
+                        .toList();
+        progress.expect(parts.stream().mapToLong(part -> volume.usage(part).used()).sum());
+        for (var part : parts) {
+            deliver(
+                    volume,
+                    new IncomingCopies.ReceiveFiles(
+                            copy.attempt(), part, part.equals(parts.getFirst())),
+                    target,
+                    progress);
         }
     }
 
     private void deliver(
-            Path folder,
-            InstanceCopy copy,
-            String snapshot,
+            PoolVolume volume,
+            IncomingCopies.ReceiveFiles part,
             Member target,
             TransferProgress progress)
             throws InterruptedException {
-        try (var stream = streams.read(folder)) {
-            peers.send(
-                    target,
-                    new IncomingCopies.Receive(copy.attempt(), snapshot),
-                    progress.watch(stream));
+        try (var stream = volume.send(part.snapshot())) {
+            peers.send(target, part, progress.watch(stream));
         } catch (IOException e) {
             var why = Objects.requireNonNullElse(e.getMessage(), "the connection has ended");
             throw new ApiException(500, "Failed to send the files: " + why);

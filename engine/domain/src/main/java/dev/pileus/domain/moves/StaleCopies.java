@@ -6,18 +6,18 @@ import dev.pileus.database.Reader;
 import dev.pileus.domain.KeyedLocks;
 import dev.pileus.domain.ThisMember;
 import dev.pileus.domain.instances.Containers;
-import dev.pileus.domain.instances.FolderMoves;
-import dev.pileus.domain.instances.InstanceVolume;
+import dev.pileus.domain.instances.InstanceVolumes;
 import dev.pileus.domain.instances.Instances;
 import dev.pileus.domain.instances.StoredInstance;
-import dev.pileus.domain.instances.VolumeFolders;
-import dev.pileus.domain.instances.VolumeFolders.PoolFolders;
 import dev.pileus.domain.members.Member;
 import dev.pileus.domain.members.MembersReader;
 import dev.pileus.domain.moves.CopiesRepository.InstanceCopy;
 import dev.pileus.domain.peers.Message;
 import dev.pileus.domain.peers.Message.Done;
 import dev.pileus.domain.peers.Peers;
+import dev.pileus.domain.storage.PoolFeature;
+import dev.pileus.domain.storage.PoolVolume;
+import dev.pileus.domain.storage.VolumeMoves;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -35,9 +35,8 @@ public final class StaleCopies {
     private final Database database;
     private final ThisMember here;
     private final KeyedLocks work;
-    private final PoolFolders pools;
-    private final VolumeFolders folders;
-    private final FolderMoves moves;
+    private final InstanceVolumes volumes;
+
     private final Containers containers;
     private final Peers peers;
 
@@ -48,16 +47,14 @@ public final class StaleCopies {
             Database database,
             ThisMember here,
             KeyedLocks work,
-            PoolFolders pools,
-            VolumeFolders folders,
+            InstanceVolumes volumes,
             Containers containers,
             Peers peers) {
         this.database = database;
         this.here = here;
         this.work = work;
-        this.pools = pools;
-        this.folders = folders;
-        this.moves = new FolderMoves(database, folders);
+        this.volumes = volumes;
+
         this.containers = containers;
         this.peers = peers;
     }
@@ -70,7 +67,7 @@ public final class StaleCopies {
     }
 
     /// Deletes stale copies where currently possible. Called periodically, to retry after
-    /// unreachable members and busy directories.
+    /// unreachable members and busy volumes.
     public void deleteStale() throws InterruptedException {
         database.read(reader -> CopiesRepository.sentBy(reader, here.id())).stream()
                 .filter(copy -> !underWay.contains(copy.attempt()))
@@ -83,21 +80,20 @@ public final class StaleCopies {
         deleteOrphans();
     }
 
-    /// Deletes staged directories that belong to no instance or copy on this member.
+    /// Deletes temporary volumes that belong to no instance or copy on this member. Those on shared
+    /// pools may be another member's.
     private void deleteOrphans() {
-        var asides =
-                database.read(reader -> Instances.pools(reader, here.id())).stream()
-                        .flatMap(pool ->
-                                new InstanceVolume(pools.place(pool), "").folders().stream())
-                        .flatMap(folder -> moves.leftIn(folder).stream())
-                        .toList();
-        if (asides.isEmpty()) {
+        var temporary =
+                volumes.inventory(database.read(reader -> Instances.pools(reader, here.id())))
+                        .temporary();
+        if (temporary.isEmpty()) {
             return;
         }
-        var wanted = database.readLatest(this::wanted);
-        asides.stream()
-                .filter(aside -> !wanted.contains(aside.row()))
-                .forEach(aside -> folders.delete(aside.folder()));
+        temporary.keySet().removeAll(database.readLatest(this::wanted));
+        temporary.values().stream()
+                .flatMap(List::stream)
+                .filter(volume -> !volume.has(PoolFeature.SHARED))
+                .forEach(PoolVolume::delete);
     }
 
     private Set<Long> wanted(Reader reader) {
@@ -161,7 +157,7 @@ public final class StaleCopies {
             return;
         }
         if (state != State.LIVES_HERE) {
-            place(copy).ifPresent(volume -> delete(copy, volume));
+            place(copy).ifPresent(volume -> VolumeMoves.aside(copy.instance(), volume).delete());
         }
         if (state == State.NOBODYS) {
             containers.forget(copy.handle());
@@ -186,19 +182,15 @@ public final class StaleCopies {
     }
 
     /// Returns the copy's volume; empty if its storage pool has been deleted.
-    private Optional<InstanceVolume> place(InstanceCopy copy) {
+    private Optional<PoolVolume> place(InstanceCopy copy) {
         try {
-            return Optional.of(new InstanceVolume(pools.place(copy.pool()), copy.handle()));
+            return Optional.of(volumes.of(copy.pool(), copy.handle()));
         } catch (ApiException e) {
             if (e.status() == 404) {
                 return Optional.empty();
             }
             throw e;
         }
-    }
-
-    private void delete(InstanceCopy copy, InstanceVolume volume) {
-        folders.delete(FolderMoves.asides(copy.instance(), volume.folders()));
     }
 
     private enum State {

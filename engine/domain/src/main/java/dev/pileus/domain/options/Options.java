@@ -33,12 +33,12 @@ public final class Options {
     }
 
     /// Returns the keys that are listed by name.
-    Set<String> names() {
+    public Set<String> names() {
         return keys.keySet();
     }
 
     /// Returns the patterns of the keys that are not listed by name.
-    Set<Pattern> families() {
+    public Set<Pattern> families() {
         return Set.copyOf(families.keySet());
     }
 

@@ -1,5 +1,6 @@
 package dev.pileus.domain.options;
 
+import dev.pileus.api.ApiException;
 import java.math.BigInteger;
 import java.util.Locale;
 import java.util.OptionalLong;
@@ -41,5 +42,13 @@ public final class Sizes {
         }
         var prefix = PREFIXES.substring(power, power + 1).replace('k', 'K');
         return String.format(Locale.ROOT, "%.1f%siB", value, prefix);
+    }
+
+    /// Parses a size that has been validated.
+    ///
+    /// @throws ApiException 400 if it is malformed or overflows a `long`
+    public static long bytes(String text) {
+        return parse(text)
+                .orElseThrow(() -> new ApiException(400, "Invalid size \"%s\"".formatted(text)));
     }
 }

@@ -11,7 +11,6 @@ import dev.pileus.domain.definitions.Definition.Scope;
 import dev.pileus.domain.definitions.DefinitionKind;
 import dev.pileus.domain.definitions.DefinitionKind.DefinitionTables;
 import dev.pileus.domain.definitions.DefinitionMessages;
-import dev.pileus.domain.storage.StoragePoolsService.PoolDriver;
 import dev.pileus.domain.storage.StoragePoolsService.PoolUse;
 import java.util.List;
 import java.util.Map;
@@ -29,9 +28,11 @@ final class PoolKind implements DefinitionKind {
 
     private final Map<String, PoolDriver> drivers;
     private final List<PoolUse> uses;
+    private final ActivePools active;
     private final DefinitionMessages words = new PoolMessages();
 
-    PoolKind(Map<String, PoolDriver> drivers, List<PoolUse> uses) {
+    PoolKind(Map<String, PoolDriver> drivers, List<PoolUse> uses, ActivePools active) {
+        this.active = active;
         this.drivers = Map.copyOf(drivers);
         this.uses = List.copyOf(uses);
     }
@@ -66,8 +67,7 @@ final class PoolKind implements DefinitionKind {
             throw new ApiException(
                     400, "Storage driver \"%s\" is not available".formatted(wanted.type()));
         }
-        driver(wanted.type());
-        PoolOptions.check(wanted.type(), wanted.config());
+        PoolOptions.check(driver(wanted.type()).keys(), wanted.config());
     }
 
     private static void checkName(String name) {
@@ -98,7 +98,7 @@ final class PoolKind implements DefinitionKind {
 
     @Override
     public Map<String, String> complete(Reader reader, NewDefinition wanted) {
-        return wanted.config();
+        return driver(wanted.type()).complete(wanted.name(), wanted.config());
     }
 
     @Override
@@ -113,13 +113,26 @@ final class PoolKind implements DefinitionKind {
     public Map<String, String> create(Definition pool, Map<String, String> config) {
         var own = new TreeMap<>(config);
         own.keySet().removeIf(key -> !isMemberSpecific(key));
-        own.putAll(driver(pool.type()).create(pool.name(), config));
+        own.putAll(available(pool.type()).create(pool.name(), config));
         return own;
     }
 
     @Override
     public void delete(Definition pool, Map<String, String> config) {
+        active.forget(pool.name());
         driver(pool.type()).delete(pool.name(), config);
+    }
+
+    /// Returns a driver that works on this host; 400 with the reason if it does not.
+    PoolDriver available(String name) {
+        var driver = driver(name);
+        var obstacle = driver.obstacle();
+        if (obstacle.isPresent()) {
+            throw new ApiException(
+                    400,
+                    "Storage driver \"%s\" is not available: %s".formatted(name, obstacle.get()));
+        }
+        return driver;
     }
 
     PoolDriver driver(String name) {

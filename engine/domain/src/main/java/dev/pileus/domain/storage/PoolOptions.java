@@ -2,7 +2,6 @@ package dev.pileus.domain.storage;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.domain.options.Options;
-import dev.pileus.domain.options.ValueRule;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -11,8 +10,7 @@ import java.util.TreeMap;
 final class PoolOptions {
     static final String SOURCE = "source";
 
-    /// Includes the keys of drivers that only stock servers have, so that they are never treated as
-    /// global.
+    /// The same for all drivers, as on stock servers, whose clients ask for these keys per member.
     private static final Set<String> MEMBER_SPECIFIC =
             Set.of(
                     "size",
@@ -24,25 +22,13 @@ final class PoolOptions {
                     "lvm.vg_name",
                     "lvm.vg.force_reuse");
 
-    private static final Map<String, Options> BY_DRIVER =
-            Map.of(
-                    "dir",
-                    Options.builder()
-                            .keys(ValueRule.anything(), SOURCE, "volatile.initial_source")
-                            .userKeys()
-                            .build());
-
     private PoolOptions() {}
 
     static boolean isMemberSpecific(String key) {
         return MEMBER_SPECIFIC.contains(key);
     }
 
-    static void check(String driver, Map<String, String> config) {
-        var options = BY_DRIVER.get(driver);
-        if (options == null) {
-            throw new ApiException(400, "Unknown driver");
-        }
+    static void check(Options options, Map<String, String> config) {
         new TreeMap<>(config)
                 .forEach((key, value) -> {
                     var rule =

@@ -1,5 +1,6 @@
 package dev.pileus.domain.storage;
 
+import dev.pileus.api.ApiException;
 import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.MemberConfigKey;
 import dev.pileus.api.MemberState.PoolUsage;
@@ -30,7 +31,9 @@ import java.util.stream.Collectors;
 
 /// Manages storage pools (contract 13). Refusals are [dev.pileus.api.ApiException]s. Safe for use
 /// by many threads.
-public final class StoragePoolsService {
+public final class StoragePoolsService implements LocalPools {
+    private final ActivePools active = new ActivePools();
+    private final List<PoolDriver> drivers;
     private final Database database;
     private final ThisMember self;
     private final PoolKind kind;
@@ -39,7 +42,7 @@ public final class StoragePoolsService {
 
     /// Creates the service.
     ///
-    /// @param drivers the storage drivers available on this member's host
+    /// @param drivers the storage drivers, including those that cannot work on this host
     /// @param uses report the objects that use a pool
     public StoragePoolsService(
             Database database,
@@ -51,11 +54,13 @@ public final class StoragePoolsService {
         this.database = database;
         this.self = self;
         this.events = events;
+        this.drivers = List.copyOf(drivers);
         this.kind =
                 new PoolKind(
                         drivers.stream()
                                 .collect(Collectors.toMap(PoolDriver::name, Function.identity())),
-                        uses);
+                        uses,
+                        active);
         this.pools = new DefinitionsService(database, kind, self, peers);
     }
 
@@ -77,15 +82,45 @@ public final class StoragePoolsService {
         });
     }
 
-    /// Returns a pool with this member's keys and status. Omits `used_by`, since it is called for
-    /// every path lookup in the pool.
-    public StoragePool here(String name) {
-        return database.read(reader -> {
-            var pool = known(reader, name);
-            return pool.on(self.id())
-                    .map(part -> shown(pool, pool.config(part), part.stage(), List.of()))
-                    .orElseGet(() -> shown(pool, pool.config(), pool.stage(), List.of()));
-        });
+    /// Returns the drivers that work on this member's host.
+    public List<PoolDriver> availableDrivers() {
+        return drivers.stream().filter(driver -> driver.obstacle().isEmpty()).toList();
+    }
+
+    /// Returns the drivers of the pools that this member has used since it started, else `dir`.
+    /// Needs no database, which may be unavailable.
+    public List<PoolDriver> usedDrivers() {
+        var used = active.drivers();
+        return drivers.stream()
+                .filter(driver ->
+                        used.isEmpty() ? driver.name().equals("dir") : used.contains(driver))
+                .toList();
+    }
+
+    @Override
+    public VolumeDriver volumes(String name) {
+        var pool = database.read(reader -> known(reader, name));
+        return kind.driver(pool.type()).volumes(name, activate(pool));
+    }
+
+    /// Activates a pool on this member if necessary, and returns its keys here.
+    private Map<String, String> activate(Definition pool) {
+        var config =
+                pool.on(self.id())
+                        .filter(part -> part.stage() == DefinitionStage.CREATED)
+                        .map(pool::config)
+                        .orElseThrow(() ->
+                                new ApiException(
+                                        400,
+                                        "Storage pool \"%s\" is not created on this member"
+                                                .formatted(pool.name())));
+        active.activate(kind.driver(pool.type()), pool.name(), config);
+        return config;
+    }
+
+    /// Releases the pools on this host, once its instances have stopped for a shutdown.
+    public void deactivate() {
+        active.deactivateAll();
     }
 
     /// Whether a project may use the pool.
@@ -167,7 +202,7 @@ public final class StoragePoolsService {
         all.putAll(config);
         var wanted = new NewDefinition(pool.name(), pool.driver(), "", all);
         kind.check(wanted);
-        return kind.driver(pool.driver()).create(pool.name(), wanted.config());
+        return kind.available(pool.driver()).create(pool.name(), wanted.config());
     }
 
     /// Undoes [#prepare].
@@ -183,9 +218,7 @@ public final class StoragePoolsService {
                 .forEach(pool ->
                         pool.on(self.id())
                                 .filter(part -> part.stage() == DefinitionStage.CREATED)
-                                .ifPresent(part ->
-                                        kind.driver(pool.type())
-                                                .delete(pool.name(), pool.config(part))));
+                                .ifPresent(part -> kind.delete(pool, pool.config(part))));
     }
 
     /// Returns a batch that records a joining member's parts of the pools.
@@ -196,8 +229,10 @@ public final class StoragePoolsService {
     }
 
     private PoolUsage usageOf(Definition pool) {
-        var part = pool.on(self.id()).orElseThrow(() -> kind.words().notFound());
-        return kind.driver(pool.type()).usage(pool.name(), pool.config(part));
+        if (pool.on(self.id()).isEmpty()) {
+            throw kind.words().notFound();
+        }
+        return kind.driver(pool.type()).usage(pool.name(), activate(pool));
     }
 
     private Definition known(Reader reader, String name) {
@@ -248,23 +283,5 @@ public final class StoragePoolsService {
     public interface PoolUse {
         /// Returns the URLs of the objects that use the pool.
         List<String> urls(Reader reader, String pool);
-    }
-
-    /// A storage driver's operations on this member's host. Each may be retried after a failure.
-    public interface PoolDriver {
-        /// Returns the driver's name in the API, such as `dir`.
-        String name();
-
-        /// Creates the pool's storage on the host.
-        ///
-        /// @param config the global keys merged with this member's
-        /// @return the member-specific keys to store, including the location of the storage
-        /// @throws dev.pileus.api.ApiException if the host cannot provide such a pool
-        Map<String, String> create(String pool, Map<String, String> config);
-
-        /// Removes what [#create] made, and nothing else.
-        void delete(String pool, Map<String, String> config);
-
-        PoolUsage usage(String pool, Map<String, String> config);
     }
 }

@@ -14,9 +14,6 @@ import dev.pileus.domain.ThisMember;
 import dev.pileus.domain.caller.Caller;
 import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.events.LifecycleEvent;
-import dev.pileus.domain.instances.FolderMoves;
-import dev.pileus.domain.instances.VolumeFolders;
-import dev.pileus.domain.instances.VolumeFolders.FolderStreams;
 import dev.pileus.domain.members.MembersReader;
 import dev.pileus.domain.operations.BackgroundTask;
 import dev.pileus.domain.operations.OperationsService;
@@ -24,8 +21,10 @@ import dev.pileus.domain.options.Options;
 import dev.pileus.domain.peers.Peers;
 import dev.pileus.domain.projects.ProjectRoom;
 import dev.pileus.domain.projects.Projects;
+import dev.pileus.domain.storage.PoolVolume;
+import dev.pileus.domain.storage.VolumeDriver;
+import dev.pileus.domain.storage.VolumeMoves;
 import dev.pileus.domain.volumes.StoredVolume.StoredVolumeSnapshot;
-import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -38,13 +37,11 @@ import java.util.function.Function;
 public final class VolumeCreation {
     private final Database database;
     private final ThisMember here;
-    private final VolumePaths places;
-    private final VolumeFolders folders;
-    private final FolderMoves moves;
+    private final CustomVolumes places;
+    private final VolumeMoves moves;
     private final KeyedLocks work;
     private final VolumeSender sender;
     private final Peers peers;
-    private final FolderStreams streams;
     private final OperationsService operations;
     private final EventHub events;
     private final InstantSource time;
@@ -52,24 +49,20 @@ public final class VolumeCreation {
     public VolumeCreation(
             Database database,
             ThisMember here,
-            VolumePaths places,
-            VolumeFolders folders,
+            CustomVolumes places,
             KeyedLocks work,
             VolumeSender sender,
             Peers peers,
-            FolderStreams streams,
             OperationsService operations,
             EventHub events,
             InstantSource time) {
         this.database = database;
         this.here = here;
         this.places = places;
-        this.folders = folders;
-        this.moves = new FolderMoves(database, folders);
+        this.moves = new VolumeMoves(database);
         this.work = work;
         this.sender = sender;
         this.peers = peers;
-        this.streams = streams;
         this.operations = operations;
         this.events = events;
         this.time = time;
@@ -84,7 +77,7 @@ public final class VolumeCreation {
         var volume =
                 insertIncomplete(
                         reader -> demandRoom(reader, draft(reader, pool, project, wanted)));
-        fill(volume, _ -> folders.make(places.of(volume)));
+        fill(volume, _ -> places.of(volume).create(places.settings(volume)));
         return volume;
     }
 
@@ -135,30 +128,37 @@ public final class VolumeCreation {
 
     private void copyFiles(StoredVolume source, String snapshot, StoredVolume volume)
             throws InterruptedException {
-        for (var brought : volume.snapshots()) {
-            if (!copyFolder(source, brought.name(), places.snapshot(volume, brought.name()))) {
-                // the source snapshot expired or was deleted before it could be copied
-                database.change(reader -> VolumesRepository.delete(brought));
+        // stage and rename, so that no instance can plant a symlink while root is still writing
+        var staged = places.incoming(volume);
+        if (source.member() == here.id() && volume.snapshots().isEmpty()) {
+            var from =
+                    sender.find(VolumeSender.Read.of(source, snapshot))
+                            .orElseThrow(Volumes::unknown);
+            staged.createFrom(from.volume(), from.snapshot(), places.settings(volume));
+        } else {
+            staged.create(places.settings(volume));
+            for (var brought : volume.snapshots()) {
+                if (!copyPart(source, brought.name(), staged, brought.name())) {
+                    // the source snapshot expired or was deleted before it could be copied
+                    database.change(reader -> VolumesRepository.delete(brought));
+                }
+            }
+            if (!copyPart(source, snapshot, staged, VolumeDriver.CURRENT)) {
+                throw Volumes.unknown();
             }
         }
-        // stage and rename, so that no instance can plant a symlink while root is still writing
-        if (!copyFolder(source, snapshot, places.incoming(volume))) {
-            throw Volumes.unknown();
-        }
-        folders.delete(places.of(volume));
-        folders.move(places.incoming(volume), places.of(volume));
+        staged.moveTo(places.of(volume));
     }
 
     /// @param source the source volume at the time of the request
     /// @return false if the snapshot no longer exists
-    private boolean copyFolder(StoredVolume source, String snapshot, Path to)
+    private boolean copyPart(StoredVolume source, String snapshot, PoolVolume to, String asSnapshot)
             throws InterruptedException {
         var wanted = VolumeSender.Read.of(source, snapshot);
-        folders.delete(to);
         if (source.member() == here.id()) {
-            var from = sender.folder(wanted);
+            var from = sender.find(wanted);
             if (from.isPresent()) {
-                folders.copy(from.get(), to);
+                to.copyFrom(from.get().volume(), from.get().snapshot(), asSnapshot);
             }
             return from.isPresent();
         }
@@ -171,7 +171,7 @@ public final class VolumeCreation {
                                         500,
                                         "Cluster member \"%s\" is not online"
                                                 .formatted(source.location())));
-        return peers.fetch(member, wanted, stream -> streams.receive(stream, to));
+        return peers.fetch(member, wanted, stream -> to.receive(asSnapshot, stream));
     }
 
     /// Moves a volume of this member to another pool or project.
@@ -257,12 +257,17 @@ public final class VolumeCreation {
     private void moveFiles(Held held, StoredVolume volume, StoredVolume reserved)
             throws InterruptedException {
         var moved = volume.at(reserved.pool(), reserved.project(), reserved.name());
-        var from = places.folders(volume);
-        var to = places.folders(moved);
+        var from = places.of(volume);
+        var to = places.of(moved);
         // set aside first, so that no instance can write data that the copy would miss
         moves.setAside(held, from);
         if (!moved.pool().equals(volume.pool())) {
-            moves.copy(held, from, to);
+            moves.copy(
+                    held,
+                    from,
+                    to,
+                    unfinished(volume).stream().map(StoredVolumeSnapshot::name).toList(),
+                    places.settings(moved));
         }
         moves.move(
                 held,
@@ -305,10 +310,10 @@ public final class VolumeCreation {
     }
 
     private void undo(Held held, StoredVolume volume) {
-        folders.delete(places.incoming(volume));
+        places.incoming(volume).delete();
         moves.remove(
                 held,
-                places.folders(volume),
+                places.of(volume),
                 reader -> VolumesRepository.delete(VolumesService.again(reader, volume)));
     }
 

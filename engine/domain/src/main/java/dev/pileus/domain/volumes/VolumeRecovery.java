@@ -6,15 +6,17 @@ import dev.pileus.database.DatabaseException;
 import dev.pileus.domain.KeyedLocks;
 import dev.pileus.domain.KeyedLocks.Held;
 import dev.pileus.domain.ThisMember;
-import dev.pileus.domain.instances.FolderMoves;
 import dev.pileus.domain.instances.Instances;
-import dev.pileus.domain.instances.VolumeFolders;
-import java.nio.file.Path;
+import dev.pileus.domain.storage.Inventory;
+import dev.pileus.domain.storage.PoolFeature;
+import dev.pileus.domain.storage.PoolVolume;
+import dev.pileus.domain.storage.VolumeMoves;
+import dev.pileus.domain.storage.VolumeName.Purpose;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,9 +31,8 @@ public final class VolumeRecovery {
 
     private final Database database;
     private final ThisMember here;
-    private final VolumePaths places;
-    private final VolumeFolders folders;
-    private final FolderMoves moves;
+    private final CustomVolumes places;
+    private final VolumeMoves moves;
     private final KeyedLocks work;
     private final VolumeSnapshotsService snapshots;
     private final InstantSource time;
@@ -42,16 +43,14 @@ public final class VolumeRecovery {
     public VolumeRecovery(
             Database database,
             ThisMember here,
-            VolumePaths places,
-            VolumeFolders folders,
+            CustomVolumes places,
             KeyedLocks work,
             VolumeSnapshotsService snapshots,
             InstantSource time) {
         this.database = database;
         this.here = here;
         this.places = places;
-        this.folders = folders;
-        this.moves = new FolderMoves(database, folders);
+        this.moves = new VolumeMoves(database);
         this.work = work;
         this.snapshots = snapshots;
         this.time = time;
@@ -61,16 +60,17 @@ public final class VolumeRecovery {
     /// Recovers this member's volumes, and completes deletions that an earlier run of the daemon
     /// left unfinished.
     public void run() throws InterruptedException {
-        var pools = database.read(reader -> Instances.pools(reader, here.id()));
+        var pools = places.inventory(database.read(reader -> Instances.pools(reader, here.id())));
+        var temporary = pools.temporary();
         for (var volume : database.read(Volumes::all)) {
             if (volume.member() == here.id()
-                    && pools.contains(volume.pool())
-                    && needsRecovery(volume, pools)) {
+                    && pools.covers(volume.pool())
+                    && (temporary.containsKey(volume.id()) || needsRecovery(volume, pools))) {
                 work.unlessBusy(volume.id(), held -> recover(held, pools));
             }
         }
-        deleteOrphanedFolders(pools);
-        pools.stream().map(places::of).forEach(folders::finishDeletions);
+        deleteOrphans(temporary);
+        pools.tidy();
     }
 
     /// Deletes expired snapshots. This may take long, and no other work waits for it.
@@ -78,14 +78,10 @@ public final class VolumeRecovery {
         snapshots.deleteExpired();
     }
 
-    /// Deletes temporary folders whose id matches no volume of this member.
-    private void deleteOrphanedFolders(List<String> pools) {
-        var asides =
-                pools.stream()
-                        .flatMap(pool -> places.rooms(pool).stream())
-                        .flatMap(room -> moves.leftIn(room).stream())
-                        .toList();
-        if (asides.isEmpty()) {
+    /// Deletes temporary volumes whose id matches no volume of this member. Those on shared pools
+    /// may be another member's.
+    private void deleteOrphans(Map<Long, List<PoolVolume>> temporary) {
+        if (temporary.isEmpty()) {
             return;
         }
         var own =
@@ -93,22 +89,20 @@ public final class VolumeRecovery {
                         .filter(volume -> volume.member() == here.id())
                         .map(StoredVolume::id)
                         .toList();
-        asides.stream()
-                .filter(aside -> !own.contains(aside.row()))
-                .forEach(aside -> folders.delete(aside.folder()));
+        temporary.entrySet().stream()
+                .filter(owned -> !own.contains(owned.getKey()))
+                .flatMap(owned -> owned.getValue().stream())
+                .filter(volume -> !volume.has(PoolFeature.SHARED))
+                .forEach(PoolVolume::delete);
     }
 
-    private boolean needsRecovery(StoredVolume volume, List<String> pools) {
+    private boolean needsRecovery(StoredVolume volume, Inventory pools) {
+        var found = pools.snapshots(volume.pool(), volume.handle());
         return isAbandoned(volume.whole(), volume.createdAt())
-                || Stream.of(places.incoming(volume), places.restored(volume))
-                        .anyMatch(folders::exists)
-                || moves.isUnfinished(volume.id(), folders(volume, pools))
                 || volume.snapshots().stream()
                         .anyMatch(snapshot ->
                                 isAbandoned(snapshot.whole(), snapshot.createdAt())
-                                        || moves.isUnfinished(
-                                                snapshot.id(),
-                                                List.of(places.folders(volume, snapshot.name()))));
+                                        || found.contains(Purpose.MOVING.of(snapshot.id())));
     }
 
     /// Returns whether an incomplete volume or snapshot is abandoned, provided that no job holds
@@ -119,49 +113,45 @@ public final class VolumeRecovery {
                         || createdAt.plus(LONGEST_COMMISSION).isBefore(time.instant()));
     }
 
-    private List<List<Path>> folders(StoredVolume volume, List<String> pools) {
-        return pools.stream()
-                .map(pool -> places.folders(volume.at(pool, volume.project(), volume.name())))
-                .toList();
-    }
-
     /// Reloads the volume first, since the database may have changed since it was listed.
-    private void recover(Held held, List<String> pools) {
+    private void recover(Held held, Inventory pools) throws InterruptedException {
         try {
-            database.readLatest(Volumes::all).stream()
-                    .filter(volume -> volume.id() == held.row())
-                    .forEach(volume -> recover(held, volume, pools));
+            for (var volume : database.readLatest(Volumes::all)) {
+                if (volume.id() == held.row()) {
+                    recover(held, volume, pools);
+                }
+            }
         } catch (ApiException | DatabaseException e) {
             LOG.warn("Cannot finish or clear up what was cut short with volume {}", held.row(), e);
         }
     }
 
-    private void recover(Held held, StoredVolume volume, List<String> pools) {
+    private void recover(Held held, StoredVolume volume, Inventory pools)
+            throws InterruptedException {
         if (volume.whole()) {
             finish(held, volume, pools);
         } else if (isAbandoned(false, volume.createdAt())) {
-            folders.delete(places.incoming(volume));
+            places.incoming(volume).delete();
             moves.remove(
                     held,
-                    places.folders(volume),
+                    places.of(volume),
                     reader -> VolumesRepository.delete(VolumesService.latest(reader, volume.id())));
             LOG.info("Has taken away {}, which was never finished", volume.url(true));
         }
     }
 
-    private void finish(Held held, StoredVolume volume, List<String> pools) {
-        moves.finish(held, places.folders(volume), folders(volume, pools));
+    private void finish(Held held, StoredVolume volume, Inventory pools)
+            throws InterruptedException {
+        var files = places.of(volume);
+        moves.finish(held, files, pools.everywhere(volume.handle()));
         for (var snapshot : volume.snapshots()) {
-            moves.finish(
-                    held.snapshot(snapshot.id()),
-                    places.folders(volume, snapshot.name()),
-                    List.of());
+            moves.finishSnapshot(held.snapshot(snapshot.id()), files, snapshot.name());
             if (isAbandoned(snapshot.whole(), snapshot.createdAt())) {
-                folders.delete(places.snapshot(volume, snapshot.name()));
+                files.deleteSnapshot(snapshot.name());
                 database.change(reader -> VolumesRepository.delete(snapshot));
             }
         }
-        folders.delete(places.incoming(volume));
-        folders.moveIfThere(places.restored(volume), places.of(volume));
+        places.incoming(volume).delete();
+        files.replaceWith(places.restored(volume));
     }
 }

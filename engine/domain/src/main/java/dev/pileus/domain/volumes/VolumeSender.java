@@ -4,14 +4,14 @@ import dev.pileus.api.ApiException;
 import dev.pileus.database.Database;
 import dev.pileus.domain.KeyedLocks;
 import dev.pileus.domain.ThisMember;
-import dev.pileus.domain.instances.VolumeFolders.FolderStreams;
 import dev.pileus.domain.peers.Message;
 import dev.pileus.domain.peers.MessageHandlers;
+import dev.pileus.domain.storage.PoolVolume;
+import dev.pileus.domain.storage.VolumeDriver;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executors;
@@ -26,43 +26,41 @@ public final class VolumeSender {
 
     private final Database database;
     private final ThisMember here;
-    private final VolumePaths places;
+    private final CustomVolumes places;
     private final KeyedLocks work;
-    private final FolderStreams streams;
 
-    public VolumeSender(
-            Database database,
-            ThisMember here,
-            VolumePaths places,
-            KeyedLocks work,
-            FolderStreams streams) {
+    public VolumeSender(Database database, ThisMember here, CustomVolumes places, KeyedLocks work) {
         this.database = database;
         this.here = here;
         this.places = places;
         this.work = work;
-        this.streams = streams;
     }
 
-    /// Returns the current folder of a volume or snapshot, which may have been renamed.
+    /// The files of a volume or of one of its snapshots.
+    ///
+    /// @param snapshot may be [VolumeDriver#CURRENT]
+    record Source(PoolVolume volume, String snapshot) {}
+
+    /// Returns the current names of a volume or snapshot, which may have been renamed.
     ///
     /// @return empty if the snapshot no longer exists
     /// @throws ApiException 404 if the volume no longer exists
-    Optional<Path> folder(Read wanted) {
+    Optional<Source> find(Read wanted) {
         var volume = database.readLatest(reader -> VolumesService.latest(reader, wanted.volume()));
         if (!volume.whole() || volume.member() != here.id()) {
             throw Volumes.unknown();
         }
         if (wanted.snapshot() == Read.NONE) {
-            return Optional.of(places.of(volume));
+            return Optional.of(new Source(places.of(volume), VolumeDriver.CURRENT));
         }
         return volume.snapshots().stream()
                 .filter(snapshot -> snapshot.id() == wanted.snapshot() && snapshot.whole())
                 .findFirst()
-                .map(snapshot -> places.snapshot(volume, snapshot.name()));
+                .map(snapshot -> new Source(places.of(volume), snapshot.name()));
     }
 
-    private Path known(Read wanted) {
-        return folder(wanted).orElseThrow(VolumeSnapshotsService::unknown);
+    private Source known(Read wanted) {
+        return find(wanted).orElseThrow(VolumeSnapshotsService::unknown);
     }
 
     /// Registers the handler for other members' read requests.
@@ -82,7 +80,8 @@ public final class VolumeSender {
             work.<IOException>alone(
                     wanted.volume(),
                     _ -> {
-                        try (var stream = streams.read(known(wanted))) {
+                        var source = known(wanted);
+                        try (var stream = source.volume().send(source.snapshot())) {
                             stream.transferTo(watched);
                         }
                     });

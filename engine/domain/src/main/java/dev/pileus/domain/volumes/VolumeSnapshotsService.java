@@ -15,13 +15,13 @@ import dev.pileus.domain.ThisMember;
 import dev.pileus.domain.config.Expiry;
 import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.events.LifecycleEvent;
-import dev.pileus.domain.instances.FolderMoves;
 import dev.pileus.domain.instances.Restrictions;
-import dev.pileus.domain.instances.VolumeFolders;
 import dev.pileus.domain.operations.BackgroundTask;
 import dev.pileus.domain.operations.OperationsService;
 import dev.pileus.domain.projects.ProjectRoom;
 import dev.pileus.domain.projects.Projects;
+import dev.pileus.domain.storage.VolumeMoves;
+import dev.pileus.domain.storage.VolumeSettings;
 import dev.pileus.domain.volumes.StoredVolume.StoredVolumeSnapshot;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -36,9 +36,8 @@ import org.jspecify.annotations.Nullable;
 public final class VolumeSnapshotsService {
     private final Database database;
     private final ThisMember here;
-    private final VolumePaths places;
-    private final VolumeFolders folders;
-    private final FolderMoves moves;
+    private final CustomVolumes places;
+    private final VolumeMoves moves;
     private final KeyedLocks work;
     private final OperationsService operations;
     private final EventHub events;
@@ -47,8 +46,7 @@ public final class VolumeSnapshotsService {
     public VolumeSnapshotsService(
             Database database,
             ThisMember here,
-            VolumePaths places,
-            VolumeFolders folders,
+            CustomVolumes places,
             KeyedLocks work,
             OperationsService operations,
             EventHub events,
@@ -56,8 +54,7 @@ public final class VolumeSnapshotsService {
         this.database = database;
         this.here = here;
         this.places = places;
-        this.folders = folders;
-        this.moves = new FolderMoves(database, folders);
+        this.moves = new VolumeMoves(database);
         this.work = work;
         this.operations = operations;
         this.events = events;
@@ -157,17 +154,15 @@ public final class VolumeSnapshotsService {
                 present(VolumesService.again(reader, volume), name)
                         .map(snapshot -> VolumesRepository.whole(snapshot, false))
                         .orElse(Batch.empty()));
-        folders.delete(places.snapshot(volume, name));
+        places.of(volume).deleteSnapshot(name);
         forget(volume, name);
         publish("storage-volume-snapshot-deleted", volume, name);
     }
 
     private void make(StoredVolume volume, StoredVolumeSnapshot snapshot)
             throws InterruptedException {
-        var place = places.snapshot(volume, snapshot.name());
         try {
-            folders.delete(place);
-            folders.copy(places.of(volume), place);
+            places.of(volume).snapshot(snapshot.name());
             database.change(reader ->
                     VolumesRepository.whole(
                             present(VolumesService.again(reader, volume), snapshot.name())
@@ -212,10 +207,11 @@ public final class VolumeSnapshotsService {
                 name,
                 (held, now) -> {
                     var snapshot = known(now, name);
-                    moves.move(
+                    moves.renameSnapshot(
                             held.snapshot(snapshot.id()),
-                            places.folders(now, name),
-                            places.folders(now, newName),
+                            places.of(now),
+                            name,
+                            newName,
                             reader -> {
                                 var volume = VolumesService.again(reader, now);
                                 demandFree(volume, newName);
@@ -260,12 +256,11 @@ public final class VolumeSnapshotsService {
         var snapshot = known(volume, name);
         demandNoInstance(volume);
         var incoming = places.incoming(volume);
-        folders.delete(incoming);
-        folders.copy(places.snapshot(volume, snapshot.name()), incoming);
+        incoming.createFrom(places.of(volume), snapshot.name(), VolumeSettings.DEFAULT);
         // check again, since the copy may have taken long
         demandNoInstance(volume);
-        folders.move(incoming, places.restored(volume));
-        folders.moveIfThere(places.restored(volume), places.of(volume));
+        incoming.moveTo(places.restored(volume));
+        places.of(volume).replaceWith(places.restored(volume));
         events.publish(
                 LifecycleEvent.of("storage-volume-restored", volume.url(here.isClustered()))
                         .in(volume.project())

@@ -13,10 +13,9 @@ import dev.pileus.domain.ThisMember;
 import dev.pileus.domain.Urls;
 import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.events.LifecycleEvent;
-import dev.pileus.domain.instances.FolderMoves;
-import dev.pileus.domain.instances.VolumeFolders;
 import dev.pileus.domain.options.Options;
 import dev.pileus.domain.projects.ProjectRoom;
+import dev.pileus.domain.storage.VolumeMoves;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -27,22 +26,21 @@ import java.util.function.UnaryOperator;
 public final class VolumesService {
     private final Database database;
     private final ThisMember here;
-    private final VolumePaths places;
-    private final FolderMoves moves;
+    private final CustomVolumes places;
+    private final VolumeMoves moves;
     private final KeyedLocks work;
     private final EventHub events;
 
     public VolumesService(
             Database database,
             ThisMember here,
-            VolumePaths places,
-            VolumeFolders folders,
+            CustomVolumes places,
             KeyedLocks work,
             EventHub events) {
         this.database = database;
         this.here = here;
         this.places = places;
-        this.moves = new FolderMoves(database, folders);
+        this.moves = new VolumeMoves(database);
         this.work = work;
         this.events = events;
     }
@@ -164,8 +162,8 @@ public final class VolumesService {
         });
         moves.move(
                 held,
-                places.folders(which),
-                places.folders(wanted),
+                places.of(which),
+                places.of(wanted),
                 reader -> {
                     var volume = unused(reader, which);
                     demandFree(reader, wanted);
@@ -186,9 +184,7 @@ public final class VolumesService {
     private void deleteAlone(Held held, StoredVolume which) {
         var gone = database.readLatest(reader -> unused(reader, which));
         moves.remove(
-                held,
-                places.folders(gone),
-                reader -> VolumesRepository.delete(unused(reader, gone)));
+                held, places.of(gone), reader -> VolumesRepository.delete(unused(reader, gone)));
         publish("storage-volume-deleted", gone);
     }
 

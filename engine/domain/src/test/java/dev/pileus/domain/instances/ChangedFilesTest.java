@@ -23,7 +23,7 @@ class ChangedFilesTest {
     @BeforeEach
     void start() {
         server = TestServer.first(folder, "m1", "m2");
-        var volumes = new InstanceVolumes(name -> server.pool);
+        var volumes = server.volumes;
         files =
                 new FilesService(
                         server.containers,
@@ -36,7 +36,7 @@ class ChangedFilesTest {
                         volumes,
                         TestDatabase.silence());
         var instance = server.create("c1", Map.of());
-        guest = HostedInstance.of(instance, volumes.of(instance).rootfs());
+        guest = HostedInstance.of(instance, volumes.rootfs(instance));
     }
 
     @AfterEach

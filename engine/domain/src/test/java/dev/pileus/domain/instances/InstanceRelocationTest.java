@@ -10,6 +10,7 @@ import dev.pileus.database.Batch;
 import dev.pileus.database.DatabaseException.NoLeaderException;
 import dev.pileus.domain.ForgetfulDatabase;
 import dev.pileus.domain.caller.Caller;
+import dev.pileus.domain.storage.PlainVolumes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class InstanceRelocationTest {
     @TempDir Path folder;
-    private final InstanceVolumes volumes = new InstanceVolumes(name -> folder.resolve(name));
+    private final InstanceVolumes volumes =
+            new InstanceVolumes(pool -> PlainVolumes.in(folder).volumes(pool));
     private TestServer server;
     private StoredInstance instance;
 
@@ -39,7 +41,7 @@ class InstanceRelocationTest {
                         .build());
         instance = server.create("c1", Map.of("user.kept", "yes"));
         Files.writeString(
-                Files.createDirectories(volumes.of(instance).folder()).resolve("f"), "precious");
+                Files.createDirectories(volumes.of(instance).path()).resolve("f"), "precious");
     }
 
     @AfterEach
@@ -57,7 +59,7 @@ class InstanceRelocationTest {
     @Test
     void staysWhereItWasWhenTheAnswerIsLost() {
         assertThatThrownBy(() -> move(1)).isInstanceOf(NoLeaderException.class);
-        assertThat(volumes.of(server.again(instance)).folder().resolve("f"))
+        assertThat(volumes.of(server.again(instance)).path().resolve("f"))
                 .isEqualTo(files("local"))
                 .hasContent("precious");
         assertThat(files("other")).doesNotExist();
@@ -69,7 +71,7 @@ class InstanceRelocationTest {
         assertThat(files("local")).doesNotExist();
         assertThat(files("other")).doesNotExist();
         server.keeper.tidy();
-        assertThat(volumes.of(server.again(instance)).folder().resolve("f"))
+        assertThat(volumes.of(server.again(instance)).path().resolve("f"))
                 .isEqualTo(files("local"))
                 .hasContent("precious");
         assertThat(folder.resolve("other/containers")).isEmptyDirectory();
@@ -78,7 +80,7 @@ class InstanceRelocationTest {
     @Test
     void deletesNothingWhenItsFilesAreElsewhere() throws IOException {
         Files.createDirectories(folder.resolve("other/containers"));
-        Files.move(volumes.of(instance).folder(), volumes.of(instance, "other").folder());
+        Files.move(volumes.of(instance).path(), volumes.of("other", instance.handle()).path());
         assertThatThrownBy(() -> move(0))
                 .isInstanceOf(ApiException.class)
                 .hasMessageContaining("The files are missing");
@@ -152,12 +154,11 @@ class InstanceRelocationTest {
                 new ForgetfulDatabase(server.database, lostAnswers),
                 server.checks,
                 volumes,
-                new PlainFolders(),
                 server.containers,
                 server.events);
     }
 
     private Path files(String pool) {
-        return volumes.of(instance, pool).folder().resolve("f");
+        return volumes.of(pool, instance.handle()).path().resolve("f");
     }
 }

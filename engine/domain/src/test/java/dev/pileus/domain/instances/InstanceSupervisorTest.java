@@ -7,6 +7,9 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceSnapshot.NewSnapshot;
 import dev.pileus.api.InstanceState.InstanceStateChange;
 import dev.pileus.database.Batch;
+import dev.pileus.domain.storage.PlainVolumes;
+import dev.pileus.domain.storage.VolumeMoves;
+import dev.pileus.domain.storage.VolumeName;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -110,7 +113,11 @@ class InstanceSupervisorTest {
     void anInstanceGoesOnAfterASnapshotThatWasCutShort() throws Exception {
         var instance = server.create("c1", Map.of());
         server.containers.up.put("c1", PowerState.FROZEN);
-        var half = new InstanceVolume(server.pool, "c1").unfinishedSnapshot(instance.id());
+        var half =
+                server.volumes
+                        .of(instance)
+                        .temporary(VolumeName.Purpose.SNAPSHOT, instance.id())
+                        .path();
         Files.createDirectories(half.resolve("copy/rootfs"));
         begin();
         assertThat(server.containers.up).containsEntry("c1", PowerState.RUNNING);
@@ -120,14 +127,29 @@ class InstanceSupervisorTest {
     @Test
     void anInstanceHasItsFilesAfterARestoreThatWasCutShort() throws Exception {
         var instance = server.create("c1", Map.of());
-        var volume = new InstanceVolume(server.pool, "c1");
-        Files.move(volume.folder(), volume.aside(instance.id()));
+        var volume = server.volumes.of(instance);
+        Files.move(volume.path(), volume.temporary(VolumeName.Purpose.ASIDE, instance.id()).path());
         // nobody else gets its files
         assertThat(server.end(server.instances.renaming(instance, "c2")).err()).isEmpty();
         server.create("c1", Map.of());
         server.keeper.tidy();
         assertThat(server.rootfs("c2")).isDirectory();
-        assertThat(volume.aside(instance.id())).doesNotExist();
+        assertThat(volume.temporary(VolumeName.Purpose.ASIDE, instance.id()).path()).doesNotExist();
+    }
+
+    @Test
+    void aCommittedRestoreIsCompletedBeforeTheNextStart() throws Exception {
+        var instance = server.create("c1", Map.of());
+        var restored =
+                server.volumes.of(instance).temporary(VolumeName.Purpose.RESTORED, instance.id());
+        Files.writeString(
+                Files.createDirectories(restored.path().resolve("rootfs")).resolve("note"),
+                "restored");
+
+        assertThat(server.change(instance, "start", false)).isEmpty();
+
+        assertThat(server.rootfs("c1").resolve("note")).hasContent("restored");
+        assertThat(restored.exists()).isFalse();
     }
 
     @Test
@@ -139,17 +161,17 @@ class InstanceSupervisorTest {
                 server.database
                         .read(reader -> SnapshotsRepository.all(reader, instance))
                         .getFirst();
-        var volume = new InstanceVolume(server.pool, "c1");
-        var moves = new FolderMoves(server.database, new PlainFolders());
+        var volume = server.volumes.of(instance);
+        var moves = new VolumeMoves(server.database);
         server.work.alone(
                 instance.id(),
                 held -> {
-                    moves.setAside(held.snapshot(snapshot.id()), volume.folders("s"));
-                    moves.setAside(held, volume.folders());
+                    volume.moveSnapshot("s", VolumeName.Purpose.MOVING.of(snapshot.id()));
+                    moves.setAside(held, volume);
                 });
         server.keeper.tidy();
         assertThat(server.rootfs("c1")).isDirectory();
-        assertThat(volume.snapshot("s")).isDirectory();
+        assertThat(PlainVolumes.snapshot(volume, "s")).isDirectory();
     }
 
     @Test

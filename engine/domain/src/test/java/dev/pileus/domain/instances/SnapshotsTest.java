@@ -7,6 +7,7 @@ import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.api.InstanceSnapshot.NewSnapshot;
 import dev.pileus.api.Operation;
 import dev.pileus.database.Batch;
+import dev.pileus.domain.storage.PlainVolumes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -145,7 +146,7 @@ class SnapshotsTest {
                         .build());
         assertThat(server.end(server.snapshots.deleting(instance, "s")).err()).isNotEmpty();
         assertThat(server.snapshots.list(instance)).hasSize(1);
-        assertThat(new InstanceVolume(server.pool, "c1").snapshot("s")).isDirectory();
+        assertThat(PlainVolumes.snapshot(server.volumes.of("local", "c1"), "s")).isDirectory();
     }
 
     @Test

@@ -28,6 +28,8 @@ import dev.pileus.domain.operations.TokenOperations;
 import dev.pileus.domain.peers.Peers;
 import dev.pileus.domain.placement.PlacementService;
 import dev.pileus.domain.profiles.Devices;
+import dev.pileus.domain.storage.PlainFolders;
+import dev.pileus.domain.storage.PlainVolumes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -72,6 +74,7 @@ final class TestServer implements AutoCloseable {
     final DeviceChecks checks;
     final ContainerSpecFactory launches;
     final EventHub events;
+    final InstanceVolumes volumes;
     final Path pool;
 
     private TestServer(Path folder, LocalDatabase database, ThisMember here) {
@@ -88,9 +91,9 @@ final class TestServer implements AutoCloseable {
         events = new EventHub(here, clock);
         var tokens = new TokenOperations(here, events, clock, UUID::randomUUID);
         operations = new OperationsService(database, here, events, clock, UUID::randomUUID, tokens);
-        var volumes = new InstanceVolumes(folder::resolve);
+        volumes = new InstanceVolumes(PlainVolumes.in(folder));
         var folders = new PlainFolders();
-        var removal = new InstanceRemoval(database, containers, volumes, folders, events, work);
+        var removal = new InstanceRemoval(database, containers, volumes, events, work);
         var disks = new DiskSources(database, volumes, (within, path) -> Files.exists(path));
         checks =
                 new DeviceChecks(
@@ -126,7 +129,6 @@ final class TestServer implements AutoCloseable {
                         powerSwitch,
                         checks,
                         volumes,
-                        folders,
                         containers,
                         removal);
         power = new PowerService(database, operations, events, work, powerSwitch, removal);
@@ -139,7 +141,6 @@ final class TestServer implements AutoCloseable {
                         powerSwitch,
                         checks,
                         volumes,
-                        folders,
                         containers,
                         clock);
         creation =
@@ -180,14 +181,7 @@ final class TestServer implements AutoCloseable {
                         removal,
                         snapshots,
                         new InstanceRecovery(
-                                database,
-                                here,
-                                containers,
-                                work,
-                                volumes,
-                                folders,
-                                removal,
-                                clock));
+                                database, here, containers, work, volumes, removal, clock));
     }
 
     static TestServer standalone(Path folder) {

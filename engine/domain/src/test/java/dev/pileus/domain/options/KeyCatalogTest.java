@@ -16,7 +16,6 @@ class KeyCatalogTest {
                     "profiles.InstanceOptions", List.of("instance", "kernel"),
                     "profiles.DeviceOptions", List.of("devices"),
                     "networks.NetworkOptions", List.of("network_bridge"),
-                    "storage.PoolOptions", List.of("storage_dir"),
                     "volumes.VolumeRules", List.of("storage_volume_dir"),
                     "projects.ProjectOptions", List.of("project"));
 

@@ -3,7 +3,9 @@ package dev.pileus.domain.storage;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.MemberState.PoolUsage;
 import dev.pileus.api.MemberState.Usage;
-import dev.pileus.domain.storage.StoragePoolsService.PoolDriver;
+import dev.pileus.domain.options.Options;
+import dev.pileus.domain.options.ValueRule;
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -41,5 +43,23 @@ final class FolderDriver implements PoolDriver {
     @Override
     public PoolUsage usage(String pool, Map<String, String> config) {
         return new PoolUsage(new Usage(1, 2), new Usage(3, 4));
+    }
+
+    @Override
+    public Set<PoolFeature> features() {
+        return Set.of(PoolFeature.INSTANCES);
+    }
+
+    @Override
+    public Options keys() {
+        return Options.builder()
+                .keys(ValueRule.anything(), "source", "volatile.initial_source")
+                .userKeys()
+                .build();
+    }
+
+    @Override
+    public VolumeDriver volumes(String pool, Map<String, String> config) {
+        return PlainVolumes.in(Path.of(folder)).volumes(pool);
     }
 }

@@ -9,12 +9,12 @@ import dev.pileus.domain.Clock;
 import dev.pileus.domain.KeyedLocks;
 import dev.pileus.domain.TestDatabase;
 import dev.pileus.domain.ThisMember;
-import dev.pileus.domain.instances.FolderMoves;
-import dev.pileus.domain.instances.PlainFolders;
-import dev.pileus.domain.instances.VolumeFolders.FolderStreams;
 import dev.pileus.domain.operations.OperationsService;
 import dev.pileus.domain.operations.TokenOperations;
 import dev.pileus.domain.peers.LocalPeers;
+import dev.pileus.domain.storage.PlainFolders;
+import dev.pileus.domain.storage.PlainVolumes;
+import dev.pileus.domain.storage.VolumeMoves;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -45,88 +45,73 @@ final class VolumeCluster implements AutoCloseable {
         final VolumesService volumes;
         final VolumeCreation creation;
         final VolumeSnapshotsService snapshots;
-        final VolumePaths places;
+        final CustomVolumes places;
         final VolumeSender sender;
         final VolumeRecovery recovery;
-        final FolderMoves moves;
+        final VolumeMoves moves;
         final Clock clock = new Clock();
         private final OperationsService operations;
 
+        private final String member;
+
         private One(ThisMember here) {
-            places = new VolumePaths(pool -> folder.resolve(here.name()).resolve(pool));
+            member = here.name();
+            places =
+                    new CustomVolumes(pool ->
+                            new PlainVolumes(
+                                    folder.resolve(here.name()).resolve(pool), new SlowFolders()));
             var events = TestDatabase.silence();
             var tokens = new TokenOperations(here, events, clock, UUID::randomUUID);
             operations =
                     new OperationsService(database, here, events, clock, UUID::randomUUID, tokens);
-            var folders = new SlowFolders();
             var work = new KeyedLocks();
-            volumes = new VolumesService(database, here, places, folders, work, events);
-            sender = new VolumeSender(database, here, places, work, new OneFile());
+            volumes = new VolumesService(database, here, places, work, events);
+            sender = new VolumeSender(database, here, places, work);
             sender.answer(peers.handlers(here.name()));
             creation =
                     new VolumeCreation(
                             database,
                             here,
                             places,
-                            folders,
                             work,
                             sender,
                             peers.seenBy(here),
-                            new OneFile(),
                             operations,
                             events,
                             clock);
             snapshots =
                     new VolumeSnapshotsService(
-                            database, here, places, folders, work, operations, events, clock);
-            moves = new FolderMoves(database, folders);
-            recovery = new VolumeRecovery(database, here, places, folders, work, snapshots, clock);
+                            database, here, places, work, operations, events, clock);
+            moves = new VolumeMoves(database);
+            recovery = new VolumeRecovery(database, here, places, work, snapshots, clock);
         }
 
         Operation end(Operation operation) {
             return operations.await(operation.id(), Duration.ofSeconds(10));
         }
 
+        Path path(StoredVolume volume) {
+            return places.of(volume).path();
+        }
+
+        Path path(String pool, String project, String name) {
+            return folder.resolve(member)
+                    .resolve(pool)
+                    .resolve("custom")
+                    .resolve(project + "_" + name);
+        }
+
+        Path snapshot(StoredVolume volume, String name) {
+            return PlainVolumes.snapshot(places.of(volume), name);
+        }
+
         /// Writes something into a volume.
         void write(StoredVolume volume, String text) {
             try {
-                Files.writeString(places.of(volume).resolve("f"), text);
+                Files.writeString(path(volume).resolve("f"), text);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
-        }
-    }
-
-    /// Folders as streams: the content of their only file.
-    private final class OneFile implements FolderStreams {
-        @Override
-        public InputStream read(Path folder) {
-            try {
-                return Files.exists(folder.resolve("f"))
-                        ? Files.newInputStream(folder.resolve("f"))
-                        : InputStream.nullInputStream();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-
-        @Override
-        public void receive(InputStream stream, Path folder) {
-            whileCopying.run();
-            try {
-                Files.createDirectories(folder);
-                var content = stream.readAllBytes();
-                if (content.length > 0) {
-                    Files.write(folder.resolve("f"), content);
-                }
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-
-        @Override
-        public long size(Path folder) {
-            throw new UnsupportedOperationException("Nobody tells how far volumes are");
         }
     }
 
@@ -136,6 +121,12 @@ final class VolumeCluster implements AutoCloseable {
         public void copy(Path from, Path to) {
             whileCopying.run();
             super.copy(from, to);
+        }
+
+        @Override
+        public void unpack(InputStream stream, Path folder) {
+            whileCopying.run();
+            super.unpack(stream, folder);
         }
 
         @Override

@@ -48,9 +48,9 @@ class VolumeCopiesTest {
         assertThat(whole.err() + once.err()).isEmpty();
         var copied = m2.volumes.find("p2", "default", "w", "");
         assertThat(copied.location()).isEqualTo("m2");
-        assertThat(m2.places.of(copied).resolve("f")).hasContent("two");
-        assertThat(m2.places.snapshot(copied, "snap0").resolve("f")).hasContent("one");
-        assertThat(m2.places.of("p2", "default", "x").resolve("f")).hasContent("one");
+        assertThat(m2.path(copied).resolve("f")).hasContent("two");
+        assertThat(m2.snapshot(copied, "snap0").resolve("f")).hasContent("one");
+        assertThat(m2.path("p2", "default", "x").resolve("f")).hasContent("one");
         assertRefused(
                 404,
                 "Storage volume snapshot not found",
@@ -65,8 +65,8 @@ class VolumeCopiesTest {
         var operation = m1.end(m1.creation.copy("p2", "default", copy("w", "v", "m1", false)));
         assertThat(operation.err()).isEqualTo("The files are missing");
         assertThat(m1.volumes.list("p2", "default", "")).isEmpty();
-        assertThat(m1.places.of("p2", "default", "w")).doesNotExist();
-        assertThat(m1.places.of(volume)).exists();
+        assertThat(m1.path("p2", "default", "w")).doesNotExist();
+        assertThat(m1.path(volume)).exists();
     }
 
     @Test
@@ -80,8 +80,10 @@ class VolumeCopiesTest {
         var meantSnapshot = VolumeSender.Read.of(volume, "s");
         var renamed = m1.volumes.rename(volume, "w");
         m1.creation.create("p1", "default", empty("v"));
-        assertThat(m1.sender.folder(meant)).contains(m1.places.of(renamed));
-        assertThat(m1.sender.folder(meantSnapshot)).contains(m1.places.snapshot(renamed, "s"));
+        assertThat(m1.sender.find(meant))
+                .contains(new VolumeSender.Source(m1.places.of(renamed), ""));
+        assertThat(m1.sender.find(meantSnapshot))
+                .contains(new VolumeSender.Source(m1.places.of(renamed), "s"));
     }
 
     @Test
@@ -133,8 +135,8 @@ class VolumeCopiesTest {
         assertThat(VolumeSnapshotsService.list(copied))
                 .extracting(VolumeSnapshot::name)
                 .containsExactly("w/early");
-        assertThat(copying.places.of(copied).resolve("f")).hasContent("late");
-        assertThat(copying.places.snapshot(copied, "early").resolve("f")).hasContent("early");
+        assertThat(copying.path(copied).resolve("f")).hasContent("late");
+        assertThat(copying.snapshot(copied, "early").resolve("f")).hasContent("early");
     }
 
     @Test

@@ -17,7 +17,7 @@ import dev.pileus.domain.SlowReadsDatabase;
 import dev.pileus.domain.TestDatabase;
 import dev.pileus.domain.caller.Caller;
 import dev.pileus.domain.caller.Caller.Trust;
-import dev.pileus.domain.instances.PlainFolders;
+import dev.pileus.domain.storage.VolumeName;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -66,7 +66,7 @@ class VolumesTest {
                 .isEqualTo("/1.0/storage-pools/p1/volumes/custom/v?target=m2");
         m2.volumes.delete(there);
         assertThat(m1.volumes.find("p1", "default", "v", "").location()).isEqualTo("m1");
-        assertThat(m2.places.of(there)).doesNotExist();
+        assertThat(m2.path(there)).doesNotExist();
         assertRefused(
                 409,
                 "Volume by that name already exists",
@@ -146,7 +146,7 @@ class VolumesTest {
 
         var left = m1.volumes.find("p1", "default", "v", "").snapshots();
         assertThat(left).singleElement().extracting("name").isEqualTo("t");
-        assertThat(m1.places.snapshot(volume, "s")).doesNotExist();
+        assertThat(m1.snapshot(volume, "s")).doesNotExist();
     }
 
     /// They would go with it.
@@ -169,13 +169,13 @@ class VolumesTest {
         var deletion = m1.end(m1.snapshots.delete(m1.volumes.find("p1", "default", "v", ""), "s"));
 
         assertThat(deletion.err()).isEqualTo("The disk is gone");
-        assertThat(m1.places.snapshot(volume, "s")).exists();
+        assertThat(m1.snapshot(volume, "s")).exists();
         assertRefused(
                 404, "Storage volume snapshot not found", () -> m1.snapshots.restore(volume, "s"));
         cluster.whileDeleting = () -> {};
         m1.clock.turn(Duration.ofDays(2));
         m1.recovery.run();
-        assertThat(m1.places.snapshot(volume, "s")).doesNotExist();
+        assertThat(m1.snapshot(volume, "s")).doesNotExist();
         assertThat(m1.volumes.find("p1", "default", "v", "").snapshots()).isEmpty();
     }
 
@@ -192,11 +192,11 @@ class VolumesTest {
 
         m1.snapshots.restore(volume, "s");
 
-        assertThat(m1.places.of(volume).resolve("f")).hasContent("one");
+        assertThat(m1.path(volume).resolve("f")).hasContent("one");
         m1.end(m1.snapshots.rename(m1.volumes.find("p1", "default", "v", ""), "s", "t"));
         m1.end(m1.snapshots.delete(m1.volumes.find("p1", "default", "v", ""), "t"));
         assertThat(m1.volumes.find("p1", "default", "v", "").snapshots()).isEmpty();
-        assertThat(m1.places.snapshot(volume, "t")).doesNotExist();
+        assertThat(m1.snapshot(volume, "t")).doesNotExist();
         assertRefused(
                 404, "Storage volume snapshot not found", () -> m1.snapshots.restore(volume, "s"));
     }
@@ -209,7 +209,7 @@ class VolumesTest {
         assertRefused(400, "The storage volume is still in use", () -> m1.volumes.delete(volume));
         assertRefused(
                 400, "The storage volume is still in use", () -> m1.volumes.rename(volume, "w"));
-        assertThat(m1.places.of(volume)).exists();
+        assertThat(m1.path(volume)).exists();
     }
 
     @Test
@@ -294,13 +294,14 @@ class VolumesTest {
                 .alone(
                         renamed.id(),
                         held -> {
-                            m1.moves.setAside(
-                                    held.snapshot(snapshot), m1.places.folders(renamed, "s"));
-                            m1.moves.setAside(held, m1.places.folders(renamed));
+                            m1.places
+                                    .of(renamed)
+                                    .moveSnapshot("s", VolumeName.Purpose.MOVING.of(snapshot));
+                            m1.moves.setAside(held, m1.places.of(renamed));
                         });
         // a complete copy of the snapshot, beside what is left of the volume
-        Files.move(m1.places.of(whole), m1.places.restored(whole));
-        Files.createDirectories(m1.places.of(whole));
+        Files.move(m1.path(whole), m1.places.restored(whole).path());
+        Files.createDirectories(m1.path(whole));
 
         m1.recovery.run();
 
@@ -308,11 +309,11 @@ class VolumesTest {
         assertThat(VolumeSnapshotsService.list(now))
                 .extracting(VolumeSnapshot::name)
                 .containsExactly("whole/s");
-        assertThat(m1.places.of(whole).resolve("f")).hasContent("old");
-        assertThat(m1.places.restored(whole)).doesNotExist();
-        assertThat(m1.places.of(renamed).resolve("f")).hasContent("kept");
-        assertThat(m1.places.snapshot(renamed, "s").resolve("f")).hasContent("kept");
-        assertThat(m1.places.of(half)).doesNotExist();
+        assertThat(m1.path(whole).resolve("f")).hasContent("old");
+        assertThat(m1.places.restored(whole).path()).doesNotExist();
+        assertThat(m1.path(renamed).resolve("f")).hasContent("kept");
+        assertThat(m1.snapshot(renamed, "s").resolve("f")).hasContent("kept");
+        assertThat(m1.path(half)).doesNotExist();
         assertRefused(
                 404,
                 "Storage volume not found",
@@ -331,7 +332,6 @@ class VolumesTest {
                         slow,
                         TestDatabase.member(1, "m1"),
                         m1.places,
-                        new PlainFolders(),
                         new KeyedLocks(),
                         TestDatabase.silence());
         set(service, volume, "user.c");

@@ -1,7 +1,7 @@
 package dev.pileus.runtime.storage;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.domain.instances.VolumeFolders;
+import dev.pileus.domain.instances.Contents.RootFolders;
 import dev.pileus.runtime.HostPipe;
 import dev.pileus.runtime.HostProgram;
 import dev.pileus.runtime.posix.LinkFreeDirectory;
@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Creates, copies, moves and deletes volume directories in `dir` pools. Symbolic links are never
-/// followed, since their targets are paths in the instance, not on the host.
-public final class DirFolders implements VolumeFolders {
+/// Creates, copies, moves and deletes volume directories. Symbolic links are never followed, since
+/// their targets are paths in the instance, not on the host.
+public final class DirFolders implements RootFolders {
     private static final Logger LOG = LoggerFactory.getLogger(DirFolders.class);
     private static final Duration TIMEOUT = Duration.ofHours(12);
 
@@ -45,7 +45,7 @@ public final class DirFolders implements VolumeFolders {
     /// Lets container users traverse a directory to their own files without listing it.
     private static final String PASSABLE = "rwx--x--x";
 
-    @Override
+    /// Creates an empty directory that container users can traverse, replacing an existing one.
     public void make(Path folder) {
         delete(folder);
         try {
@@ -59,7 +59,9 @@ public final class DirFolders implements VolumeFolders {
         }
     }
 
-    @Override
+    /// Copies a directory recursively, preserving owners, modes, links, attributes and devices.
+    ///
+    /// @param to must not exist; a partial copy is removed on failure
     public void copy(Path from, Path to) throws InterruptedException {
         if (!exists(from)) {
             LOG.error("The folder {} is missing", from);
@@ -90,7 +92,7 @@ public final class DirFolders implements VolumeFolders {
     }
 
     /// Syncs the file system of a directory, so that its content survives a power loss.
-    static void settle(Path folder) {
+    public static void settle(Path folder) {
         HostPipe.run(List.of("sync", "--file-system", folder.toString()));
     }
 
@@ -104,7 +106,7 @@ public final class DirFolders implements VolumeFolders {
         }
     }
 
-    @Override
+    /// Renames a directory within its file system.
     public void move(Path from, Path to) {
         try {
             var parent = to.toAbsolutePath().getParent();
@@ -133,8 +135,8 @@ public final class DirFolders implements VolumeFolders {
         }
     }
 
-    /// Replaces the target such that either the source or the target exists at every moment.
-    @Override
+    /// Renames a directory if it exists. Replaces the target such that either the source or the
+    /// target exists at every moment.
     public void moveIfThere(Path from, Path to) {
         if (!exists(from)) {
             return;
@@ -159,7 +161,7 @@ public final class DirFolders implements VolumeFolders {
         remove(old);
     }
 
-    @Override
+    /// Returns the entries of a directory, or an empty list if it does not exist.
     public List<Path> list(Path folder) {
         try (var parts = Files.newDirectoryStream(folder)) {
             var found = new ArrayList<Path>();
@@ -170,7 +172,8 @@ public final class DirFolders implements VolumeFolders {
         }
     }
 
-    @Override
+    /// Deletes directories recursively, ignoring missing ones. Their paths are released at once, so
+    /// a directory created there meanwhile is not affected. Failed deletions are retried later.
     public void delete(Path... gone) {
         var aside = Stream.of(gone).filter(this::exists).map(DirFolders::setAside).toList();
         aside.forEach(DirFolders::remove);
@@ -216,6 +219,14 @@ public final class DirFolders implements VolumeFolders {
         }
     }
 
+    /// Deletes all that a directory holds, and keeps the directory, which may be a mount point.
+    public void empty(Path folder) {
+        list(folder).forEach(DirFolders::remove);
+        if (!list(folder).isEmpty()) {
+            throw refusal("delete", folder, "the directory is not empty");
+        }
+    }
+
     /// Runs `rm`, which walks by descriptor, so swapping a directory for a symbolic link is
     /// harmless.
     private static HostProgram.Ended removal(Path folder) throws InterruptedException {
@@ -232,12 +243,12 @@ public final class DirFolders implements VolumeFolders {
 
     /// Returns whether a directory was renamed for deletion. No volume matches: names with a
     /// project prefix contain an underscore, and the others never begin with a dot.
-    private static boolean isSetAside(Path folder) {
+    public static boolean isSetAside(Path folder) {
         var name = String.valueOf(folder.getFileName());
         return name.startsWith(DELETED) && !name.contains("_");
     }
 
-    @Override
+    /// Completes the deletions in a pool that a previous daemon left unfinished.
     public void finishDeletions(Path pool) {
         try (var parts = Files.newDirectoryStream(pool, Files::isDirectory)) {
             parts.forEach(DirFolders::finishDeletionsIn);
@@ -247,7 +258,7 @@ public final class DirFolders implements VolumeFolders {
     }
 
     /// Retries the deletion of the directories that were renamed for it but not removed.
-    static void finishDeletionsIn(@Nullable Path parent) {
+    public static void finishDeletionsIn(@Nullable Path parent) {
         if (parent == null) {
             return;
         }
@@ -258,6 +269,11 @@ public final class DirFolders implements VolumeFolders {
         } catch (IOException e) {
             LOG.debug("Nothing is left in {}", parent, e);
         }
+    }
+
+    @Override
+    public void create(Path rootfs) {
+        make(rootfs);
     }
 
     @Override

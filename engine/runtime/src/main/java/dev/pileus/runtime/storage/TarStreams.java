@@ -1,7 +1,6 @@
 package dev.pileus.runtime.storage;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.domain.instances.VolumeFolders.FolderStreams;
 import dev.pileus.runtime.HostPipe;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -23,20 +22,33 @@ import org.jspecify.annotations.Nullable;
 
 /// Streams directories as tarballs followed by their SHA-256, because a tarball that lacks its last
 /// files looks complete.
-public final class TarStreams implements FolderStreams {
+public final class TarStreams {
     private static final int BUFFER = 1 << 16;
     private static final int DIGEST = 32;
 
-    @Override
+    /// Opens a stream of a directory, which the caller must close. The stream fails before its end
+    /// if part of the directory is unreadable.
     public InputStream read(Path folder) {
         return new DigestedTarball(Tar.reading(folder));
     }
 
-    @Override
+    /// Creates a directory from such a stream and syncs it to disk. A failure may leave a partial
+    /// directory.
+    ///
+    /// @param folder must not exist
     public void receive(InputStream stream, Path folder) {
         try {
             DirFolders.makeParent(folder);
             Files.createDirectory(folder);
+        } catch (IOException e) {
+            throw broken(String.valueOf(e.getMessage()));
+        }
+        receiveInto(stream, folder);
+    }
+
+    /// Works like [#receive] on an existing, empty directory.
+    public void receiveInto(InputStream stream, Path folder) {
+        try {
             fill(folder, stream);
         } catch (IOException e) {
             throw broken(String.valueOf(e.getMessage()));
@@ -86,7 +98,7 @@ public final class TarStreams implements FolderStreams {
         }
     }
 
-    @Override
+    /// Returns the total size of the accessible files in bytes.
     public long size(Path folder) {
         var sum = new AtomicLong();
         try {

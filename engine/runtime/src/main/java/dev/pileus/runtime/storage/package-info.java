@@ -1,4 +1,4 @@
-/// Storage drivers: manage the directories of pools and volumes on the host.
+/// The registry of storage drivers and the parts that they share. Each driver is a package below.
 @NullMarked
 package dev.pileus.runtime.storage;
 

@@ -10,7 +10,9 @@ import dev.pileus.domain.instances.HostedInstance;
 import dev.pileus.domain.instances.InstanceVolumes;
 import dev.pileus.domain.instances.Instances;
 import dev.pileus.domain.instances.Pids;
+import dev.pileus.domain.instances.StoredInstance;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 
@@ -43,7 +45,30 @@ public final class FilesService {
 
     /// Opens an instance's file tree, which the caller must close.
     public FileTree open(HostedInstance guest) {
+        mount(guest);
         return trees.open(guest.rootfs(), () -> pids.pid(guest.handle()));
+    }
+
+    /// Mounts the volume of a stopped instance under its lock, since a move may be handing the
+    /// volume to another member.
+    private void mount(HostedInstance guest) {
+        if (local(guest).filter(instance -> !volumes.of(instance).isMounted()).isEmpty()) {
+            return;
+        }
+        try {
+            work.<ApiException>alone(
+                    guest.id(), _ -> volumes.mount(local(guest).orElseThrow(FilesService::moved)));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw moved();
+        }
+    }
+
+    /// Reloads the instance; empty if it has left this member or its files are elsewhere now.
+    private Optional<StoredInstance> local(HostedInstance guest) {
+        return database.read(reader -> Instances.find(reader, guest.id()))
+                .filter(instance -> instance.member() == here.id())
+                .filter(instance -> volumes.rootfs(instance).equals(guest.rootfs()));
     }
 
     /// Verifies that a client's file change was made at the instance's current location. Waits for
@@ -70,11 +95,7 @@ public final class FilesService {
                                         guest.revision(),
                                         here.id())
                                 .isEmpty());
-        if (!isUnchanged
-                && database.read(reader -> Instances.find(reader, guest.id()))
-                        .filter(instance -> instance.member() == here.id())
-                        .filter(instance -> volumes.of(instance).rootfs().equals(guest.rootfs()))
-                        .isEmpty()) {
+        if (!isUnchanged && local(guest).isEmpty()) {
             throw moved();
         }
     }

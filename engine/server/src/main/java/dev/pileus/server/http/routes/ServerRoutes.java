@@ -8,6 +8,9 @@ import dev.pileus.domain.caller.Caller;
 import dev.pileus.domain.certificates.AdvertisedAddresses;
 import dev.pileus.domain.config.ConfigService;
 import dev.pileus.domain.resources.ResourcesService;
+import dev.pileus.domain.storage.PoolDriver;
+import dev.pileus.domain.storage.PoolFeature;
+import dev.pileus.domain.storage.StoragePoolsService;
 import dev.pileus.server.http.Access;
 import dev.pileus.server.http.ApiResponse;
 import dev.pileus.server.http.JsonCodec;
@@ -20,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.io.SerializedString;
 import tools.jackson.databind.JsonNode;
@@ -28,9 +32,6 @@ import tools.jackson.databind.util.RawValue;
 /// `/1.0` and `/1.0/resources`: the server's environment, API extensions, configuration and host
 /// resources.
 public final class ServerRoutes implements Routes {
-    private static final List<ServerDocument.StorageDriver> DRIVERS =
-            List.of(new ServerDocument.StorageDriver("dir", "1", false));
-
     /// The hundreds of names as JSON, encoded once: every client asks for them first.
     private static final RawValue EXTENSIONS =
             new RawValue(new SerializedString(JsonCodec.text(ApiExtensions.all())));
@@ -41,6 +42,7 @@ public final class ServerRoutes implements Routes {
     private final ConfigService config;
     private final Supplier<String> eventMode;
     private final ResourcesService resources;
+    private final StoragePoolsService pools;
     private final TargetForwarding forwarding;
 
     /// Puts the routes together.
@@ -53,6 +55,7 @@ public final class ServerRoutes implements Routes {
             ConfigService config,
             Supplier<String> eventMode,
             ResourcesService resources,
+            StoragePoolsService pools,
             TargetForwarding forwarding) {
         this.facts = facts;
         this.here = here;
@@ -60,6 +63,7 @@ public final class ServerRoutes implements Routes {
         this.config = config;
         this.eventMode = eventMode;
         this.resources = resources;
+        this.pools = pools;
         this.forwarding = forwarding;
     }
 
@@ -124,6 +128,7 @@ public final class ServerRoutes implements Routes {
     }
 
     private ServerDocument.Environment environment(ProductIdentity face, String project) {
+        var used = pools.usedDrivers();
         return new ServerDocument.Environment(
                 network.addresses(),
                 facts.architectures(),
@@ -147,9 +152,15 @@ public final class ServerRoutes implements Routes {
                 facts.pid(),
                 face.version(facts.version()),
                 facts.version(),
-                "dir",
-                "1",
-                DRIVERS);
+                used.stream().map(PoolDriver::name).collect(Collectors.joining(" | ")),
+                used.stream().map(PoolDriver::version).collect(Collectors.joining(" | ")),
+                pools.availableDrivers().stream()
+                        .map(driver ->
+                                new ServerDocument.StorageDriver(
+                                        driver.name(),
+                                        driver.version(),
+                                        driver.features().contains(PoolFeature.SHARED)))
+                        .toList());
     }
 
     /// What `PUT` and `PATCH` send.

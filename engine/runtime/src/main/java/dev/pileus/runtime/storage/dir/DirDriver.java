@@ -1,25 +1,23 @@
-package dev.pileus.runtime.storage;
+package dev.pileus.runtime.storage.dir;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.MemberState.PoolUsage;
-import dev.pileus.api.MemberState.Usage;
-import dev.pileus.domain.storage.StoragePoolsService.PoolDriver;
+import dev.pileus.domain.options.Options;
+import dev.pileus.domain.options.ValueRule;
+import dev.pileus.domain.storage.PoolDriver;
+import dev.pileus.domain.storage.PoolFeature;
+import dev.pileus.domain.storage.VolumeDriver;
+import dev.pileus.runtime.storage.DirFolders;
+import dev.pileus.runtime.storage.FileSystemUsage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
-import java.lang.foreign.ValueLayout;
-import java.lang.invoke.MethodHandle;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// The `dir` storage driver: a pool is a plain directory, in the member's state directory or at the
 /// path in its `source` key.
@@ -43,6 +41,12 @@ public final class DirDriver implements PoolDriver {
                             "custom-snapshots", PRIVATE,
                             "images", PRIVATE));
 
+    private static final Options KEYS =
+            Options.builder()
+                    .keys(ValueRule.anything(), SOURCE, "volatile.initial_source")
+                    .userKeys()
+                    .build();
+
     private final Path pools;
     private final Path stateDir;
 
@@ -57,6 +61,21 @@ public final class DirDriver implements PoolDriver {
     @Override
     public String name() {
         return "dir";
+    }
+
+    @Override
+    public Set<PoolFeature> features() {
+        return DirVolumes.FEATURES;
+    }
+
+    @Override
+    public Options keys() {
+        return KEYS;
+    }
+
+    @Override
+    public VolumeDriver volumes(String pool, Map<String, String> config) {
+        return new DirVolumes(place(pool, config));
     }
 
     @Override
@@ -175,68 +194,5 @@ public final class DirDriver implements PoolDriver {
     private static ApiException unusable(Path place, IOException why) {
         return new ApiException(
                 500, "Cannot use '%s' for a storage pool: %s".formatted(place, why.getMessage()));
-    }
-
-    /// Reads the space and inode usage of a file system. Java has no API for inodes, so they come
-    /// from `statvfs` on 64-bit Linux and are 0 elsewhere.
-    private static final class FileSystemUsage {
-        private static final Logger LOG = LoggerFactory.getLogger(FileSystemUsage.class);
-
-        /// Buffer size in bytes; larger than `struct statvfs` on every Linux.
-        private static final int STATVFS_SIZE = 256;
-
-        private static final int FILES_OFFSET = 40;
-        private static final int FREE_FILES_OFFSET = 48;
-        private static final Optional<MethodHandle> STATVFS = statvfs();
-
-        private FileSystemUsage() {}
-
-        static PoolUsage of(Path path) throws IOException {
-            // a FileStore would need the mount point, which is not visible in a chroot
-            var folder = path.toRealPath().toFile();
-            var total = folder.getTotalSpace();
-            return new PoolUsage(new Usage(total - folder.getFreeSpace(), total), inodes(path));
-        }
-
-        private static Usage inodes(Path path) {
-            if (STATVFS.isEmpty()) {
-                return new Usage(0, 0);
-            }
-            try (var arena = Arena.ofConfined()) {
-                var figures = arena.allocate(STATVFS_SIZE, Long.BYTES);
-                var result =
-                        (int)
-                                STATVFS.get()
-                                        .invokeExact(arena.allocateFrom(path.toString()), figures);
-                if (result != 0) {
-                    return new Usage(0, 0);
-                }
-                var total = figures.get(ValueLayout.JAVA_LONG, FILES_OFFSET);
-                return new Usage(
-                        total - figures.get(ValueLayout.JAVA_LONG, FREE_FILES_OFFSET), total);
-            } catch (Throwable e) {
-                LOG.warn("Cannot count the inodes of {}: {}", path, e.getMessage());
-                return new Usage(0, 0);
-            }
-        }
-
-        // the program is started with --enable-native-access
-        @SuppressWarnings("restricted")
-        private static Optional<MethodHandle> statvfs() {
-            if (!System.getProperty("os.name").equals("Linux")
-                    || ValueLayout.ADDRESS.byteSize() != Long.BYTES) {
-                return Optional.empty();
-            }
-            var linker = Linker.nativeLinker();
-            return linker.defaultLookup()
-                    .find("statvfs")
-                    .map(function ->
-                            linker.downcallHandle(
-                                    function,
-                                    FunctionDescriptor.of(
-                                            ValueLayout.JAVA_INT,
-                                            ValueLayout.ADDRESS,
-                                            ValueLayout.ADDRESS)));
-        }
     }
 }

@@ -1,4 +1,4 @@
-package dev.pileus.runtime.storage;
+package dev.pileus.runtime.storage.dir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

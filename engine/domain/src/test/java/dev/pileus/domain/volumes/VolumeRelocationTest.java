@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class VolumeMovesTest {
+class VolumeRelocationTest {
     @TempDir Path folder;
     private VolumeCluster cluster;
     private VolumeCluster.One m1;
@@ -48,10 +48,10 @@ class VolumeMovesTest {
         assertThat(operation.err()).isEmpty();
         assertThat(m1.volumes.list("p1", "default", "")).isEmpty();
         var moved = m1.volumes.find("p2", "default", "x", "");
-        assertThat(m1.places.of(moved).resolve("f")).hasContent("one");
-        assertThat(m1.places.snapshot(moved, "s").resolve("f")).hasContent("one");
-        assertThat(m1.places.of(volume)).doesNotExist();
-        assertThat(m1.places.snapshots(volume)).doesNotExist();
+        assertThat(m1.path(moved).resolve("f")).hasContent("one");
+        assertThat(m1.snapshot(moved, "s").resolve("f")).hasContent("one");
+        assertThat(m1.path(volume)).doesNotExist();
+        assertThat(m1.snapshot(volume, "s").getParent()).doesNotExist();
     }
 
     @Test
@@ -68,7 +68,7 @@ class VolumeMovesTest {
                 () -> m1.creation.create("p2", "default", empty("x")));
         assertThat(m1.end(first).err()).isEmpty();
         var moved = m1.volumes.find("p2", "default", "x", "");
-        assertThat(m1.places.of(moved).resolve("f")).hasContent("one");
+        assertThat(m1.path(moved).resolve("f")).hasContent("one");
     }
 
     @Test
@@ -78,15 +78,15 @@ class VolumeMovesTest {
         cluster.whileCopying =
                 () -> {
                     // no instance can write what would be lost
-                    assertThat(m1.places.of(volume)).doesNotExist();
+                    assertThat(m1.path(volume)).doesNotExist();
                     cluster.attach();
                 };
         var wanted = new VolumePost("x", "p2", "", false);
         assertThat(m1.end(m1.creation.move("default", volume, wanted)).err())
                 .isEqualTo("The storage volume is still in use");
-        assertThat(m1.places.of(volume).resolve("f")).hasContent("one");
+        assertThat(m1.path(volume).resolve("f")).hasContent("one");
         assertThat(m1.volumes.list("p2", "default", "")).isEmpty();
-        assertThat(m1.places.of("p2", "default", "x")).doesNotExist();
+        assertThat(m1.path("p2", "default", "x")).doesNotExist();
     }
 
     @Test
@@ -143,7 +143,7 @@ class VolumeMovesTest {
         var wanted = new VolumePost("x", "p2", "", false);
         assertThat(m1.end(m1.creation.move("default", volume, wanted)).err()).isEmpty();
         var moved = m1.volumes.find("p2", "default", "x", "");
-        assertThat(m1.places.of(moved).resolve("f")).hasContent("one");
+        assertThat(m1.path(moved).resolve("f")).hasContent("one");
     }
 
     private void recoverInAnotherThread() {
@@ -168,25 +168,25 @@ class VolumeMovesTest {
                 () -> m1.creation.create("p1", "default", empty("v")));
         m1.clock.turn(Duration.ofMinutes(3));
         m1.recovery.run();
-        assertThat(m1.places.of(m1.creation.create("p1", "default", empty("v")))).isDirectory();
+        assertThat(m1.path(m1.creation.create("p1", "default", empty("v")))).isDirectory();
     }
 
     @Test
     void aRestoreThatWasCutShortBelongsToItsVolumeWhateverItsName() throws Exception {
         var volume = m1.creation.create("p1", "default", empty("v"));
         m1.write(volume, "restored");
-        Files.move(m1.places.of(volume), m1.places.restored(volume));
+        Files.move(m1.path(volume), m1.places.restored(volume).path());
         m1.volumes.rename(volume, "w");
         var other = m1.creation.create("p1", "default", empty("v"));
         m1.write(other, "another");
         m1.recovery.run();
-        assertThat(m1.places.of("p1", "default", "w").resolve("f")).hasContent("restored");
-        assertThat(m1.places.of(other).resolve("f")).hasContent("another");
+        assertThat(m1.path("p1", "default", "w").resolve("f")).hasContent("restored");
+        assertThat(m1.path(other).resolve("f")).hasContent("another");
     }
 
     @Test
     void whatIsLeftOfDeletedVolumesGoesToo() throws Exception {
-        var left = m1.places.rooms("p2").getFirst().resolve(".moving.99");
+        var left = m1.path("p2", "default", "v").resolveSibling(".moving.99");
         Files.createDirectories(left);
         m1.recovery.run();
         assertThat(left).doesNotExist();

@@ -1,4 +1,4 @@
-package dev.pileus.domain.instances;
+package dev.pileus.domain.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -16,22 +16,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A value of the configuration stands for the name.
-class FolderMovesTest {
+class VolumeMovesTest {
     private static final String NAME = "user.name";
     private static final long ROW = 7;
 
     @TempDir Path folder;
     private LocalDatabase database;
     private Held held;
-    private List<Path> before;
-    private List<Path> after;
-    private List<Path> elsewhere;
+    private PoolVolume before;
+    private PoolVolume after;
+    private PoolVolume elsewhere;
 
     @BeforeEach
     void open() throws IOException, InterruptedException {
@@ -43,18 +44,24 @@ class FolderMovesTest {
                 Batch.builder()
                         .run("INSERT INTO config (key, value) VALUES (?, 'before')", NAME)
                         .build());
-        before = folders("pool", "before");
-        after = folders("pool", "after");
-        elsewhere = folders("other", "after");
-        for (var one : before) {
+        before = volume("pool", "before");
+        after = volume("pool", "after");
+        elsewhere = volume("other", "after");
+        for (var one : folders(before)) {
             Files.writeString(Files.createDirectories(one).resolve("f"), "precious");
         }
     }
 
-    private List<Path> folders(String pool, String name) {
-        return List.of(
-                folder.resolve(pool).resolve("all").resolve(name),
-                folder.resolve(pool).resolve("snapshots").resolve(name));
+    private PoolVolume volume(String pool, String name) {
+        return PlainVolumes.in(folder).volume(pool, VolumeName.container(name));
+    }
+
+    private static List<Path> folders(PoolVolume volume) {
+        return List.of(volume.path(), PlainVolumes.snapshot(volume, "s"));
+    }
+
+    private static boolean isUnfinished(PoolVolume... places) {
+        return Stream.of(places).anyMatch(place -> VolumeMoves.aside(ROW, place).exists());
     }
 
     @AfterEach
@@ -63,15 +70,15 @@ class FolderMovesTest {
     }
 
     @Test
-    void takesTheFoldersAlong() {
+    void takesTheFilesAlong() {
         move(0, after);
         assertThat(name()).isEqualTo("after");
         assertOnly(after);
     }
 
     @Test
-    void takesTheFoldersToAnotherPool() throws InterruptedException {
-        moves(0).copy(held, before, elsewhere);
+    void takesTheFilesToAnotherPool() throws InterruptedException {
+        moves(0).copy(held, before, elsewhere, List.of("s"), VolumeSettings.DEFAULT);
         move(0, elsewhere);
         assertOnly(elsewhere);
     }
@@ -89,37 +96,44 @@ class FolderMovesTest {
                 .isInstanceOf(NoLeaderException.class)
                 .hasMessage("answer 1 is lost")
                 .hasSuppressedException(new NoLeaderException("answer 2 is lost"));
-        assertOnly(List.of());
-        assertThat(moves(0).isUnfinished(ROW, List.of(after))).isTrue();
+        assertOnly();
+        assertThat(isUnfinished(after)).isTrue();
         moves(0).finish(held, before, List.of(after));
         assertOnly(before);
-        assertThat(moves(0).isUnfinished(ROW, List.of(before, after))).isFalse();
+        assertThat(isUnfinished(before, after)).isFalse();
     }
 
     @Test
     void deletesTheOtherCopyOnceItIsKnownWhichOneCounts() throws InterruptedException {
-        moves(0).copy(held, before, elsewhere);
+        moves(0).copy(held, before, elsewhere, List.of("s"), VolumeSettings.DEFAULT);
         assertThatThrownBy(() -> move(2, elsewhere)).isInstanceOf(NoLeaderException.class);
         moves(0).finish(held, elsewhere, List.of(before, elsewhere));
         assertOnly(elsewhere);
-        assertThat(moves(0).isUnfinished(ROW, List.of(before, elsewhere))).isFalse();
+        assertThat(isUnfinished(before, elsewhere)).isFalse();
     }
 
     @Test
     void leavesEverythingWhenItCannotCopy() throws IOException {
         moves(0).setAside(held, before);
         // in the way of the second copy
-        Files.createFile(Files.createDirectories(folder.resolve("other")).resolve("snapshots"));
-        assertThatThrownBy(() -> moves(0).copy(held, before, elsewhere))
+        Files.createFile(
+                Files.createDirectories(folder.resolve("other")).resolve("containers-snapshots"));
+        assertThatThrownBy(() ->
+                        moves(0).copy(
+                                        held,
+                                        before,
+                                        elsewhere,
+                                        List.of("s"),
+                                        VolumeSettings.DEFAULT))
                 .hasMessageContaining("snapshots");
         assertOnly(before);
-        assertThat(folder.resolve("other/all")).isEmptyDirectory();
+        assertThat(folder.resolve("other/containers")).isEmptyDirectory();
     }
 
-    private void assertOnly(List<Path> places) {
+    private void assertOnly(PoolVolume... places) {
         for (var one : List.of(before, after, elsewhere)) {
-            for (var path : one) {
-                if (places.contains(path)) {
+            for (var path : folders(one)) {
+                if (List.of(places).contains(one)) {
                     assertThat(path.resolve("f")).hasContent("precious");
                 } else {
                     assertThat(path).doesNotExist();
@@ -128,13 +142,13 @@ class FolderMovesTest {
         }
     }
 
-    private void move(int lostAnswers, List<Path> to) {
+    private void move(int lostAnswers, PoolVolume to) {
         moves(lostAnswers)
                 .move(held, before, to, reader -> called("after"), reader -> called("before"));
     }
 
-    private FolderMoves moves(int lostAnswers) {
-        return new FolderMoves(new ForgetfulDatabase(database, lostAnswers), new PlainFolders());
+    private VolumeMoves moves(int lostAnswers) {
+        return new VolumeMoves(new ForgetfulDatabase(database, lostAnswers));
     }
 
     private static Batch called(String name) {

@@ -1,0 +1,23 @@
+package dev.pileus.domain.storage;
+
+import java.util.List;
+
+/// Opens the storage pools of this member. Thread-safe.
+@FunctionalInterface
+public interface LocalPools {
+    /// Returns the volumes of a pool.
+    ///
+    /// @throws ApiException 404 if there is no such pool, 400 if it is not created on this member,
+    ///   500 if it cannot be activated
+    VolumeDriver volumes(String pool);
+
+    default PoolVolume volume(String pool, VolumeName name) {
+        return new PoolVolume(pool, volumes(pool), name);
+    }
+
+    /// Lists the volumes of one kind in several pools. A pool that fails is logged and left out, so
+    /// that it does not hold up the work on the others.
+    default Inventory inventory(List<String> pools, VolumeName.Kind kind) {
+        return Inventory.of(this, pools, kind);
+    }
+}

@@ -1,0 +1,58 @@
+package dev.pileus.domain.storage;
+
+import dev.pileus.api.MemberState.PoolUsage;
+import dev.pileus.domain.options.Options;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// A storage driver: creates pools on this member's host, and gives access to their volumes. Each
+/// method may be repeated after a failure. A `config` argument holds the global keys merged with
+/// this member's. Failures are thrown as [dev.pileus.api.ApiException].
+public interface PoolDriver {
+    /// Returns the driver's name in the API, such as `dir`.
+    String name();
+
+    /// Returns the version that the server announces for the driver.
+    default String version() {
+        return "1";
+    }
+
+    /// Returns why the driver cannot work on this host, with the remedy; empty if it can. Called
+    /// for every `GET /1.0`, so it must not start a program.
+    default Optional<String> obstacle() {
+        return Optional.empty();
+    }
+
+    Set<PoolFeature> features();
+
+    /// Returns the keys that the driver's pools accept.
+    Options keys();
+
+    /// Returns the global keys of a new pool, with the defaults that the server chooses.
+    default Map<String, String> complete(String pool, Map<String, String> config) {
+        return config;
+    }
+
+    /// Creates the pool's storage on the host.
+    ///
+    /// @return the member-specific keys to store, including the location of the storage
+    Map<String, String> create(String pool, Map<String, String> config);
+
+    /// Makes a created pool usable, for example by mounting it, and applies its keys. Called before
+    /// the daemon first uses the pool, and again when a key has changed.
+    default void activate(String pool, Map<String, String> config) {}
+
+    /// Releases what the pool and its volumes hold on the host, after the instances have stopped
+    /// for a shutdown of the host. Keeps all data.
+    default void deactivate(String pool, Map<String, String> config) {}
+
+    /// Removes what [#create] made, and nothing else. The pool may be inactive.
+    void delete(String pool, Map<String, String> config);
+
+    /// Returns the space and inodes of an active pool.
+    PoolUsage usage(String pool, Map<String, String> config);
+
+    /// Returns the volumes of an active pool. Called for each use, so it must not access the host.
+    VolumeDriver volumes(String pool, Map<String, String> config);
+}

@@ -1,0 +1,208 @@
+package dev.pileus.domain.storage;
+
+import dev.pileus.api.ApiException;
+import dev.pileus.api.MemberState.Usage;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// A volume in one of this member's pools, which need not exist. Methods that have a namesake in
+/// [VolumeDriver] are described there. Two objects are equal if pool and name are.
+public final class PoolVolume {
+    private final String pool;
+    private final VolumeDriver driver;
+    private final VolumeName name;
+
+    public PoolVolume(String pool, VolumeDriver driver, VolumeName name) {
+        this.pool = pool;
+        this.driver = driver;
+        this.name = name;
+    }
+
+    public String pool() {
+        return pool;
+    }
+
+    public VolumeName name() {
+        return name;
+    }
+
+    public boolean has(PoolFeature feature) {
+        return driver.features().contains(feature);
+    }
+
+    /// Returns the volume of another name and the same kind in this pool.
+    public PoolVolume sibling(String other) {
+        return new PoolVolume(pool, driver, new VolumeName(name.kind(), other));
+    }
+
+    /// Returns the temporary volume of an object in this pool.
+    ///
+    /// @param row the object's ID in the database
+    public PoolVolume temporary(VolumeName.Purpose purpose, long row) {
+        return sibling(purpose.of(row));
+    }
+
+    public boolean exists() {
+        return driver.exists(name);
+    }
+
+    public List<String> snapshots() {
+        return driver.snapshots(name);
+    }
+
+    /// Creates the volume empty, replacing an existing one.
+    public void create(VolumeSettings settings) {
+        delete();
+        driver.create(name, settings);
+    }
+
+    /// Creates the volume with the files of another one in any pool, replacing an existing one.
+    ///
+    /// @param snapshot may be [VolumeDriver#CURRENT]
+    public void createFrom(PoolVolume source, String snapshot, VolumeSettings settings)
+            throws InterruptedException {
+        if (!source.pool.equals(pool)) {
+            create(settings);
+            copyFrom(source, snapshot, VolumeDriver.CURRENT);
+            return;
+        }
+        delete();
+        driver.clone(source.name, snapshot, name);
+        if (settings.size() > 0) {
+            resize(settings.size());
+        }
+    }
+
+    /// Creates the volume as a copy of another one in any pool, replacing an existing one.
+    ///
+    /// @param snapshots the snapshots to copy as well, oldest first
+    public void createCopyOf(PoolVolume source, List<String> snapshots, VolumeSettings settings)
+            throws InterruptedException {
+        if (snapshots.isEmpty()) {
+            createFrom(source, VolumeDriver.CURRENT, settings);
+            return;
+        }
+        create(settings);
+        for (var snapshot : snapshots) {
+            copyFrom(source, snapshot, snapshot);
+        }
+        copyFrom(source, VolumeDriver.CURRENT, VolumeDriver.CURRENT);
+    }
+
+    /// Copies files from a volume in any pool into this one, under the rules of
+    /// [VolumeDriver#receive].
+    public void copyFrom(PoolVolume source, String snapshot, String asSnapshot)
+            throws InterruptedException {
+        if (source.pool.equals(pool)) {
+            driver.copy(source.name, snapshot, name, asSnapshot);
+            return;
+        }
+        try (var stream = source.send(snapshot)) {
+            receive(asSnapshot, stream);
+        } catch (IOException e) {
+            throw new ApiException(500, "Cannot copy the files: " + e.getMessage());
+        }
+    }
+
+    /// Renames the volume if it exists, replacing the target.
+    ///
+    /// @param target in the same pool; it or this volume has a temporary name
+    public void moveTo(PoolVolume target) {
+        if (!target.pool.equals(pool)) {
+            throw new IllegalArgumentException(target + " is not in the pool of " + this);
+        }
+        if (exists()) {
+            if (target.exists()) {
+                target.delete();
+            }
+            driver.rename(name, target.name);
+        }
+    }
+
+    /// Replaces the volume's files with those of a temporary volume, if that exists.
+    public void replaceWith(PoolVolume staged) throws InterruptedException {
+        if (staged.exists()) {
+            driver.replace(name, staged.name);
+        }
+    }
+
+    public void delete() {
+        driver.delete(name);
+    }
+
+    public void snapshot(String snapshot) throws InterruptedException {
+        driver.snapshot(name, snapshot);
+    }
+
+    /// Renames a snapshot if it exists, replacing the target.
+    public void moveSnapshot(String from, String to) {
+        var present = snapshots();
+        if (present.contains(from)) {
+            if (present.contains(to)) {
+                deleteSnapshot(to);
+            }
+            driver.renameSnapshot(name, from, to);
+        }
+    }
+
+    public void deleteSnapshot(String snapshot) {
+        driver.deleteSnapshot(name, snapshot);
+    }
+
+    public OpenSnapshot openSnapshot(String snapshot) {
+        return driver.openSnapshot(name, snapshot);
+    }
+
+    public Path path() {
+        return driver.path(name);
+    }
+
+    public boolean isMounted() {
+        return driver.isMounted(name);
+    }
+
+    public Path mount() {
+        return driver.mount(name);
+    }
+
+    public void unmount() {
+        driver.unmount(name);
+    }
+
+    public void resize(long bytes) {
+        driver.resize(name, bytes);
+    }
+
+    public Usage usage(String snapshot) {
+        return driver.usage(name, snapshot);
+    }
+
+    public InputStream send(String snapshot) {
+        return driver.send(name, snapshot);
+    }
+
+    public void receive(String snapshot, InputStream stream) {
+        driver.receive(name, snapshot, stream);
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof PoolVolume volume
+                && pool.equals(volume.pool)
+                && name.equals(volume.name);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(pool, name);
+    }
+
+    @Override
+    public String toString() {
+        return pool + "/" + name.name();
+    }
+}

@@ -1,0 +1,131 @@
+package dev.pileus.domain.storage;
+
+import dev.pileus.api.ApiException;
+import dev.pileus.api.MemberState.Usage;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// The volumes of one storage pool, as this member's host sees them. `VolumeDriverContract` tests
+/// every implementation.
+///
+/// Callers serialize the changes to one volume; different volumes are changed concurrently. The
+/// daemon may die in any method: the caller then repeats it or deletes the volume. Failures are
+/// thrown as [dev.pileus.api.ApiException].
+///
+/// A `snapshot` argument that may be [#CURRENT] selects the volume's own files.
+public interface VolumeDriver {
+    /// Stands for a volume's own files in the place of a snapshot's name.
+    String CURRENT = "";
+
+    Set<PoolFeature> features();
+
+    /// Returns the names of all volumes of a kind, each with the names of its snapshots in any
+    /// order. Temporary names are included.
+    Map<String, List<String>> list(VolumeName.Kind kind);
+
+    boolean exists(VolumeName volume);
+
+    /// Returns the names of a volume's snapshots in any order; empty if it does not exist.
+    List<String> snapshots(VolumeName volume);
+
+    /// Creates an empty volume that container users can traverse.
+    ///
+    /// @param volume must not exist
+    void create(VolumeName volume, VolumeSettings settings);
+
+    /// Creates a volume with the files of another one, and without snapshots. Either can be
+    /// changed, renamed and deleted afterwards without affecting the other.
+    ///
+    /// @param snapshot may be [#CURRENT]
+    /// @param to must not exist
+    void clone(VolumeName from, String snapshot, VolumeName to) throws InterruptedException;
+
+    /// Copies files between two existing volumes, with the effect of [#send] and [#receive].
+    default void copy(VolumeName from, String snapshot, VolumeName to, String asSnapshot)
+            throws InterruptedException {
+        try (var stream = send(from, snapshot)) {
+            receive(to, asSnapshot, stream);
+        } catch (IOException e) {
+            throw new ApiException(500, "Cannot copy the files: " + e.getMessage());
+        }
+    }
+
+    /// Renames a volume with its snapshots, and unmounts it first if it has to. One of the two
+    /// names is temporary. If the daemon dies half way, the temporary volume exists, and renaming
+    /// it to the other name brings all parts together.
+    ///
+    /// @param to must not exist
+    void rename(VolumeName from, VolumeName to);
+
+    /// Gives a volume the files of another one, which then no longer exists. The volume keeps its
+    /// snapshots and its quota. An interrupted call can be repeated while `staged` exists.
+    ///
+    /// @param staged has a temporary name and no snapshots
+    void replace(VolumeName volume, VolumeName staged) throws InterruptedException;
+
+    /// Unmounts and deletes a volume with its snapshots, if it exists.
+    void delete(VolumeName volume);
+
+    /// Takes a snapshot, replacing one of that name. It is consistent while the volume is written
+    /// to only with [PoolFeature#COPY_ON_WRITE].
+    void snapshot(VolumeName volume, String name) throws InterruptedException;
+
+    /// Renames a snapshot atomically. Either name may be temporary.
+    ///
+    /// @param to must not exist
+    void renameSnapshot(VolumeName volume, String from, String to);
+
+    /// Deletes a snapshot, if it exists.
+    void deleteSnapshot(VolumeName volume, String name);
+
+    /// Makes an existing snapshot readable.
+    OpenSnapshot openSnapshot(VolumeName volume, String name);
+
+    /// Returns the directory that shows a volume's files while it is mounted. Does not access the
+    /// host.
+    Path path(VolumeName volume);
+
+    /// Returns whether [#path] shows the volume's files now. Takes no more than a few system calls.
+    boolean isMounted(VolumeName volume);
+
+    /// Mounts a volume unless it is mounted, and returns [#path]. The mount outlasts the daemon.
+    Path mount(VolumeName volume);
+
+    /// Flushes a volume and releases all that the host holds of it, so that another member may
+    /// mount it. Does nothing if it is not mounted, or if its files are visible without a mount.
+    void unmount(VolumeName volume);
+
+    /// Changes a volume's quota, also while it is mounted.
+    ///
+    /// @param bytes 0 for no quota
+    /// @throws dev.pileus.api.ApiException 400 if the driver cannot apply that size
+    void resize(VolumeName volume, long bytes);
+
+    /// Returns the used bytes of a volume and its quota, which is 0 if it has none. May walk all
+    /// files.
+    ///
+    /// @param snapshot may be [#CURRENT]
+    Usage usage(VolumeName volume, String snapshot);
+
+    /// Opens a stream of files that the [#receive] of every driver understands. It preserves
+    /// owners, modes, links, attributes and devices, and fails before its end if a file is
+    /// unreadable.
+    ///
+    /// @param snapshot may be [#CURRENT]
+    InputStream send(VolumeName volume, String snapshot);
+
+    /// Stores a stream of [#send] in an existing volume, durably, and fails if it is cut off or
+    /// damaged. Snapshots arrive first, oldest first, since receiving one may overwrite the
+    /// volume's own files. A failure may leave those incomplete.
+    ///
+    /// @param snapshot the snapshot to create or replace, or [#CURRENT] to replace the volume's
+    ///   files
+    void receive(VolumeName volume, String snapshot, InputStream stream);
+
+    /// Completes deletions that were interrupted or had to wait. Called once a minute.
+    void tidy();
+}

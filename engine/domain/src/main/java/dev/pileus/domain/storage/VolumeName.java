@@ -1,0 +1,63 @@
+package dev.pileus.domain.storage;
+
+import java.util.Locale;
+import java.util.OptionalLong;
+import java.util.regex.Pattern;
+
+/// Names a volume within its pool.
+///
+/// @param name a handle, an image's fingerprint, or a temporary name of the form `.PURPOSE.ROW`; up
+///   to 255 bytes of any characters but slashes and white space
+public record VolumeName(Kind kind, String name) {
+    private static final Pattern TEMPORARY = Pattern.compile("\\.[a-z]+\\.(\\d{1,18})");
+
+    /// The types of volumes. Each has its own set of names.
+    public enum Kind {
+        CONTAINER,
+        CUSTOM,
+        IMAGE
+    }
+
+    /// Why a volume or snapshot has a temporary name.
+    public enum Purpose {
+        /// It is being filled, and may be incomplete.
+        INCOMING,
+        /// It is complete, and its files are to replace those of its owner.
+        RESTORED,
+        /// It is being renamed, moved or deleted.
+        MOVING,
+        /// It is empty, and shows that its owner may be frozen for a snapshot.
+        SNAPSHOT,
+        /// It holds its owner's files from before a restore. Only earlier releases create it.
+        ASIDE;
+
+        /// Returns the temporary name for an object. It holds the row ID, so that it is still found
+        /// after the object has been renamed.
+        public String of(long row) {
+            return "." + name().toLowerCase(Locale.ROOT) + "." + row;
+        }
+    }
+
+    public static VolumeName container(String handle) {
+        return new VolumeName(Kind.CONTAINER, handle);
+    }
+
+    /// Returns the name of a custom volume.
+    ///
+    /// @param owner the project that owns the volume
+    public static VolumeName custom(String owner, String volume) {
+        return new VolumeName(Kind.CUSTOM, owner + "_" + volume);
+    }
+
+    /// Returns the row ID in a temporary name; empty for other names.
+    public OptionalLong owner() {
+        var match = TEMPORARY.matcher(name);
+        return match.matches()
+                ? OptionalLong.of(Long.parseLong(match.group(1)))
+                : OptionalLong.empty();
+    }
+
+    public boolean isTemporary() {
+        return owner().isPresent();
+    }
+}

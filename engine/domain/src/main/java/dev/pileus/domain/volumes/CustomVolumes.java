@@ -1,0 +1,50 @@
+package dev.pileus.domain.volumes;
+
+import dev.pileus.domain.options.Sizes;
+import dev.pileus.domain.storage.Inventory;
+import dev.pileus.domain.storage.LocalPools;
+import dev.pileus.domain.storage.PoolFeature;
+import dev.pileus.domain.storage.PoolVolume;
+import dev.pileus.domain.storage.VolumeName;
+import dev.pileus.domain.storage.VolumeName.Purpose;
+import dev.pileus.domain.storage.VolumeSettings;
+import java.util.List;
+
+/// Finds custom volumes in this member's pools. Safe for use by many threads.
+public final class CustomVolumes {
+    private final LocalPools pools;
+
+    public CustomVolumes(LocalPools pools) {
+        this.pools = pools;
+    }
+
+    /// Returns the volume that holds a custom volume's files.
+    ///
+    /// @throws dev.pileus.api.ApiException if the pool is not on this member
+    public PoolVolume of(StoredVolume volume) {
+        return pools.volume(volume.pool(), VolumeName.custom(volume.project(), volume.name()));
+    }
+
+    /// Returns the temporary volume for a copy of another volume or of a snapshot, which later
+    /// takes the volume's place.
+    PoolVolume incoming(StoredVolume volume) {
+        return of(volume).temporary(Purpose.INCOMING, volume.id());
+    }
+
+    /// Returns the temporary volume that holds a completely copied snapshot during a restore.
+    PoolVolume restored(StoredVolume volume) {
+        return of(volume).temporary(Purpose.RESTORED, volume.id());
+    }
+
+    /// Returns the settings with which a volume is created in its pool.
+    VolumeSettings settings(StoredVolume volume) {
+        var size = volume.config().getOrDefault("size", "");
+        var limited = !size.isEmpty() && of(volume).has(PoolFeature.QUOTAS);
+        return new VolumeSettings(limited ? Sizes.bytes(size) : 0, "");
+    }
+
+    /// Lists the custom volumes in the named pools.
+    Inventory inventory(List<String> names) {
+        return pools.inventory(names, VolumeName.Kind.CUSTOM);
+    }
+}

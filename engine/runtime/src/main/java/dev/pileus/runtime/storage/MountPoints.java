@@ -1,0 +1,82 @@
+package dev.pileus.runtime.storage;
+
+import dev.pileus.api.ApiException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Creates and inspects the directories on which pools and volumes are mounted.
+public final class MountPoints {
+    private static final Path TABLE = Path.of("/proc/self/mountinfo");
+    private static final int MOUNT_POINT_FIELD = 4;
+    private static final Pattern ESCAPE = Pattern.compile("\\\\([0-7]{3})");
+
+    private MountPoints() {}
+
+    /// Creates a mount point. A missing parent is private, so that host users cannot run the
+    /// programs of instances.
+    public static void create(Path point) {
+        try {
+            var parent = Objects.requireNonNull(point.getParent());
+            if (!Files.isDirectory(parent)) {
+                Files.createDirectories(parent);
+                Files.setPosixFilePermissions(parent, PosixFilePermissions.fromString("rwx------"));
+            }
+            Files.createDirectories(point);
+        } catch (IOException e) {
+            throw new ApiException(
+                    500, "Cannot create the mount point %s: %s".formatted(point, e.getMessage()));
+        }
+    }
+
+    /// Returns whether something is mounted there. Does not touch the mount, which may hang.
+    public static boolean isMounted(Path point) {
+        var real = real(point);
+        return all().anyMatch(real::equals);
+    }
+
+    /// Returns the mount points at and below a directory, deepest first.
+    public static List<Path> below(Path folder) {
+        var real = real(folder);
+        return all().filter(point -> point.startsWith(real))
+                .sorted(Comparator.reverseOrder())
+                .toList();
+    }
+
+    /// Resolves the symbolic links in all but the last name, as the kernel's table shows paths.
+    private static Path real(Path point) {
+        try {
+            return Objects.requireNonNull(point.getParent())
+                    .toRealPath()
+                    .resolve(point.getFileName());
+        } catch (IOException missing) {
+            return point;
+        }
+    }
+
+    private static Stream<Path> all() {
+        try {
+            return new String(Files.readAllBytes(TABLE), StandardCharsets.UTF_8)
+                    .lines()
+                    .map(line -> line.split(" ", -1)[MOUNT_POINT_FIELD])
+                    .map(field ->
+                            ESCAPE.matcher(field)
+                                    .replaceAll(code ->
+                                            Matcher.quoteReplacement(
+                                                    Character.toString(
+                                                            Integer.parseInt(code.group(1), 8)))))
+                    .map(Path::of);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,112 @@
+package dev.pileus.runtime.storage;
+
+import dev.pileus.api.ApiException;
+import dev.pileus.api.MemberState.Usage;
+import dev.pileus.domain.storage.OpenSnapshot;
+import dev.pileus.domain.storage.VolumeDriver;
+import dev.pileus.domain.storage.VolumeName;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+
+/// The base of drivers whose volumes are mounted one by one. It transfers files through the mounts,
+/// and leaves a volume as mounted or unmounted as it found it.
+public abstract class MountedVolumes implements VolumeDriver {
+    private final Path mounts;
+    private final DirFolders folders = new DirFolders();
+    private final TarStreams streams = new TarStreams();
+
+    /// @param mounts the directory below which the pool's volumes are mounted
+    protected MountedVolumes(Path mounts) {
+        this.mounts = mounts;
+    }
+
+    /// Returns the name that stock servers give the directory of a kind of volumes.
+    public static String directory(VolumeName.Kind kind) {
+        return switch (kind) {
+            case CONTAINER -> "containers";
+            case CUSTOM -> "custom";
+            case IMAGE -> "images";
+        };
+    }
+
+    @Override
+    public Path path(VolumeName volume) {
+        return mounts.resolve(directory(volume.kind())).resolve(volume.name());
+    }
+
+    @Override
+    public boolean isMounted(VolumeName volume) {
+        return MountPoints.isMounted(path(volume));
+    }
+
+    @Override
+    public void replace(VolumeName volume, VolumeName staged) throws InterruptedException {
+        copy(staged, CURRENT, volume, CURRENT);
+        delete(staged);
+    }
+
+    @Override
+    public Usage usage(VolumeName volume, String snapshot) {
+        try (var files = open(volume, snapshot)) {
+            return FileSystemUsage.of(files.path()).space();
+        } catch (IOException e) {
+            throw new ApiException(500, "Cannot measure the volume: " + e.getMessage());
+        }
+    }
+
+    @Override
+    public InputStream send(VolumeName volume, String snapshot) {
+        var files = open(volume, snapshot);
+        try {
+            return new FilterInputStream(streams.read(files.path())) {
+                @Override
+                public void close() throws IOException {
+                    try (files) {
+                        super.close();
+                    }
+                }
+            };
+        } catch (RuntimeException e) {
+            files.close();
+            throw e;
+        }
+    }
+
+    @Override
+    public void receive(VolumeName volume, String snapshot, InputStream stream) {
+        try (var files = open(volume, CURRENT)) {
+            folders.empty(files.path());
+            streams.receiveInto(stream, files.path());
+            if (!snapshot.isEmpty()) {
+                snapshot(volume, snapshot);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ApiException(500, "The transfer was interrupted");
+        }
+    }
+
+    /// Opens a snapshot, or mounts the volume itself until the result is closed.
+    protected final OpenSnapshot open(VolumeName volume, String snapshot) {
+        if (!snapshot.isEmpty()) {
+            return openSnapshot(volume, snapshot);
+        }
+        if (isMounted(volume)) {
+            return () -> path(volume);
+        }
+        var path = mount(volume);
+        return new OpenSnapshot() {
+            @Override
+            public Path path() {
+                return path;
+            }
+
+            @Override
+            public void close() {
+                unmount(volume);
+            }
+        };
+    }
+}

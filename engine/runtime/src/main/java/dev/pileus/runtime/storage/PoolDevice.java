@@ -1,0 +1,94 @@
+package dev.pileus.runtime.storage;
+
+import dev.pileus.api.ApiException;
+import dev.pileus.api.Flags;
+import dev.pileus.domain.options.Sizes;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
+import java.util.Objects;
+
+/// The loop files and block devices that local pools are created on.
+public final class PoolDevice {
+    private static final StorageTool WIPEFS = new StorageTool("wipefs", "util-linux");
+    private static final long GIB = 1L << 30;
+    private static final int TYPE_MASK = 0xf000;
+    private static final int BLOCK_DEVICE = 0x6000;
+
+    private PoolDevice() {}
+
+    /// Returns the path of a pool's loop file, which stock servers use too.
+    public static Path loopFile(Path stateDir, String pool) {
+        return stateDir.resolve("disks").resolve(pool + ".img");
+    }
+
+    /// Returns the size in bytes of a new loop file: the key `size`, else a fifth of the free
+    /// space, but 5 to 30 GiB.
+    public static long loopSize(Path stateDir, Map<String, String> config) {
+        var size = config.getOrDefault("size", "");
+        return size.isEmpty()
+                ? Math.clamp(stateDir.toFile().getUsableSpace() / GIB / 5, 5, 30) * GIB
+                : Sizes.bytes(size);
+    }
+
+    /// Creates a sparse loop file that only root can read, or lets an existing one grow.
+    ///
+    /// @return whether the file has become larger
+    public static boolean provide(Path file, long bytes) {
+        try {
+            MountPoints.create(Objects.requireNonNull(file.getParent()));
+            if (!Files.exists(file)) {
+                Files.createFile(
+                        file,
+                        PosixFilePermissions.asFileAttribute(
+                                PosixFilePermissions.fromString("rw-------")));
+            }
+            try (var content = new RandomAccessFile(file.toFile(), "rw")) {
+                var grows = content.length() < bytes;
+                if (grows) {
+                    content.setLength(bytes);
+                }
+                return grows;
+            }
+        } catch (IOException e) {
+            throw new ApiException(
+                    500, "Cannot provide the loop file %s: %s".formatted(file, e.getMessage()));
+        }
+    }
+
+    /// Returns whether the path, after symbolic links, is a block device.
+    public static boolean isBlockDevice(Path path) {
+        try {
+            return ((int) Files.getAttribute(path, "unix:mode") & TYPE_MASK) == BLOCK_DEVICE;
+        } catch (IOException missing) {
+            return false;
+        }
+    }
+
+    /// Makes sure that a device holds no file system, partition table or other signature.
+    ///
+    /// @param config the pool's keys; with `source.wipe` the signatures are erased
+    /// @throws ApiException 400 if the device holds data and may not be wiped, 500 if it is in use
+    public static void demandEmpty(Path device, Map<String, String> config) {
+        var found =
+                WIPEFS.run("--noheadings", "--output", "TYPE", "--", device.toString())
+                        .lines()
+                        .map(String::strip)
+                        .distinct()
+                        .toList();
+        if (found.isEmpty()) {
+            return;
+        }
+        if (!Flags.isOn(config.getOrDefault("source.wipe", ""))) {
+            throw new ApiException(
+                    400,
+                    "Device %s holds data (%s); set source.wipe=true to erase it"
+                            .formatted(device, String.join(", ", found)));
+        }
+        // without --force, wipefs refuses a device that is mounted or otherwise claimed
+        WIPEFS.run("--all", "--", device.toString());
+    }
+}

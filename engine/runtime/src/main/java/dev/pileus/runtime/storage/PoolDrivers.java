@@ -1,0 +1,21 @@
+package dev.pileus.runtime.storage;
+
+import dev.pileus.domain.storage.PoolDriver;
+import dev.pileus.runtime.storage.dir.DirDriver;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The registry of storage drivers.
+public final class PoolDrivers {
+    private PoolDrivers() {}
+
+    /// Returns all drivers, whether or not they work on this host.
+    ///
+    /// @param stateDir the member's state directory
+    public static List<PoolDriver> all(Path stateDir) {
+        var drivers = new ArrayList<PoolDriver>();
+        drivers.add(new DirDriver(stateDir));
+        return List.copyOf(drivers);
+    }
+}

@@ -1,0 +1,52 @@
+package dev.pileus.runtime.storage;
+
+import dev.pileus.api.ApiException;
+import dev.pileus.runtime.HostProgram;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// A program of the host that a storage driver runs.
+///
+/// @param debianPackage the package that provides it, for error messages
+public record StorageTool(String program, String debianPackage) {
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+
+    /// Returns why the first missing tool cannot be used; empty if the host has all.
+    public static Optional<String> obstacle(StorageTool... tools) {
+        return Stream.of(tools)
+                .filter(tool -> HostProgram.find(tool.program).isEmpty())
+                .findFirst()
+                .map(tool ->
+                        "the program %s is missing; install the package %s"
+                                .formatted(tool.program, tool.debianPackage));
+    }
+
+    /// Runs the program and returns its standard output.
+    ///
+    /// @throws ApiException 500 with its standard error if it fails
+    public String run(String... arguments) {
+        var ended = attempt(arguments);
+        if (!ended.well()) {
+            throw new ApiException(500, "%s failed: %s".formatted(program, ended.errors().strip()));
+        }
+        return ended.output();
+    }
+
+    /// Runs the program and returns its outcome, whatever the exit code.
+    ///
+    /// @throws ApiException 500 if it is missing, is interrupted or takes more than ten minutes
+    public HostProgram.Ended attempt(String... arguments) {
+        obstacle(this)
+                .ifPresent(why -> {
+                    throw new ApiException(500, "Cannot use the storage pool: " + why);
+                });
+        try {
+            return HostProgram.of(Stream.concat(Stream.of(program), Stream.of(arguments)).toList())
+                    .run(TIMEOUT);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ApiException(500, program + " was interrupted");
+        }
+    }
+}
