@@ -10,6 +10,11 @@ import java.util.Set;
 /// method may be repeated after a failure. A `config` argument holds the global keys merged with
 /// this member's. Failures are thrown as [dev.pileus.api.ApiException].
 public interface PoolDriver {
+    /// The key that identifies this member in the `config` of an active pool with
+    /// [PoolFeature#MULTI_MOUNT]. Its value is a number that no other member of the cluster ever
+    /// has. It is not stored.
+    String MEMBER = "volatile.member";
+
     /// Returns the driver's name in the API, such as `dir`.
     String name();
 

@@ -173,6 +173,15 @@ public final class PoolVolume {
         driver.unmount(name);
     }
 
+    public void fence() {
+        driver.fence(name);
+    }
+
+    /// Revokes the access of the member with this row ID.
+    public void fence(long member) {
+        driver.fence(name, Long.toString(member));
+    }
+
     public void resize(long bytes) {
         driver.resize(name, bytes);
     }

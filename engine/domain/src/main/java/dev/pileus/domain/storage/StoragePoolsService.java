@@ -114,7 +114,12 @@ public final class StoragePoolsService implements LocalPools {
                                         400,
                                         "Storage pool \"%s\" is not created on this member"
                                                 .formatted(pool.name())));
-        active.activate(kind.driver(pool.type()), pool.name(), config);
+        var driver = kind.driver(pool.type());
+        if (driver.features().contains(PoolFeature.MULTI_MOUNT)) {
+            config = new TreeMap<>(config);
+            config.put(PoolDriver.MEMBER, Long.toString(self.id()));
+        }
+        active.activate(driver, pool.name(), config);
         return config;
     }
 

@@ -99,6 +99,27 @@ public interface VolumeDriver {
     /// mount it. Does nothing if it is not mounted, or if its files are visible without a mount.
     void unmount(VolumeName volume);
 
+    /// Revokes, for good, the access of whichever other member has a volume of a shared pool
+    /// mounted. Does nothing if none has, or if the volume does not exist. That member can still
+    /// [#unmount] the volume, losing its unwritten data, and mount it anew once it is free.
+    ///
+    /// @throws dev.pileus.api.ApiException unless it is proved that the other member cannot write
+    default void fence(VolumeName volume) {
+        throw new ApiException(500, "The storage driver cannot revoke another member's access");
+    }
+
+    /// Like [#fence(VolumeName)], but spares all members except one. Pools with
+    /// [PoolFeature#MULTI_MOUNT] must implement it, and may revoke its access to all of their
+    /// volumes.
+    ///
+    /// @param member that member's value of [PoolDriver#MEMBER]
+    default void fence(VolumeName volume, String member) {
+        if (features().contains(PoolFeature.MULTI_MOUNT)) {
+            throw new ApiException(500, "The storage driver cannot revoke one member's access");
+        }
+        fence(volume);
+    }
+
     /// Changes a volume's quota, also while it is mounted.
     ///
     /// @param bytes 0 for no quota
