@@ -26,6 +26,9 @@ public final class ErrnoException extends IOException {
     public static final int ENOSYS = 38;
     public static final int ENOTEMPTY = 39;
     public static final int ELOOP = 40;
+    public static final int ENODATA = 61;
+    public static final int EOPNOTSUPP = 95;
+    public static final int EDQUOT = 122;
 
     private static final long serialVersionUID = 1L;
 
@@ -49,6 +52,8 @@ public final class ErrnoException extends IOException {
                     Map.entry(ENOSYS, "not offered by this kernel"),
                     Map.entry(ENOTEMPTY, "directory not empty"),
                     Map.entry(ENAMETOOLONG, "file name too long"),
+                    Map.entry(EOPNOTSUPP, "not supported by the file system"),
+                    Map.entry(EDQUOT, "disk quota exceeded"),
                     Map.entry(ELOOP, "too many levels of symbolic links"));
 
     private final int errno;

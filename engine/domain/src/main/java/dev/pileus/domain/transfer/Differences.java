@@ -1,0 +1,50 @@
+package dev.pileus.domain.transfer;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+
+/// Makes one directory tree equal to another by sending only what differs. The streams are one-way,
+/// carry a format version and detect damage. Owners, modes, times, links, devices, holes and
+/// extended attributes are preserved, and no symbolic link is ever followed. Thread-safe.
+public interface Differences {
+    /// Returns a sender whose first difference replaces all that the receiver has.
+    Sender toEmpty();
+
+    /// Returns a sender for a receiver that has files already.
+    ///
+    /// @param description the receiver's [#describe]; it is read to its end
+    /// @throws IOException if it cannot be read; damage fails the first difference
+    Sender to(InputStream description) throws IOException;
+
+    /// Opens a description of a tree for [#to]. Reads all files, which must not change until the
+    /// last difference has been applied.
+    InputStream describe(Path folder);
+
+    /// Applies the next difference of a sender, durably. A failure leaves the tree incomplete.
+    ///
+    /// @throws dev.pileus.api.ApiException 500 if the stream is cut off or damaged, or a file
+    ///   cannot be written
+    void apply(Path folder, InputStream difference) throws InterruptedException;
+
+    /// What a difference is computed from.
+    enum Pass {
+        /// A tree that no later pass reads again. All its files are read and compared.
+        SNAPSHOT,
+        /// A tree that may be in use, and that the next pass reads again. That pass skips the files
+        /// that have not been touched since.
+        LIVE,
+        /// A tree after which nothing is sent. The result is exact if it is not in use.
+        LAST
+    }
+
+    /// Remembers what one receiver has been sent. Not thread-safe.
+    interface Sender extends AutoCloseable {
+        /// Opens the difference between what the receiver has and a tree. It must be read to its
+        /// end, closed and applied before the next one. Reading fails if a file is unreadable.
+        InputStream next(Path folder, Pass pass);
+
+        @Override
+        void close();
+    }
+}

@@ -1,0 +1,129 @@
+package dev.pileus.domain.transfer;
+
+import dev.pileus.api.ApiException;
+import dev.pileus.domain.storage.OpenSnapshot;
+import dev.pileus.domain.storage.PoolVolume;
+import dev.pileus.domain.storage.VolumeDriver;
+import dev.pileus.domain.transfer.Differences.Pass;
+import dev.pileus.domain.transfer.Differences.Sender;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.Objects;
+
+/// Transfers volumes as [Differences], through their mounts. Snapshots go first, oldest first: each
+/// is written over the receiving volume's files and then taken there, so that a copy-on-write pool
+/// stores unchanged data once. The caller holds the locks of the volumes. Thread-safe.
+public final class VolumeDifferences {
+    private final Differences differences;
+
+    public VolumeDifferences(Differences differences) {
+        this.differences = differences;
+    }
+
+    /// Takes a whole stream to where it is needed.
+    @FunctionalInterface
+    public interface StreamSink {
+        void accept(InputStream stream) throws IOException, InterruptedException;
+    }
+
+    /// Begins a transfer that replaces all files of the receiving volume.
+    public Outgoing toEmpty() {
+        return new Outgoing(differences.toEmpty());
+    }
+
+    /// Begins a transfer to a volume that has files already.
+    ///
+    /// @param description what [#describe] yields for that volume
+    public Outgoing to(InputStream description) throws IOException {
+        return new Outgoing(differences.to(description));
+    }
+
+    /// Describes the files of a volume that is not in use.
+    public void describe(PoolVolume volume, StreamSink sink) throws InterruptedException {
+        try (var files = open(volume, VolumeDriver.CURRENT);
+                var stream = differences.describe(files.path())) {
+            sink.accept(stream);
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    /// Applies the next difference of a transfer to a volume, durably. The volume stays mounted,
+    /// and is incomplete after a failure, so it should have a temporary name.
+    ///
+    /// @param snapshot the snapshot to take afterwards, or [VolumeDriver#CURRENT] for none
+    public void receive(PoolVolume volume, String snapshot, InputStream difference)
+            throws InterruptedException {
+        differences.apply(volume.mount(), difference);
+        if (!snapshot.isEmpty()) {
+            volume.snapshot(snapshot);
+        }
+    }
+
+    /// Opens a snapshot, or mounts the volume until the result is closed.
+    private static OpenSnapshot open(PoolVolume volume, String snapshot) {
+        if (!snapshot.isEmpty()) {
+            return volume.openSnapshot(snapshot);
+        }
+        if (volume.isMounted()) {
+            return volume::path;
+        }
+        var path = volume.mount();
+        return new OpenSnapshot() {
+            @Override
+            public Path path() {
+                return path;
+            }
+
+            @Override
+            public void close() {
+                volume.unmount();
+            }
+        };
+    }
+
+    private static ApiException failure(IOException e) {
+        var why = Objects.requireNonNullElse(e.getMessage(), "the connection has ended");
+        return new ApiException(500, "Failed to send the files: " + why);
+    }
+
+    /// The sending side of one transfer. It is of no use after a failure. Not thread-safe.
+    public static final class Outgoing implements AutoCloseable {
+        private final Sender sender;
+
+        private Outgoing(Sender sender) {
+            this.sender = sender;
+        }
+
+        /// Sends a snapshot, or as the last part the volume's own files.
+        ///
+        /// @param snapshot may be [VolumeDriver#CURRENT]
+        /// @param sink passes the difference to [#receive]
+        /// @throws ApiException 500 if a file is unreadable or the sink fails
+        public void send(PoolVolume volume, String snapshot, StreamSink sink)
+                throws InterruptedException {
+            send(volume, snapshot, snapshot.isEmpty() ? Pass.LAST : Pass.SNAPSHOT, sink);
+        }
+
+        /// Sends the files of a volume in use, so that a later part holds only their changes.
+        public void sendAhead(PoolVolume volume, StreamSink sink) throws InterruptedException {
+            send(volume, VolumeDriver.CURRENT, Pass.LIVE, sink);
+        }
+
+        private void send(PoolVolume volume, String snapshot, Pass pass, StreamSink sink)
+                throws InterruptedException {
+            try (var files = open(volume, snapshot);
+                    var stream = sender.next(files.path(), pass)) {
+                sink.accept(stream);
+            } catch (IOException e) {
+                throw failure(e);
+            }
+        }
+
+        @Override
+        public void close() {
+            sender.close();
+        }
+    }
+}

@@ -1,0 +1,233 @@
+package dev.pileus.runtime.posix;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import dev.pileus.runtime.posix.EntryStatus.Timestamp;
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// An `O_PATH` descriptor of a file of any type, for walking a tree one entry at a time. No method
+/// follows a symbolic link, so a process that changes the tree cannot lead a walk out of it.
+///
+/// Names are the kernel's bytes, one per character (ISO 8859-1), since they need not be UTF-8. The
+/// calls block, and belong on a platform thread.
+public final class PathHandle implements AutoCloseable {
+    private static final int AT_FDCWD = -100;
+    private static final int AT_SYMLINK_NOFOLLOW = 0x100;
+    private static final int AT_REMOVEDIR = 0x200;
+    private static final int AT_EMPTY_PATH = 0x1000;
+    private static final int STATX_BASIC_STATS = 0x7ff;
+
+    private static final int O_RDONLY = 0;
+    private static final int O_WRONLY = 1;
+    private static final int O_NOATIME = 01000000;
+    private static final int O_CLOEXEC = 02000000;
+    private static final int O_PATH = 010000000;
+    private static final int O_NOFOLLOW =
+            System.getProperty("os.arch").equals("aarch64") ? 0100000 : 0400000;
+
+    private static final int LONGEST_LINK = 4096;
+    private static final int LISTING = 1 << 15;
+
+    private final Descriptor file;
+
+    private PathHandle(Descriptor file) {
+        this.file = file;
+    }
+
+    /// Opens a directory of the host; symbolic links in the given path are followed.
+    public static PathHandle at(Path folder) throws IOException {
+        try (var arena = Arena.ofConfined()) {
+            var path = arena.allocateFrom(folder.toString());
+            return new PathHandle(new Descriptor(Libc.OPEN.call(path, O_PATH | O_CLOEXEC)));
+        }
+    }
+
+    /// Opens an entry of this directory.
+    public PathHandle child(String name) throws IOException {
+        var flags = O_PATH | O_NOFOLLOW | O_CLOEXEC;
+        var opened =
+                file.whileOpen(arena -> Libc.OPENAT.call(file.number(), entry(arena, name), flags));
+        return new PathHandle(new Descriptor(opened));
+    }
+
+    public EntryStatus status() throws IOException {
+        try (var arena = Arena.ofConfined()) {
+            return status(arena, arena.allocateFrom(""), AT_EMPTY_PATH);
+        }
+    }
+
+    /// Returns the status of an entry of this directory; empty if there is none.
+    public Optional<EntryStatus> status(String name) throws IOException {
+        try (var arena = Arena.ofConfined()) {
+            return Optional.of(status(arena, entry(arena, name), AT_SYMLINK_NOFOLLOW));
+        } catch (ErrnoException e) {
+            if (e.errno() == ErrnoException.ENOENT) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    private EntryStatus status(Arena arena, MemorySegment name, int flags) throws IOException {
+        var status = arena.allocate(EntryStatus.LENGTH, Long.BYTES);
+        Libc.STATX.call(file.number(), name, flags, STATX_BASIC_STATS, status);
+        return EntryStatus.of(status);
+    }
+
+    /// Reports the names in this directory in any order; none if it has been deleted.
+    public void list(Consumer<String> names) throws IOException {
+        try (var opened = open(O_RDONLY);
+                var arena = Arena.ofConfined()) {
+            var buffer = arena.allocate(LISTING, Long.BYTES);
+            long length;
+            while ((length = Libc.GETDENTS64.call(opened.number(), buffer, buffer.byteSize()))
+                    > 0) {
+                for (var at = 0L; at < length; ) {
+                    var name = buffer.getString(at + 19, ISO_8859_1);
+                    if (!name.equals(".") && !name.equals("..")) {
+                        names.accept(name);
+                    }
+                    at += Short.toUnsignedInt(buffer.get(ValueLayout.JAVA_SHORT, at + 16));
+                }
+            }
+        } catch (ErrnoException e) {
+            if (e.errno() != ErrnoException.ENOENT) {
+                throw e;
+            }
+        }
+    }
+
+    /// Returns the target of this symbolic link.
+    public String target() throws IOException {
+        try (var arena = Arena.ofConfined()) {
+            var text = arena.allocate(LONGEST_LINK + 1);
+            Libc.READLINKAT.call(file.number(), arena.allocateFrom(""), text, (long) LONGEST_LINK);
+            return text.getString(0, ISO_8859_1);
+        }
+    }
+
+    /// Opens this regular file for reading, without changing its access time.
+    public FileContent reading() throws IOException {
+        return new FileContent(open(O_RDONLY));
+    }
+
+    /// Opens this regular file for writing.
+    public FileContent writing() throws IOException {
+        return new FileContent(open(O_WRONLY));
+    }
+
+    private Descriptor open(int access) throws IOException {
+        try {
+            return reopen(access | O_NOATIME);
+        } catch (ErrnoException e) {
+            if (e.errno() != ErrnoException.EPERM) {
+                throw e;
+            }
+            // only root and the owner may keep the access time
+            return reopen(access);
+        }
+    }
+
+    private Descriptor reopen(int flags) throws IOException {
+        return new Descriptor(
+                file.whileOpen(arena -> Libc.OPEN.call(path(arena), flags | O_CLOEXEC)));
+    }
+
+    public ExtendedAttributes attributes() {
+        return new ExtendedAttributes(file);
+    }
+
+    /// Sets the owner, which clears the set-ID bits and the capabilities.
+    public void setOwner(int uid, int gid) throws IOException {
+        file.whileOpen(arena ->
+                Libc.FCHOWNAT.call(file.number(), arena.allocateFrom(""), uid, gid, AT_EMPTY_PATH));
+    }
+
+    /// Sets the permission bits of anything but a symbolic link.
+    public void setMode(int mode) throws IOException {
+        file.whileOpen(arena -> Libc.CHMOD.call(path(arena), mode & ~EntryStatus.TYPE));
+    }
+
+    public void setTimes(Timestamp accessed, Timestamp modified) throws IOException {
+        file.whileOpen(arena -> {
+            var times =
+                    arena.allocateFrom(
+                            ValueLayout.JAVA_LONG,
+                            accessed.seconds(),
+                            accessed.nanos(),
+                            modified.seconds(),
+                            modified.nanos());
+            return Libc.UTIMENSAT.call(AT_FDCWD, path(arena), times, 0);
+        });
+    }
+
+    /// Creates a directory that only its owner can use.
+    public void makeDirectory(String name) throws IOException {
+        file.whileOpen(arena -> Libc.MKDIRAT.call(file.number(), entry(arena, name), 0700));
+    }
+
+    /// Creates an empty regular file, a pipe, a socket or a device node that only its owner can
+    /// use.
+    public void makeNode(String name, int type, long device) throws IOException {
+        file.whileOpen(
+                arena -> Libc.MKNODAT.call(file.number(), entry(arena, name), type | 0600, device));
+    }
+
+    public void makeSymlink(String name, String target) throws IOException {
+        file.whileOpen(arena ->
+                Libc.SYMLINKAT.call(
+                        arena.allocateFrom(target, ISO_8859_1), file.number(), entry(arena, name)));
+    }
+
+    /// Creates a hard link to an entry of another directory.
+    public void makeLink(String name, PathHandle directory, String existing) throws IOException {
+        file.whileOpen(arena ->
+                Libc.LINKAT.call(
+                        directory.file.number(),
+                        entry(arena, existing),
+                        file.number(),
+                        entry(arena, name),
+                        0));
+    }
+
+    /// Removes an entry, which must be empty if it is a directory.
+    public void remove(String name, boolean directory) throws IOException {
+        file.whileOpen(arena ->
+                Libc.UNLINKAT.call(
+                        file.number(), entry(arena, name), directory ? AT_REMOVEDIR : 0));
+    }
+
+    /// Writes all changes of this directory's file system to the disk.
+    public void syncFileSystem() throws IOException {
+        try (var opened = open(O_RDONLY)) {
+            Libc.SYNCFS.call(opened.number());
+        }
+    }
+
+    private MemorySegment path(Arena arena) {
+        return arena.allocateFrom(file.path().toString());
+    }
+
+    /// Rejects the names that would lead out of the directory.
+    private static MemorySegment entry(Arena arena, String name) throws ErrnoException {
+        if (name.isEmpty()
+                || name.equals(".")
+                || name.equals("..")
+                || name.indexOf('/') >= 0
+                || name.indexOf(0) >= 0) {
+            throw new ErrnoException("name", ErrnoException.EINVAL);
+        }
+        return arena.allocateFrom(name, ISO_8859_1);
+    }
+
+    @Override
+    public void close() {
+        file.close();
+    }
+}

@@ -1,0 +1,209 @@
+package dev.pileus.runtime.transfer;
+
+import dev.pileus.runtime.posix.EntryStatus;
+import dev.pileus.runtime.posix.ErrnoException;
+import dev.pileus.runtime.posix.FileContent;
+import dev.pileus.runtime.posix.PathHandle;
+import dev.pileus.runtime.transfer.DifferenceWriter.Step;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Carries out the steps of one difference. No stream can make it touch anything outside the tree:
+/// it works on single names below open directories, and checks the type of what it opens.
+final class DifferenceApplier {
+    private static final Step[] STEPS = Step.values();
+
+    private final Wire.Input input;
+    private final PathHandle root;
+    private final MemorySegment buffer;
+    private final byte[] bytes = new byte[Wire.CHUNK];
+    private final SortedListing listing = new SortedListing();
+
+    /// The names that lead to the entry being changed.
+    private final List<String> path = new ArrayList<>();
+
+    private DifferenceApplier(Wire.Input input, PathHandle root, Arena arena) {
+        this.input = input;
+        this.root = root;
+        this.buffer = arena.allocate(Wire.CHUNK);
+    }
+
+    /// Applies a difference and syncs the file system.
+    static void apply(Path folder, InputStream stream) throws IOException {
+        try (var root = PathHandle.at(folder);
+                var arena = Arena.ofConfined()) {
+            new DifferenceApplier(new Wire.Input(stream, DifferenceWriter.MAGIC), root, arena)
+                    .run();
+            root.syncFileSystem();
+        }
+    }
+
+    private void run() throws IOException {
+        try {
+            if (step() != Step.ENTER || !Wire.readText(input).isEmpty()) {
+                throw Wire.damaged();
+            }
+            if (input.readBoolean()) {
+                empty(root, 0);
+            }
+            fill(root);
+        } catch (IOException e) {
+            var local = e instanceof ErrnoException || e.getCause() instanceof ErrnoException;
+            throw local ? TreeFailure.at("/" + String.join("/", path), e) : e;
+        }
+        input.end();
+    }
+
+    private Step step() throws IOException {
+        while (!Thread.currentThread().isInterrupted()) {
+            var step = Wire.readConstant(input, STEPS);
+            if (step != Step.NOTHING) {
+                return step;
+            }
+        }
+        throw new InterruptedIOException("the transfer was cancelled");
+    }
+
+    private void fill(PathHandle directory) throws IOException {
+        Wire.checkDepth(path.size());
+        for (var step = step(); step != Step.LEAVE; step = step()) {
+            var name = Wire.readText(input);
+            path.add(name);
+            switch (step) {
+                case ENTER -> enter(directory, name);
+                case REMOVE -> remove(directory, name, 0);
+                case OPEN -> regular(directory, name);
+                case SPECIAL -> special(directory, name);
+                case LINK -> link(directory, name, Wire.readText(input));
+                case NOTHING, LEAVE, DATA, HOLE, CLOSE -> throw Wire.damaged();
+            }
+            path.removeLast();
+        }
+        metadata(EntryStatus.DIRECTORY).applyTo(directory);
+    }
+
+    private void enter(PathHandle parent, String name) throws IOException {
+        if (input.readBoolean()) {
+            remove(parent, name, 0);
+            parent.makeDirectory(name);
+        }
+        try (var directory = open(parent, name, EntryStatus.DIRECTORY)) {
+            fill(directory);
+        }
+    }
+
+    private void regular(PathHandle directory, String name) throws IOException {
+        if (input.readBoolean()) {
+            remove(directory, name, 0);
+            directory.makeNode(name, EntryStatus.REGULAR, 0);
+        }
+        var metadata = metadata(EntryStatus.REGULAR);
+        try (var file = open(directory, name, EntryStatus.REGULAR)) {
+            try (var content = file.writing()) {
+                patch(content);
+                if (file.status().size() != metadata.size()) {
+                    content.truncate(metadata.size());
+                }
+            }
+            metadata.applyTo(file);
+        }
+    }
+
+    private void patch(FileContent content) throws IOException {
+        for (var step = step(); step != Step.CLOSE; step = step()) {
+            var offset = input.readLong() * Wire.CHUNK;
+            if (step == Step.HOLE) {
+                content.clear(offset, Wire.CHUNK);
+            } else if (step == Step.DATA) {
+                var length = Wire.readCount(input, Wire.CHUNK);
+                input.readFully(bytes, 0, length);
+                MemorySegment.copy(bytes, 0, buffer, ValueLayout.JAVA_BYTE, 0, length);
+                content.write(offset, buffer.asSlice(0, length));
+            } else {
+                throw Wire.damaged();
+            }
+        }
+    }
+
+    private void special(PathHandle directory, String name) throws IOException {
+        var metadata = EntryMetadata.read(input);
+        remove(directory, name, 0);
+        if (metadata.type() == EntryStatus.SYMLINK) {
+            directory.makeSymlink(name, metadata.target());
+        } else {
+            directory.makeNode(name, metadata.type(), metadata.device());
+        }
+        try (var file = open(directory, name, metadata.type())) {
+            metadata.applyTo(file);
+        }
+    }
+
+    private void link(PathHandle directory, String name, String first) throws IOException {
+        var names = List.of(first.split("/", -1));
+        if (names.size() < 2) {
+            throw Wire.damaged();
+        }
+        Wire.checkDepth(names.size() - 2);
+        remove(directory, name, 0);
+        link(directory, name, root, names.subList(1, names.size()));
+    }
+
+    private static void link(PathHandle directory, String name, PathHandle from, List<String> rest)
+            throws IOException {
+        if (rest.size() == 1) {
+            directory.makeLink(name, from, rest.getFirst());
+            return;
+        }
+        try (var below = open(from, rest.getFirst(), EntryStatus.DIRECTORY)) {
+            link(directory, name, below, rest.subList(1, rest.size()));
+        }
+    }
+
+    private EntryMetadata metadata(int type) throws IOException {
+        var metadata = EntryMetadata.read(input);
+        if (metadata.type() != type) {
+            throw Wire.damaged();
+        }
+        return metadata;
+    }
+
+    private static PathHandle open(PathHandle directory, String name, int type) throws IOException {
+        var file = directory.child(name);
+        try {
+            if (file.status().type() != type) {
+                throw new IOException("a file has another type than the sender expects");
+            }
+            return file;
+        } catch (IOException e) {
+            file.close();
+            throw e;
+        }
+    }
+
+    /// Removes an entry with all below it, if it exists.
+    private void remove(PathHandle directory, String name, int depth) throws IOException {
+        var status = directory.status(name);
+        if (status.isEmpty()) {
+            return;
+        }
+        var isDirectory = status.get().type() == EntryStatus.DIRECTORY;
+        if (isDirectory) {
+            try (var below = open(directory, name, EntryStatus.DIRECTORY)) {
+                empty(below, depth + 1);
+            }
+        }
+        directory.remove(name, isDirectory);
+    }
+
+    private void empty(PathHandle directory, int depth) throws IOException {
+        Wire.checkDepth(depth);
+        listing.each(directory, name -> remove(directory, name, depth));
+    }
+}

@@ -1,0 +1,137 @@
+package dev.pileus.runtime.transfer;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Writes the steps that change a tree. A directory is entered only once something in it changes.
+final class DifferenceWriter {
+    static final int MAGIC = 0x504c4446;
+
+    /// The ordinals are part of the format.
+    enum Step {
+        /// Does nothing but keep the connection from being closed as idle.
+        NOTHING,
+        /// Enters a directory: its name, and whether it is to be emptied or created first.
+        ENTER,
+        /// Leaves a directory and sets its metadata. Leaving the root ends the stream.
+        LEAVE,
+        REMOVE,
+        /// Opens a regular file: its name, whether it is to be created first, and its metadata.
+        OPEN,
+        /// Writes a chunk of the open file.
+        DATA,
+        /// Makes a chunk of the open file a hole.
+        HOLE,
+        CLOSE,
+        SPECIAL,
+        /// Makes a name a hard link to the file at a path from the root.
+        LINK
+    }
+
+    private final Wire.Output output;
+
+    /// The names of the current directory and its parents, beginning with the root's empty one.
+    private final List<String> path = new ArrayList<>();
+
+    /// How many of them have been written.
+    private int entered;
+
+    DifferenceWriter(OutputStream stream) throws IOException {
+        output = new Wire.Output(stream, MAGIC);
+    }
+
+    /// @param fresh whether the receiver lacks the directory, or its content is unknown
+    void enter(String name, boolean fresh) throws IOException {
+        Wire.checkDepth(path.size());
+        if (fresh) {
+            reach();
+            writeEnter(name, true);
+        }
+        path.add(name);
+    }
+
+    /// @param changed whether the directory's own metadata differs
+    void leave(EntryMetadata metadata, boolean changed) throws IOException {
+        if (changed || entered == path.size() || path.size() == 1) {
+            begin(Step.LEAVE);
+            metadata.write(output);
+            entered--;
+        }
+        path.removeLast();
+    }
+
+    /// Returns the path from the root to an entry of the current directory, with a leading slash.
+    String pathOf(String name) {
+        return String.join("/", path) + "/" + name;
+    }
+
+    void remove(String name) throws IOException {
+        begin(Step.REMOVE, name);
+    }
+
+    void open(String name, boolean fresh, EntryMetadata metadata) throws IOException {
+        begin(Step.OPEN, name);
+        output.writeBoolean(fresh);
+        metadata.write(output);
+    }
+
+    void data(long chunk, byte[] bytes, int length) throws IOException {
+        begin(Step.DATA);
+        output.writeLong(chunk);
+        output.writeInt(length);
+        output.write(bytes, 0, length);
+    }
+
+    void hole(long chunk) throws IOException {
+        begin(Step.HOLE);
+        output.writeLong(chunk);
+    }
+
+    void closeFile() throws IOException {
+        begin(Step.CLOSE);
+    }
+
+    void special(String name, EntryMetadata metadata) throws IOException {
+        begin(Step.SPECIAL, name);
+        metadata.write(output);
+    }
+
+    void link(String name, String first) throws IOException {
+        begin(Step.LINK, name);
+        Wire.writeText(output, first);
+    }
+
+    void keepAlive() throws IOException {
+        Wire.writeConstant(output, Step.NOTHING);
+        output.flush();
+    }
+
+    void end() throws IOException {
+        output.end();
+    }
+
+    private void begin(Step step, String name) throws IOException {
+        begin(step);
+        Wire.writeText(output, name);
+    }
+
+    private void begin(Step step) throws IOException {
+        reach();
+        Wire.writeConstant(output, step);
+    }
+
+    private void reach() throws IOException {
+        while (entered < path.size()) {
+            writeEnter(path.get(entered), false);
+        }
+    }
+
+    private void writeEnter(String name, boolean fresh) throws IOException {
+        Wire.writeConstant(output, Step.ENTER);
+        Wire.writeText(output, name);
+        output.writeBoolean(fresh);
+        entered++;
+    }
+}

@@ -1,0 +1,342 @@
+package dev.pileus.runtime.transfer;
+
+import dev.pileus.runtime.posix.EntryStatus;
+import dev.pileus.runtime.posix.EntryStatus.Version;
+import dev.pileus.runtime.posix.ErrnoException;
+import dev.pileus.runtime.posix.PathHandle;
+import dev.pileus.runtime.transfer.HardLinks.FirstName;
+import dev.pileus.runtime.transfer.TreeIndex.Chunk;
+import dev.pileus.runtime.transfer.TreeIndex.Entry;
+import dev.pileus.runtime.transfer.TreeIndex.IndexReader;
+import dev.pileus.runtime.transfer.TreeIndex.IndexWriter;
+import dev.pileus.runtime.transfer.TreeIndex.Kind;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// One pass over a tree: compares it with the receiver's index, and writes the difference and the
+/// next index. The index records what was sent, from the same descriptors and buffers, so it is
+/// true of the receiver however the tree changes meanwhile. One thread creates, runs and closes it.
+final class TreeComparison implements AutoCloseable {
+    private static final long KEEP_ALIVE_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final byte[] ZEROS = new byte[Wire.CHUNK];
+
+    private final @Nullable IndexReader base;
+    private final DifferenceWriter difference;
+    private final IndexWriter index;
+    private final Trust trust;
+
+    private final Arena arena = Arena.ofConfined();
+    private final MemorySegment buffer = arena.allocate(Wire.CHUNK);
+    private final byte[] bytes = new byte[Wire.CHUNK];
+    private final HardLinks links = new HardLinks();
+    private final SortedListing listing = new SortedListing();
+    private long lastSign = System.nanoTime();
+
+    /// @param versions whether the versions in the receiver's index are those of this tree
+    /// @param quiet accepts the versions that the next pass may trust
+    record Trust(boolean versions, Predicate<Version> quiet) {
+        static final Trust NONE = new Trust(false, _ -> false);
+    }
+
+    /// @param base the receiver's index; null to replace all that it has
+    TreeComparison(
+            @Nullable IndexReader base,
+            DifferenceWriter difference,
+            IndexWriter index,
+            Trust trust) {
+        this.base = base;
+        this.difference = difference;
+        this.index = index;
+        this.trust = trust;
+    }
+
+    void run(Path folder) throws IOException {
+        try (var root = PathHandle.at(folder)) {
+            directory("", root, root.status(), base == null ? null : base.root());
+        }
+        if (base != null) {
+            base.end();
+        }
+        index.end();
+        difference.end();
+    }
+
+    /// @param had the receiver's entry of this name and kind, whose content is next in its index
+    private void directory(
+            String name, PathHandle directory, EntryStatus status, @Nullable Entry had)
+            throws IOException {
+        var metadata = EntryMetadata.of(directory, status);
+        var digest = metadata.digest();
+        index.entry(new Entry(Kind.DIRECTORY, name, digest, TreeIndex.UNKNOWN));
+        difference.enter(name, had == null);
+        var received = new ReceivedEntries(had == null ? null : base().entry());
+        listing.each(
+                directory,
+                child -> {
+                    var counterpart = received.upTo(child);
+                    try {
+                        entry(directory, child, counterpart);
+                    } catch (ErrnoException e) {
+                        throw TreeFailure.at(difference.pathOf(child), e);
+                    }
+                    received.passed(counterpart);
+                });
+        received.removeRest();
+        difference.leave(metadata, had == null || !had.digest().equals(digest));
+        index.endDirectory();
+    }
+
+    private void entry(PathHandle directory, String name, @Nullable Entry had) throws IOException {
+        proceed();
+        if (had != null && isUntouched(directory, had)) {
+            return;
+        }
+        PathHandle file;
+        try {
+            file = directory.child(name);
+        } catch (ErrnoException e) {
+            if (e.errno() != ErrnoException.ENOENT) {
+                throw e;
+            }
+            remove(had);
+            return;
+        }
+        try (file) {
+            var status = file.status();
+            if (status.type() == EntryStatus.DIRECTORY) {
+                directory(name, file, status, ofKind(had, Kind.DIRECTORY));
+                return;
+            }
+            var first = links.find(status.version());
+            if (first.isPresent() && status.links() > 1) {
+                link(name, first.get(), ofKind(had, Kind.LINK));
+            } else if (status.type() == EntryStatus.REGULAR) {
+                regular(name, file, status, ofKind(had, Kind.FILE));
+            } else {
+                special(name, file, status, ofKind(had, Kind.SPECIAL));
+            }
+        }
+    }
+
+    /// Carries an entry over to the next index if its file still has the same version.
+    private boolean isUntouched(PathHandle directory, Entry had) throws IOException {
+        if (!trust.versions() || had.version().equals(TreeIndex.UNKNOWN)) {
+            return false;
+        }
+        var status =
+                directory.status(had.name()).filter(now -> now.version().equals(had.version()));
+        if (status.isEmpty() || links.find(had.version()).isPresent()) {
+            return false;
+        }
+        // the version was recorded while the file was quiet, so any change since would show
+        index.entry(had);
+        if (had.kind() == Kind.FILE) {
+            for (var chunk = base().chunk(); chunk != null; chunk = base().chunk()) {
+                index.chunk(chunk);
+            }
+            index.endFile();
+        }
+        remember(had.name(), status.get(), false);
+        return true;
+    }
+
+    private void link(String name, FirstName first, @Nullable Entry had) throws IOException {
+        var path = first.path().getBytes(StandardCharsets.ISO_8859_1);
+        var digest = Digest128.of(path, path.length);
+        index.entry(new Entry(Kind.LINK, name, digest, TreeIndex.UNKNOWN));
+        if (had == null || first.created() || !had.digest().equals(digest)) {
+            difference.link(name, first.path());
+        }
+    }
+
+    private void special(String name, PathHandle file, EntryStatus status, @Nullable Entry had)
+            throws IOException {
+        var metadata = EntryMetadata.of(file, status);
+        var digest = metadata.digest();
+        index.entry(new Entry(Kind.SPECIAL, name, digest, version(status)));
+        var changed = had == null || !had.digest().equals(digest);
+        if (changed) {
+            difference.special(name, metadata);
+        }
+        remember(name, status, changed);
+    }
+
+    private void regular(String name, PathHandle file, EntryStatus status, @Nullable Entry had)
+            throws IOException {
+        var metadata = EntryMetadata.of(file, status);
+        var digest = metadata.digest();
+        index.entry(new Entry(Kind.FILE, name, digest, version(status)));
+        var patch = new FilePatch(name, metadata, had == null);
+        if (had == null || !had.digest().equals(digest)) {
+            patch.open();
+        }
+        patch.compare(file);
+        index.endFile();
+        remember(name, status, had == null);
+    }
+
+    private Version version(EntryStatus status) {
+        return trust.quiet().test(status.version()) ? status.version() : TreeIndex.UNKNOWN;
+    }
+
+    private void remember(String name, EntryStatus status, boolean created) {
+        if (status.links() > 1) {
+            links.add(status.version(), new FirstName(difference.pathOf(name), created));
+        }
+    }
+
+    /// Skips an entry of another kind, which the receiver replaces when it creates the new one.
+    private @Nullable Entry ofKind(@Nullable Entry had, Kind kind) throws IOException {
+        if (had == null || had.kind() == kind) {
+            return had;
+        }
+        base().skip(had);
+        return null;
+    }
+
+    private void remove(@Nullable Entry had) throws IOException {
+        if (had != null) {
+            difference.remove(had.name());
+            base().skip(had);
+        }
+    }
+
+    private IndexReader base() {
+        return Objects.requireNonNull(base);
+    }
+
+    /// Ends an abandoned pass, and shows the other side that a pass without changes goes on.
+    private void proceed() throws IOException {
+        if (Thread.currentThread().isInterrupted()) {
+            throw new InterruptedIOException("the transfer was cancelled");
+        }
+        if (System.nanoTime() - lastSign > KEEP_ALIVE_NANOS) {
+            difference.keepAlive();
+            index.flush();
+            lastSign = System.nanoTime();
+        }
+    }
+
+    @Override
+    public void close() {
+        links.close();
+        arena.close();
+    }
+
+    /// The entries that the receiver has in one directory, read in step with the sender's names.
+    private final class ReceivedEntries {
+        private @Nullable Entry next;
+
+        ReceivedEntries(@Nullable Entry first) {
+            next = first;
+        }
+
+        /// Removes the entries before a name, and returns the one that has it, if any.
+        @Nullable Entry upTo(String name) throws IOException {
+            while (next != null && next.name().compareTo(name) < 0) {
+                removeNext();
+            }
+            return next != null && next.name().equals(name) ? next : null;
+        }
+
+        void passed(@Nullable Entry entry) throws IOException {
+            if (entry != null) {
+                next = base().entry();
+            }
+        }
+
+        void removeRest() throws IOException {
+            while (next != null) {
+                removeNext();
+            }
+        }
+
+        private void removeNext() throws IOException {
+            remove(next);
+            next = base().entry();
+        }
+    }
+
+    /// Sends the chunks of one regular file that the receiver lacks. It writes them in place, so
+    /// that the others stay shared with its snapshots.
+    private final class FilePatch {
+        private final String name;
+        private final EntryMetadata metadata;
+        private final boolean fresh;
+        private boolean opened;
+        private @Nullable Chunk had;
+
+        FilePatch(String name, EntryMetadata metadata, boolean fresh) {
+            this.name = name;
+            this.metadata = metadata;
+            this.fresh = fresh;
+        }
+
+        void open() throws IOException {
+            if (!opened) {
+                difference.open(name, fresh, metadata);
+                opened = true;
+            }
+        }
+
+        void compare(PathHandle file) throws IOException {
+            had = fresh ? null : base().chunk();
+            var size = metadata.size();
+            try (var content = file.reading()) {
+                var offset = size <= Wire.CHUNK ? 0 : content.nextData(0);
+                while (offset < size) {
+                    proceed();
+                    var number = offset / Wire.CHUNK;
+                    var start = number * Wire.CHUNK;
+                    var length = (int) Math.min(Wire.CHUNK, size - start);
+                    content.read(start, buffer.asSlice(0, length));
+                    MemorySegment.copy(buffer, ValueLayout.JAVA_BYTE, 0, bytes, 0, length);
+                    offset = start + length;
+                    if (!Arrays.equals(bytes, 0, length, ZEROS, 0, length)) {
+                        chunk(number, length);
+                    } else if (offset < size) {
+                        offset = content.nextData(offset);
+                    }
+                }
+            }
+            clearBefore(Long.MAX_VALUE);
+            if (opened) {
+                difference.closeFile();
+            }
+        }
+
+        private void chunk(long number, int length) throws IOException {
+            clearBefore(number);
+            var chunk = new Chunk(number, Digest128.of(bytes, length));
+            index.chunk(chunk);
+            if (!chunk.equals(had)) {
+                open();
+                difference.data(number, bytes, length);
+            }
+            if (had != null && had.number() == number) {
+                had = base().chunk();
+            }
+        }
+
+        /// Clears the receiver's chunks that have become zeros. Truncation removes those beyond the
+        /// end.
+        private void clearBefore(long number) throws IOException {
+            for (; had != null && had.number() < number; had = base().chunk()) {
+                if (had.number() < Math.ceilDiv(metadata.size(), Wire.CHUNK)) {
+                    open();
+                    difference.hole(had.number());
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,140 @@
+package dev.pileus.runtime.transfer;
+
+import dev.pileus.api.ApiException;
+import dev.pileus.domain.transfer.Differences;
+import dev.pileus.runtime.transfer.TreeComparison.Trust;
+import dev.pileus.runtime.transfer.TreeIndex.IndexReader;
+import dev.pileus.runtime.transfer.TreeIndex.IndexWriter;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import org.jspecify.annotations.Nullable;
+
+/// Computes and applies differences on this host's file systems.
+public final class TreeDifferences implements Differences {
+    /// The bytes of an index that are kept in memory; enough for about 60,000 files.
+    private static final long MEMORY = 6L << 20;
+
+    private final Path scratch;
+    private final InstantSource time;
+    private final long memory;
+
+    /// @param scratch an existing directory for the indexes of large trees
+    /// @param time the clock that the file systems use
+    public TreeDifferences(Path scratch, InstantSource time) {
+        this(scratch, time, MEMORY);
+    }
+
+    TreeDifferences(Path scratch, InstantSource time, long memory) {
+        this.scratch = scratch;
+        this.time = time;
+        this.memory = memory;
+    }
+
+    @Override
+    public Sender toEmpty() {
+        return new IndexedSender(null);
+    }
+
+    @Override
+    public Sender to(InputStream description) throws IOException {
+        var index = new SpillBuffer(scratch, memory);
+        try {
+            description.transferTo(index);
+            return new IndexedSender(index);
+        } catch (IOException e) {
+            index.close();
+            throw e;
+        }
+    }
+
+    @Override
+    public InputStream describe(Path folder) {
+        return new ProducedStream(
+                index -> compare(folder, null, OutputStream.nullOutputStream(), index, Trust.NONE));
+    }
+
+    private static void compare(
+            Path folder,
+            @Nullable SpillBuffer base,
+            OutputStream difference,
+            OutputStream index,
+            Trust trust)
+            throws IOException {
+        try (var comparison =
+                new TreeComparison(
+                        base == null ? null : new IndexReader(base.read()),
+                        new DifferenceWriter(difference),
+                        new IndexWriter(index),
+                        trust)) {
+            comparison.run(folder);
+        } catch (EOFException e) {
+            throw new IOException("the description of the target ended early", e);
+        }
+    }
+
+    @Override
+    public void apply(Path folder, InputStream difference) throws InterruptedException {
+        try {
+            new TransferThread(() -> DifferenceApplier.apply(folder, difference)).await();
+        } catch (IOException e) {
+            var why =
+                    e instanceof EOFException || e.getMessage() == null
+                            ? "it ended early"
+                            : e.getMessage();
+            throw new ApiException(500, "The copy is not complete: " + why);
+        }
+    }
+
+    /// Keeps the index of the last pass. The threads of the passes run one after the other.
+    private final class IndexedSender implements Sender {
+        private volatile @Nullable SpillBuffer received;
+        private volatile boolean ready = true;
+        private boolean afterLivePass;
+
+        IndexedSender(@Nullable SpillBuffer received) {
+            this.received = received;
+        }
+
+        @Override
+        public InputStream next(Path folder, Pass pass) {
+            if (!ready) {
+                throw new IllegalStateException("What the receiver has is not known");
+            }
+            ready = false;
+            var sameTree = afterLivePass && pass != Pass.SNAPSHOT;
+            afterLivePass = pass == Pass.LIVE;
+            return new ProducedStream(difference -> send(folder, pass, sameTree, difference));
+        }
+
+        private void send(Path folder, Pass pass, boolean sameTree, OutputStream difference)
+                throws IOException {
+            var trust =
+                    new Trust(
+                            sameTree,
+                            pass == Pass.LIVE ? new QuietFiles(time.instant()) : _ -> false);
+            try (var base = received) {
+                var next = new SpillBuffer(scratch, memory);
+                received = next;
+                compare(
+                        folder,
+                        base,
+                        difference,
+                        pass == Pass.LAST ? OutputStream.nullOutputStream() : next,
+                        trust);
+            }
+            ready = pass != Pass.LAST;
+        }
+
+        @Override
+        public void close() {
+            var index = received;
+            if (index != null) {
+                index.close();
+            }
+        }
+    }
+}

@@ -1,0 +1,142 @@
+package dev.pileus.runtime.transfer;
+
+import dev.pileus.runtime.posix.EntryStatus.Timestamp;
+import dev.pileus.runtime.posix.EntryStatus.Version;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import org.jspecify.annotations.Nullable;
+
+/// The format that describes a tree, beginning with its root. A directory is followed by its
+/// entries in the order of their names and then by [Kind#END]; a regular file by the digests of its
+/// chunks.
+final class TreeIndex {
+    private static final int MAGIC = 0x504c4958;
+    private static final long NO_MORE_CHUNKS = -1;
+
+    /// Stands for the version of a file that has to be read again. No file has it.
+    static final Version UNKNOWN = new Version(0, 0, new Timestamp(0, -1));
+
+    private TreeIndex() {}
+
+    /// The ordinals are part of the format.
+    enum Kind {
+        END,
+        DIRECTORY,
+        FILE,
+        /// A symbolic link, pipe, socket or device node.
+        SPECIAL,
+        /// A further name of a file that came earlier.
+        LINK
+    }
+
+    /// @param digest of the [EntryMetadata], or of the first name's path for a [Kind#LINK]
+    /// @param version proves the file unchanged as long as it has it; may be [#UNKNOWN]
+    record Entry(Kind kind, String name, Digest128 digest, Version version) {}
+
+    /// A chunk of a file that is not all zeros.
+    record Chunk(long number, Digest128 digest) {}
+
+    static final class IndexWriter {
+        private final Wire.Output output;
+
+        IndexWriter(OutputStream stream) throws IOException {
+            output = new Wire.Output(stream, MAGIC);
+        }
+
+        void entry(Entry entry) throws IOException {
+            Wire.writeConstant(output, entry.kind());
+            Wire.writeText(output, entry.name());
+            entry.digest().write(output);
+            output.writeLong(entry.version().device());
+            output.writeLong(entry.version().inode());
+            Wire.writeTime(output, entry.version().changed());
+        }
+
+        void chunk(Chunk chunk) throws IOException {
+            output.writeLong(chunk.number());
+            chunk.digest().write(output);
+        }
+
+        void endFile() throws IOException {
+            output.writeLong(NO_MORE_CHUNKS);
+        }
+
+        void endDirectory() throws IOException {
+            Wire.writeConstant(output, Kind.END);
+        }
+
+        void flush() throws IOException {
+            output.flush();
+        }
+
+        void end() throws IOException {
+            output.end();
+        }
+    }
+
+    static final class IndexReader {
+        private static final Kind[] KINDS = Kind.values();
+
+        private final Wire.Input input;
+
+        IndexReader(InputStream stream) throws IOException {
+            input = new Wire.Input(stream, MAGIC);
+        }
+
+        /// Reads the first entry.
+        Entry root() throws IOException {
+            var root = entry();
+            if (root == null || root.kind() != Kind.DIRECTORY) {
+                throw Wire.damaged();
+            }
+            return root;
+        }
+
+        /// Reads the next entry of the current directory; null after its last one.
+        @Nullable Entry entry() throws IOException {
+            var kind = Wire.readConstant(input, KINDS);
+            if (kind == Kind.END) {
+                return null;
+            }
+            return new Entry(
+                    kind,
+                    Wire.readText(input),
+                    Digest128.read(input),
+                    new Version(input.readLong(), input.readLong(), Wire.readTime(input)));
+        }
+
+        /// Reads the next chunk of the current file; null after its last one.
+        @Nullable Chunk chunk() throws IOException {
+            var number = input.readLong();
+            return number == NO_MORE_CHUNKS ? null : new Chunk(number, Digest128.read(input));
+        }
+
+        /// Skips the chunks or the descendants of the entry that was read last.
+        void skip(Entry entry) throws IOException {
+            var depth = 0L;
+            for (var next = entry; ; next = entry()) {
+                if (next == null) {
+                    depth--;
+                } else if (next.kind() == Kind.DIRECTORY) {
+                    depth++;
+                } else if (next.kind() == Kind.FILE) {
+                    skipChunks();
+                }
+                if (depth == 0) {
+                    return;
+                }
+            }
+        }
+
+        private void skipChunks() throws IOException {
+            while (input.readLong() != NO_MORE_CHUNKS) {
+                Digest128.read(input);
+            }
+        }
+
+        void end() throws IOException {
+            input.end();
+        }
+    }
+}

@@ -1,0 +1,137 @@
+package dev.pileus.runtime.transfer;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import dev.pileus.runtime.posix.EntryStatus.Timestamp;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
+import java.util.zip.CheckedOutputStream;
+
+/// The encoding that differences and indexes share: a magic number, a version, the fields, and a
+/// CRC-32C of all that.
+final class Wire {
+    /// The unit in which the contents of files are compared and sent, in bytes.
+    static final int CHUNK = 1 << 17;
+
+    /// The deepest nesting of directories; each level holds a descriptor and stack frames.
+    static final int DEEPEST = 2048;
+
+    private static final int VERSION = 1;
+    private static final int BUFFER = 1 << 16;
+
+    /// Enough for the path of a hard link at the deepest level.
+    private static final int LONGEST_TEXT = 1 << 20;
+
+    private Wire() {}
+
+    static IOException damaged() {
+        return new IOException("the stream is damaged");
+    }
+
+    static void checkDepth(int depth) throws IOException {
+        if (depth > DEEPEST) {
+            throw new IOException("directories are nested more than " + DEEPEST + " deep");
+        }
+    }
+
+    /// Writes one stream. Closing is left to the owner of the underlying stream.
+    static final class Output extends DataOutputStream {
+        private final CRC32C checksum;
+
+        Output(OutputStream stream, int magic) throws IOException {
+            this(stream, new CRC32C());
+            writeInt(magic);
+            writeByte(VERSION);
+        }
+
+        private Output(OutputStream stream, CRC32C checksum) {
+            super(new CheckedOutputStream(new BufferedOutputStream(stream, BUFFER), checksum));
+            this.checksum = checksum;
+        }
+
+        void end() throws IOException {
+            writeInt((int) checksum.getValue());
+            flush();
+        }
+    }
+
+    /// Reads one stream.
+    static final class Input extends DataInputStream {
+        private final CRC32C checksum;
+
+        Input(InputStream stream, int magic) throws IOException {
+            this(stream, new CRC32C());
+            if (readInt() != magic) {
+                throw damaged();
+            }
+            var version = readUnsignedByte();
+            if (version != VERSION) {
+                throw new IOException(
+                        "the stream has format %d, and this member reads %d"
+                                .formatted(version, VERSION));
+            }
+        }
+
+        private Input(InputStream stream, CRC32C checksum) {
+            super(new CheckedInputStream(new BufferedInputStream(stream, BUFFER), checksum));
+            this.checksum = checksum;
+        }
+
+        /// Checks the checksum, and that nothing follows it.
+        void end() throws IOException {
+            var expected = (int) checksum.getValue();
+            if (readInt() != expected || read() >= 0) {
+                throw damaged();
+            }
+        }
+    }
+
+    static void writeText(DataOutputStream output, String text) throws IOException {
+        output.writeInt(text.length());
+        output.write(text.getBytes(ISO_8859_1));
+    }
+
+    static String readText(DataInputStream input) throws IOException {
+        var bytes = new byte[readCount(input, LONGEST_TEXT)];
+        input.readFully(bytes);
+        return new String(bytes, ISO_8859_1);
+    }
+
+    static int readCount(DataInputStream input, int most) throws IOException {
+        var count = input.readInt();
+        if (count < 0 || count > most) {
+            throw damaged();
+        }
+        return count;
+    }
+
+    @SuppressWarnings("EnumOrdinal") // the enums state that their order is part of the format
+    static void writeConstant(DataOutputStream output, Enum<?> constant) throws IOException {
+        output.writeByte(constant.ordinal());
+    }
+
+    static <E extends Enum<E>> E readConstant(DataInputStream input, E[] constants)
+            throws IOException {
+        var ordinal = input.readUnsignedByte();
+        if (ordinal >= constants.length) {
+            throw damaged();
+        }
+        return constants[ordinal];
+    }
+
+    static void writeTime(DataOutputStream output, Timestamp time) throws IOException {
+        output.writeLong(time.seconds());
+        output.writeInt(time.nanos());
+    }
+
+    static Timestamp readTime(DataInputStream input) throws IOException {
+        return new Timestamp(input.readLong(), input.readInt());
+    }
+}
