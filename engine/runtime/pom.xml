@@ -32,5 +32,10 @@
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.pileus</groupId>
+      <artifactId>pileus-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -51,6 +51,10 @@ class ConfigurationPageTest {
                     new Section(
                             "storage_dir", "Storage pools", "`incus storage set POOL KEY=VALUE`"),
                     new Section(
+                            "storage_btrfs",
+                            "Storage pools on btrfs",
+                            "`incus storage create POOL btrfs KEY=VALUE`"),
+                    new Section(
                             "storage_volume_dir",
                             "Custom volumes",
                             "`incus storage volume set POOL VOLUME KEY=VALUE`"),

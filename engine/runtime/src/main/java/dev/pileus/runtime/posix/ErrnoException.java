@@ -28,6 +28,8 @@ public final class ErrnoException extends IOException {
     public static final int ELOOP = 40;
     public static final int ENODATA = 61;
     public static final int EOPNOTSUPP = 95;
+    public static final int EINPROGRESS = 115;
+    public static final int ESTALE = 116;
     public static final int EDQUOT = 122;
 
     private static final long serialVersionUID = 1L;

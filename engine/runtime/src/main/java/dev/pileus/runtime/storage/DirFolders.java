@@ -98,7 +98,7 @@ public final class DirFolders implements RootFolders {
 
     /// Creates a missing parent directory. An existing one keeps its mode: a pool's subdirectories
     /// are private, so that host users cannot run the programs of instances.
-    static void makeParent(Path folder) throws IOException {
+    public static void makeParent(Path folder) throws IOException {
         var parent = folder.toAbsolutePath().getParent();
         if (parent != null && !Files.isDirectory(parent)) {
             Files.createDirectories(parent);

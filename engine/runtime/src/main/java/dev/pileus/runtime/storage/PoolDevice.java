@@ -10,9 +10,12 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.Objects;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The loop files and block devices that local pools are created on.
 public final class PoolDevice {
+    private static final Logger LOG = LoggerFactory.getLogger(PoolDevice.class);
     private static final StorageTool WIPEFS = new StorageTool("wipefs", "util-linux");
     private static final long GIB = 1L << 30;
     private static final int TYPE_MASK = 0xf000;
@@ -90,5 +93,14 @@ public final class PoolDevice {
         }
         // without --force, wipefs refuses a device that is mounted or otherwise claimed
         WIPEFS.run("--all", "--", device.toString());
+    }
+
+    /// Erases the signature that a deleted pool has left on its device, so that a new pool needs no
+    /// `source.wipe`. A failure is only logged.
+    public static void release(Path device) {
+        var ended = WIPEFS.attempt("--all", "--", device.toString());
+        if (!ended.well()) {
+            LOG.warn("Cannot erase the signature on {}: {}", device, ended.errors().strip());
+        }
     }
 }

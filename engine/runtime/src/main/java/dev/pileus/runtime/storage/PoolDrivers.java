@@ -1,6 +1,7 @@
 package dev.pileus.runtime.storage;
 
 import dev.pileus.domain.storage.PoolDriver;
+import dev.pileus.runtime.storage.btrfs.BtrfsDriver;
 import dev.pileus.runtime.storage.dir.DirDriver;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ public final class PoolDrivers {
     /// @param stateDir the member's state directory
     public static List<PoolDriver> all(Path stateDir) {
         var drivers = new ArrayList<PoolDriver>();
+        drivers.add(new BtrfsDriver(stateDir));
         drivers.add(new DirDriver(stateDir));
         return List.copyOf(drivers);
     }

@@ -19,15 +19,16 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// The volumes of a `dir` pool, laid out as on stock servers: `containers/NAME` and
-/// `containers-snapshots/NAME/SNAPSHOT`, and likewise for `custom` and `images`.
-final class DirVolumes implements VolumeDriver {
+/// `containers-snapshots/NAME/SNAPSHOT`, and likewise for `custom` and `images`. A driver with the
+/// same layout overrides how the directories are made and deleted.
+public class DirVolumes implements VolumeDriver {
     static final Set<PoolFeature> FEATURES = Set.of(PoolFeature.INSTANCES);
 
     private final Path pool;
     private final DirFolders folders = new DirFolders();
     private final TarStreams streams = new TarStreams();
 
-    DirVolumes(Path pool) {
+    protected DirVolumes(Path pool) {
         this.pool = pool;
     }
 
@@ -170,11 +171,11 @@ final class DirVolumes implements VolumeDriver {
         folders.finishDeletions(pool);
     }
 
-    private Path path(VolumeName volume, String snapshot) {
+    protected final Path path(VolumeName volume, String snapshot) {
         return snapshot.isEmpty() ? path(volume) : snapshotsOf(volume).resolve(snapshot);
     }
 
-    private Path snapshotsOf(VolumeName volume) {
+    protected final Path snapshotsOf(VolumeName volume) {
         return pool.resolve(parent(volume.kind()) + "-snapshots").resolve(volume.name());
     }
 

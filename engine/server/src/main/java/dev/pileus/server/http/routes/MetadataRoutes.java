@@ -9,15 +9,15 @@ import dev.pileus.server.http.Routes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /// `/1.0/metadata/configuration`: the configuration keys with their documentation, in the shape of
 /// Incus 7. It is public, as there. Unsupported keys are left out, since clients offer what is
 /// listed.
 public final class MetadataRoutes implements Routes {
     /// The entities that can have a value for each member.
-    private static final Set<String> SCOPED = Set.of("server", "network_bridge", "storage_dir");
+    private static final Pattern SCOPED = Pattern.compile("server|network_[a-z]+|storage_[a-z]+");
 
     @Override
     public void addTo(RouteTable.Builder table) {
@@ -45,7 +45,7 @@ public final class MetadataRoutes implements Routes {
         if (!key.initial().isEmpty()) {
             fields.put("defaultdesc", key.initialText());
         }
-        if (SCOPED.contains(key.entity())) {
+        if (SCOPED.matcher(key.entity()).matches()) {
             fields.put("scope", key.memberSpecific() ? "local" : "global");
         }
         return fields;

@@ -1,0 +1,275 @@
+package dev.pileus.runtime.storage.btrfs;
+
+import dev.pileus.api.ApiException;
+import dev.pileus.api.MemberState.Usage;
+import dev.pileus.domain.storage.PoolFeature;
+import dev.pileus.domain.storage.VolumeName;
+import dev.pileus.domain.storage.VolumeSettings;
+import dev.pileus.runtime.posix.BtrfsDirectory;
+import dev.pileus.runtime.posix.ErrnoException;
+import dev.pileus.runtime.storage.DirFolders;
+import dev.pileus.runtime.storage.TarStreams;
+import dev.pileus.runtime.storage.dir.DirVolumes;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The volumes of a `btrfs` pool: the directories of a `dir` pool, but each is a subvolume, and
+/// snapshots are read-only.
+final class BtrfsVolumes extends DirVolumes {
+    static final Set<PoolFeature> FEATURES =
+            Set.of(PoolFeature.INSTANCES, PoolFeature.COPY_ON_WRITE, PoolFeature.QUOTAS);
+
+    private static final Logger LOG = LoggerFactory.getLogger(BtrfsVolumes.class);
+
+    private final Path pool;
+    private final DirFolders folders = new DirFolders();
+
+    BtrfsVolumes(Path pool) {
+        super(pool);
+        this.pool = pool;
+    }
+
+    @Override
+    public Set<PoolFeature> features() {
+        return FEATURES;
+    }
+
+    @Override
+    public void create(VolumeName volume, VolumeSettings settings) {
+        attempt("make", path(volume), BtrfsVolumes::make);
+        resize(volume, settings.size());
+    }
+
+    private static void make(Path path) throws IOException {
+        DirFolders.makeParent(path);
+        Subvolumes.create(path);
+        Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwx--x--x"));
+    }
+
+    @Override
+    public void clone(VolumeName from, String snapshot, VolumeName to) {
+        copy(from, snapshot, to, CURRENT);
+    }
+
+    @Override
+    public void copy(VolumeName from, String snapshot, VolumeName to, String asSnapshot) {
+        var source = path(from, snapshot);
+        if (!folders.exists(source)) {
+            LOG.error("The subvolume {} is missing", source);
+            throw new ApiException(500, "The files are missing");
+        }
+        refill(
+                to,
+                asSnapshot,
+                target -> {
+                    DirFolders.makeParent(target);
+                    try {
+                        Subvolumes.snapshot(source, target, !asSnapshot.isEmpty());
+                    } catch (IOException e) {
+                        discard(target);
+                        throw e;
+                    }
+                });
+    }
+
+    @Override
+    public void receive(VolumeName volume, String snapshot, InputStream stream) {
+        refill(
+                volume,
+                snapshot,
+                target -> {
+                    make(target);
+                    new TarStreams().receiveInto(stream, target);
+                    if (!snapshot.isEmpty()) {
+                        Subvolumes.protect(target);
+                    }
+                });
+    }
+
+    /// Replaces a subvolume with a new one that has the same limit. The limit is set last, so that
+    /// a full volume still fits where its metadata takes a little more room.
+    private void refill(VolumeName volume, String snapshot, Step fill) {
+        var target = path(volume, snapshot);
+        var limit = limit(target);
+        discard(target);
+        try {
+            attempt("copy", target, fill);
+        } finally {
+            if (limit > 0 && folders.exists(target)) {
+                limit(target, limit);
+            }
+        }
+    }
+
+    /// Also makes the new name durable: the database, which is on another file system, may already
+    /// rely on it after a power loss.
+    @Override
+    public void rename(VolumeName from, VolumeName to) {
+        if (to.kind() == VolumeName.Kind.IMAGE) {
+            // an image is never unpacked again, so its files must be on the disk before its name
+            DirFolders.settle(path(from));
+        }
+        if (folders.exists(snapshotsOf(from))) {
+            discardAll(snapshotsOf(to));
+        }
+        super.rename(from, to);
+        syncName(path(to));
+    }
+
+    @Override
+    public void renameSnapshot(VolumeName volume, String from, String to) {
+        // without the option, Java refuses to move a directory that it cannot write to
+        attempt(
+                "move",
+                path(volume, from),
+                old -> Files.move(old, path(volume, to), StandardCopyOption.ATOMIC_MOVE));
+        syncName(path(volume, to));
+    }
+
+    @Override
+    public void replace(VolumeName volume, VolumeName staged) {
+        // in a repeated call the volume may have lost its limit, which the staged one then has
+        var limit = limit(path(volume));
+        if (limit > 0) {
+            resize(staged, limit);
+        }
+        discard(path(volume));
+        folders.move(path(staged), path(volume));
+        syncName(path(volume));
+    }
+
+    private static void syncName(Path path) {
+        attempt(
+                "move",
+                Objects.requireNonNull(path.getParent()),
+                parent -> {
+                    try (var directory = FileChannel.open(parent)) {
+                        directory.force(true);
+                    }
+                });
+    }
+
+    @Override
+    public void delete(VolumeName volume) {
+        discardAll(snapshotsOf(volume));
+        discard(path(volume));
+    }
+
+    @Override
+    public void deleteSnapshot(VolumeName volume, String name) {
+        discard(snapshotsOf(volume).resolve(name));
+    }
+
+    /// Deletes a directory of snapshots.
+    private void discardAll(Path snapshots) {
+        folders.list(snapshots).forEach(this::discard);
+        folders.delete(snapshots);
+    }
+
+    private void discard(Path path) {
+        if (Subvolumes.isSubvolume(path)) {
+            try {
+                Subvolumes.delete(path);
+            } catch (IOException e) {
+                // for example, a privileged container has made a directory immutable
+                LOG.info("Deletes the subvolume {} file by file: {}", path, e.getMessage());
+            }
+        }
+        folders.delete(path);
+    }
+
+    @Override
+    public void resize(VolumeName volume, long bytes) {
+        limit(path(volume), bytes);
+    }
+
+    private static void limit(Path path, long bytes) {
+        attempt(
+                "limit",
+                path,
+                _ -> {
+                    try (var subvolume = BtrfsDirectory.at(path)) {
+                        new QuotaGroups(subvolume).limit(subvolume.subvolume(), bytes);
+                    }
+                });
+    }
+
+    private static long limit(Path path) {
+        if (!Subvolumes.isSubvolume(path)) {
+            return 0;
+        }
+        try (var subvolume = BtrfsDirectory.at(path)) {
+            return new QuotaGroups(subvolume).limit(subvolume.subvolume());
+        } catch (IOException e) {
+            throw refusal("measure", path, e);
+        }
+    }
+
+    @Override
+    public Usage usage(VolumeName volume, String snapshot) {
+        var path = path(volume, snapshot);
+        try (var subvolume = BtrfsDirectory.at(path)) {
+            var quotas = new QuotaGroups(subvolume);
+            var counted = Subvolumes.tree(subvolume).stream().map(quotas::used).toList();
+            var used =
+                    counted.stream().allMatch(OptionalLong::isPresent)
+                            ? counted.stream().mapToLong(OptionalLong::getAsLong).sum()
+                            : super.usage(volume, snapshot).used();
+            return new Usage(used, quotas.limit(subvolume.subvolume()));
+        } catch (IOException e) {
+            throw refusal("measure", path, e);
+        }
+    }
+
+    @Override
+    public void tidy() {
+        super.tidy();
+        try (var root = BtrfsDirectory.at(pool)) {
+            new QuotaGroups(root).repair();
+        } catch (IOException e) {
+            LOG.warn("Cannot count the quotas of {}: {}", pool, e.getMessage());
+        }
+    }
+
+    @FunctionalInterface
+    private interface Step {
+        void run(Path path) throws IOException;
+    }
+
+    private static void attempt(String what, Path path, Step step) {
+        try {
+            step.run(path);
+        } catch (IOException e) {
+            throw refusal(what, path, e);
+        }
+    }
+
+    /// Logs a failure with its path, and returns a 500 error that gives clients only the reason.
+    private static ApiException refusal(String what, Path path, IOException why) {
+        LOG.error("Cannot {} {}: {}", what, path, why.toString());
+        var reason =
+                switch (why) {
+                    case ErrnoException call -> call.words();
+                    case FileSystemException file -> file.getReason();
+                    default -> why.getMessage();
+                };
+        return new ApiException(
+                500,
+                "Cannot %s the files: %s"
+                        .formatted(
+                                what,
+                                Objects.requireNonNullElse(
+                                        reason, why.getClass().getSimpleName())));
+    }
+}

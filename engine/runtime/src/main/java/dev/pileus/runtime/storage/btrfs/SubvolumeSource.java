@@ -1,0 +1,69 @@
+package dev.pileus.runtime.storage.btrfs;
+
+import dev.pileus.api.ApiException;
+import dev.pileus.runtime.posix.BtrfsDirectory;
+import dev.pileus.runtime.storage.dir.PoolFolder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+
+/// A subvolume or directory of a btrfs that the host has mounted. A missing one is created.
+record SubvolumeSource(PoolFolder folder) implements BtrfsSource {
+    @Override
+    public Map<String, String> create() {
+        var path = folder.path();
+        if (folder.isInStateDir()) {
+            folder.createParent();
+        } else {
+            folder.demandOutsideStateDir();
+        }
+        var exists = Files.exists(path);
+        if (!isOnBtrfs(exists ? path : path.resolve("..").normalize())) {
+            throw new ApiException(
+                    400,
+                    "Source '%s' is neither a block device nor a directory on btrfs"
+                            .formatted(path));
+        }
+        try {
+            if (!exists) {
+                Subvolumes.create(path);
+            }
+        } catch (IOException e) {
+            throw new ApiException(
+                    500, "Cannot create the subvolume %s: %s".formatted(path, e.getMessage()));
+        }
+        folder.create();
+        return Map.of(SOURCE, path.toString(), SIZE, "");
+    }
+
+    private static boolean isOnBtrfs(Path path) {
+        try (var directory = BtrfsDirectory.at(path)) {
+            return directory.isOnBtrfs();
+        } catch (IOException missing) {
+            return false;
+        }
+    }
+
+    @Override
+    public void activate() {
+        if (!isOnBtrfs(folder.path()) || !folder.isMarked()) {
+            throw new ApiException(
+                    500,
+                    "Source path '%s' does not hold the pool; is its file system mounted?"
+                            .formatted(folder.path()));
+        }
+    }
+
+    @Override
+    public void deactivate() {
+        // the mount is the host's
+    }
+
+    @Override
+    public void delete() {
+        if (isOnBtrfs(folder.path()) && !folder.belongsToAnother()) {
+            folder.delete();
+        }
+    }
+}
