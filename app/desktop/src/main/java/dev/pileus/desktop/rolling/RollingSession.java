@@ -74,7 +74,7 @@ final class RollingSession {
         }
     }
 
-    /// Reads the saved run again. The first time, resumes it if it is interrupted.
+    /// Reads the saved run again. The first time, resumes it if it was interrupted recently.
     void load() {
         if (loading) {
             loadAgain = true;
@@ -115,9 +115,13 @@ final class RollingSession {
             tell(Tone.CAUTION, Phrase.of("rolling.found.readOnly"));
         } else if (saved.status() == Status.INTERRUPTED) {
             context.shell().views().show(View.Place.ROLLING);
-            request(
-                    RollingControl::attach,
-                    () -> tell(Tone.OK, Phrase.of("rolling.found", saved.startedAt())));
+            if (saved.isRecent(context.shell().messages().get().moments().now())) {
+                request(
+                        RollingControl::attach,
+                        () -> tell(Tone.OK, Phrase.of("rolling.found", saved.startedAt())));
+            } else {
+                tell(Tone.CAUTION, Phrase.of("rolling.found.old", saved.lastStepAt()));
+            }
         }
     }
 

@@ -21,6 +21,7 @@ import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +33,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @ExtendWith(Desktop.class)
 @SuppressWarnings("NullAway.Init") // each test opens the window in the size that it needs
@@ -217,6 +220,24 @@ class RollingViewIT {
         console.awaitSaid("The rolling maintenance that began at 15:12 was saved, and is resumed.");
         console.awaitSaid("node3 is rebooting");
         assertThat(control.calls).containsExactly("attach");
+    }
+
+    /// The sample's last step began two minutes ago; a negative age is a clock that was set back.
+    @ParameterizedTest
+    @ValueSource(strings = {"PT13M", "P30D", "-PT2H"})
+    void leavesAnOldRunToTheAdministrator(Duration age) {
+        open("1100x700");
+        control.publish(SampleRun.rebooting().earlierBy(age).in(Status.INTERRUPTED).state());
+
+        window.wire();
+
+        console.awaitSaid("It waits until you resume or stop it.");
+        console.awaitSaid("The run is interrupted");
+        console.photograph("rolling-old");
+        assertThat(control.calls).isEmpty();
+        Desktop.act(() -> console.shell().notices().clear());
+        console.click("#rolling-attach");
+        window.awaitCalls("attach");
     }
 
     @Test

@@ -135,6 +135,21 @@ final class SampleRun {
         return this;
     }
 
+    /// Moves the times of all steps into the past.
+    SampleRun earlierBy(Duration time) {
+        for (var own : steps.values()) {
+            own.replaceAll((_, state) ->
+                    new StepState(
+                            state.status(),
+                            state.began().map(moment -> moment.minus(time)),
+                            state.ended().map(moment -> moment.minus(time)),
+                            state.attempt(),
+                            state.acknowledged(),
+                            state.note()));
+        }
+        return this;
+    }
+
     SampleRun in(Status other) {
         status = other;
         gates = List.of();

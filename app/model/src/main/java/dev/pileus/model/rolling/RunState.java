@@ -5,11 +5,13 @@ import dev.pileus.model.rolling.MemberRun.StepState;
 import dev.pileus.model.text.Remark;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// An immutable snapshot of a run.
 ///
@@ -35,6 +37,8 @@ public record RunState(
         VersionBoard versions,
         List<Remark> notes,
         RunBaseline baseline) {
+
+    private static final Duration RECENT = Duration.ofMinutes(15);
 
     public RunState {
         members = List.copyOf(members);
@@ -76,6 +80,22 @@ public record RunState(
 
     public boolean hasEnded() {
         return status == Status.STOPPED || status == Status.FINISHED;
+    }
+
+    /// Returns when a step last began or ended; the start of the run before the first step.
+    public Instant lastStepAt() {
+        return members.stream()
+                .flatMap(member -> member.steps().values().stream())
+                .flatMap(step -> Stream.concat(step.began().stream(), step.ended().stream()))
+                .max(Comparator.naturalOrder())
+                .orElse(startedAt);
+    }
+
+    /// Returns whether the last step is so recent that the run may resume without a question.
+    /// Later, the time that was agreed for the maintenance may be over.
+    public boolean isRecent(Instant now) {
+        // a step that lies far ahead shows that the clock was set, so its age is unknown
+        return Duration.between(lastStepAt(), now).abs().compareTo(RECENT) <= 0;
     }
 
     public Optional<MemberRun> member(String name) {
