@@ -3,9 +3,12 @@ package dev.pileus.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -59,6 +62,21 @@ class CommandMainTest {
         var result = InProcessCommand.in(directory).run("completion", shell);
 
         assertThat(result.out()).contains("--theme", "'pileus plan evacuate", "prometheus");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"chek --connect prod", "--connect prod check", "--connect"})
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "The script needs bash")
+    void aMistypedCommandDoesNotExitLikeACheckWithWarnings(String arguments) throws Exception {
+        var process =
+                new ProcessBuilder(("../../pileus " + arguments).split(" ", -1))
+                        .redirectErrorStream(true)
+                        .start();
+
+        assertThat(process.getInputStream())
+                .asString(StandardCharsets.UTF_8)
+                .startsWith("pileus: ");
+        assertThat(process.waitFor()).isEqualTo(CommandFailure.USAGE);
     }
 
     @Test
