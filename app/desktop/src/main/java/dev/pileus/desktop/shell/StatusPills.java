@@ -20,11 +20,6 @@ final class StatusPills {
     private static final double PADDING = 28;
     private static final double ICON = 18;
 
-    /// The widths in pixels between which the elastic label shows its full text, cut if need be.
-    private static final double LEAST_ELASTIC = 170;
-
-    private static final double MOST_ELASTIC = 340;
-
     private final Messages messages;
     private Optional<Map.Entry<Labeled, Pill>> elastic = Optional.empty();
     private final Map<Labeled, Pill> pills = new LinkedHashMap<>();
@@ -41,7 +36,8 @@ final class StatusPills {
     }
 
     /// Adds the label that takes the room which the others leave. Only for an error does it claim
-    /// more than its brief text needs.
+    /// more than its brief text needs. It is never cut, since the start of a sentence can say the
+    /// opposite of the whole.
     void addElastic(Labeled label, Optional<Pill> pill) {
         add(label, pill);
         pills.remove(label);
@@ -56,7 +52,6 @@ final class StatusPills {
     private double claimed() {
         return elastic.map(Map.Entry::getValue)
                 .map(pill -> ICON + width(pill.tone() == Tone.DANGER ? pill.text() : pill.brief()))
-                .map(wanted -> Math.min(MOST_ELASTIC, wanted))
                 .orElse(0.0);
     }
 
@@ -64,19 +59,21 @@ final class StatusPills {
     void show(double room) {
         double left = room - fullWidth() + claimed();
         double least = elastic.map(entry -> ICON + width(entry.getValue().brief())).orElse(0.0);
+        double beside = pills.values().stream().mapToDouble(pill -> width(pill.brief())).sum();
+        double needed = room - beside >= claimed() ? claimed() : least;
         for (var entry : pills.entrySet()) {
             var pill = entry.getValue();
-            boolean brief = left < least;
+            boolean brief = left < needed;
             show(entry.getKey(), pill, brief);
             left += brief ? width(pill.text()) - width(pill.brief()) : 0;
         }
         if (elastic.isPresent()) {
             var label = elastic.get().getKey();
             var pill = elastic.get().getValue();
-            boolean brief = left < Math.min(LEAST_ELASTIC, ICON + width(pill.text()));
+            boolean brief = left < ICON + width(pill.text());
             show(label, pill, brief);
             label.setContentDisplay(ContentDisplay.LEFT);
-            label.setMaxWidth(brief ? Labeled.USE_COMPUTED_SIZE : Math.min(MOST_ELASTIC, left));
+            label.setMinWidth(Labeled.USE_PREF_SIZE);
             label.getTooltip()
                     .setText(messages.text(pill.text()) + "\n" + messages.text(pill.hint()));
         }

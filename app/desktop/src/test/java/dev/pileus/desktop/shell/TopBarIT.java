@@ -6,12 +6,16 @@ import dev.pileus.desktop.Desktop;
 import dev.pileus.desktop.FxThread;
 import dev.pileus.desktop.SampleConsole;
 import dev.pileus.model.store.Entity;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Tone;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
+import javafx.scene.control.Labeled;
 import javafx.scene.layout.Region;
 import javafx.stage.Window;
 import org.junit.jupiter.api.Test;
@@ -90,6 +94,27 @@ class TopBarIT {
             assertThat(inScene(console.node("#settings")).getMaxX()).isLessThanOrEqualTo(1100);
             assertThat(inScene(console.node("#reboot")).getMaxY())
                     .isLessThan(inScene(console.node(".inspector-scroll")).getMaxY());
+        }
+    }
+
+    @Test
+    void showsTheWorstFindingWholeOrAsACount() {
+        var finding = "The database survives no further failure";
+        try (var console =
+                SampleConsole.open(Desktop.fresh(settings), "--size", "1440x900", "--lang", "en")) {
+            var pill = console.find("#health-pill", Labeled.class);
+            for (var text : List.of(finding.repeat(5), finding)) {
+                var words = Phrase.verbatim(text);
+                var worst = new Pill(Tone.DANGER, words, Phrase.verbatim("4"), words);
+                Desktop.act(() -> console.shell().health().set(Optional.of(worst)));
+                Desktop.settle();
+
+                assertThat(FxThread.ask(pill::getText))
+                        .isEqualTo(text.equals(finding) ? finding : "4");
+                assertThat(FxThread.ask(pill::isTextTruncated)).isFalse();
+                assertThat(inScene(console.node("#settings")).getMaxX()).isLessThanOrEqualTo(1440);
+            }
+            console.photograph("top-bar-finding");
         }
     }
 
