@@ -83,7 +83,9 @@ final class RollingPlanner {
                 request,
                 turns,
                 members,
-                checks,
+                // the gates take absent members as accepted, which holds only for a run that can
+                // start
+                checks.stream().filter(gate -> all.isEmpty() || !gate.isPassed()).toList(),
                 all,
                 List.copyOf(cautions),
                 texts.notes(turns, members),

@@ -18,8 +18,11 @@ class RollingPlanTest {
     private final Scene scene = Scene.of(Software.INCUS_NEWEST, ALL.toArray(String[]::new));
 
     private String obstacles(Job job, List<String> members) {
-        return FakeConsole.texts(
-                RollingPlan.of(FakeConsole.request(job, members), scene.image()).obstacles());
+        return FakeConsole.texts(plan(job, members).obstacles());
+    }
+
+    private RollingPlan plan(Job job, List<String> members) {
+        return RollingPlan.of(FakeConsole.request(job, members), scene.image());
     }
 
     @Test
@@ -40,6 +43,14 @@ class RollingPlanTest {
         assertThat(obstacles(Job.REBOOT, List.of("m2"))).contains("only 1 of 3 voters");
         assertThat(obstacles(Job.REBOOT, List.of("m3"))).contains("m3 does not answer");
         assertThat(obstacles(Job.REBOOT, List.of("m4"))).isEmpty();
+    }
+
+    @Test
+    void showsNoPassedChecksBesideAnObstacle() {
+        scene.silent("m3");
+
+        assertThat(plan(Job.REBOOT, List.of("m4")).checks()).anyMatch(Gate::isPassed);
+        assertThat(plan(Job.REBOOT, List.of("m2")).checks()).noneMatch(Gate::isPassed);
     }
 
     @Test
