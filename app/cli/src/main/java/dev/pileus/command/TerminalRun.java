@@ -5,11 +5,15 @@ import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.members.ObservedStates;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Intervals;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -22,6 +26,11 @@ final class TerminalRun implements PlannedChange.Progress {
     private final PlannedChange plan;
     private final Map<Object, String> subjects = new HashMap<>();
     private final Map<Object, PlanSheet.State> printed = new HashMap<>();
+    private final ObservedStates observed = new ObservedStates();
+
+    /// The rows whose state the plan reports itself, which is newer than that in any image.
+    private final Set<Object> reported = new HashSet<>();
+
     private final CountDownLatch finished = new CountDownLatch(1);
     private volatile boolean stopped;
 
@@ -43,7 +52,7 @@ final class TerminalRun implements PlannedChange.Progress {
                 var _ =
                         live.subscribe(update -> {
                             if (update.image().pending().isEmpty()) {
-                                plan.states(update.image()).forEach(this::tell);
+                                observe(update.image());
                             }
                         })) {
             var outcome = PlanRunner.of(connection).run(plan, consent, this);
@@ -56,6 +65,15 @@ final class TerminalRun implements PlannedChange.Progress {
                 // the hook waits for end()
             }
         }
+    }
+
+    private synchronized void observe(ClusterImage image) {
+        observed.advance(plan.states(image))
+                .forEach((row, state) -> {
+                    if (!reported.contains(row)) {
+                        print(row, state);
+                    }
+                });
     }
 
     private synchronized void end(Outcome outcome) {
@@ -83,6 +101,11 @@ final class TerminalRun implements PlannedChange.Progress {
 
     @Override
     public synchronized void tell(Object row, PlanSheet.State state) {
+        reported.add(row);
+        print(row, state);
+    }
+
+    private void print(Object row, PlanSheet.State state) {
         var subject = subjects.get(row);
         if (subject != null && finished.getCount() > 0 && !state.equals(printed.put(row, state))) {
             invocation.println(subject + ": " + invocation.messages().text(state.text()));

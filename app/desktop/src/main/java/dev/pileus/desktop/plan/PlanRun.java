@@ -5,6 +5,8 @@ import dev.pileus.desktop.activity.Activity.OngoingWork;
 import dev.pileus.model.change.PlanSheet.State;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.members.ObservedStates;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +24,7 @@ final class PlanRun implements PlannedChange.Progress {
     private final Set<Object> doneBefore;
     private volatile boolean stopped;
     private final Map<Object, State> states = new ConcurrentHashMap<>();
+    private final ObservedStates observed = new ObservedStates();
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private volatile Status latest =
             new Status(Phrase.of("plan.running"), -1, Map.of(), Optional.empty());
@@ -62,6 +65,11 @@ final class PlanRun implements PlannedChange.Progress {
     /// Returns the status, which is updated on the FX thread only.
     ReadOnlyObjectProperty<Status> status() {
         return status.getReadOnlyProperty();
+    }
+
+    /// Returns the row states that the images so far have shown. FX thread only.
+    Map<Object, State> observe(ClusterImage image) {
+        return observed.advance(change.states(image));
     }
 
     boolean isRunning() {

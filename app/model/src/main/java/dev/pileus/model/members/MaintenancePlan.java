@@ -71,13 +71,12 @@ public record MaintenancePlan(Plan plan, StockCommands commands, String domain)
         var states = new HashMap<Object, State>();
         PlanProgress.of(plan, now)
                 .stages()
-                .forEach((instance, stage) ->
-                        states.put(
-                                instance,
-                                new State(
-                                        Phrase.of("plan.stage." + InstanceTexts.word(stage)),
-                                        Tone.OK)));
+                .forEach((instance, stage) -> states.put(instance, state(stage)));
         return states;
+    }
+
+    static State state(PlanProgress.Stage stage) {
+        return new State(Phrase.of("plan.stage." + InstanceTexts.word(stage)), Tone.OK);
     }
 
     @Override
