@@ -23,8 +23,9 @@ final class DragFeedback {
     private final MapStage stage;
     private final MapActions actions;
     private final DraggedItem item;
-    private final Optional<DragForecast> usual;
-    private final Optional<DragForecast> removal;
+    private Optional<DragForecast> usual = Optional.empty();
+    private Optional<DragForecast> removal = Optional.empty();
+    private boolean lifted;
     private Optional<DropTarget> target = Optional.empty();
 
     /// Lifts the item and shows the drop areas.
@@ -34,8 +35,6 @@ final class DragFeedback {
         this.actions = actions;
         this.item = item;
         if (!item.isOfMember()) {
-            usual = Optional.empty();
-            removal = Optional.empty();
             item.liftName(places.dragLayer());
             return;
         }
@@ -43,8 +42,20 @@ final class DragFeedback {
                 item.fromTray()
                         ? new DropTarget.Lane(lanes, "", "", false)
                         : new DropTarget.Maintenance();
-        usual = Optional.of(actions.forecast(item.subject(), usualTarget));
-        removal = Optional.of(actions.forecast(item.subject(), new DropTarget.Bin()));
+        actions.forecast(
+                item.subject(),
+                usualTarget,
+                found -> {
+                    usual = Optional.of(found);
+                    showLateForecast();
+                });
+        actions.forecast(
+                item.subject(),
+                new DropTarget.Bin(),
+                found -> {
+                    removal = Optional.of(found);
+                    showLateForecast();
+                });
         card().ifPresent(DragFeedback::highlight);
         item.liftCard(card(), places.dragLayer());
         lift(true);
@@ -82,6 +93,13 @@ final class DragFeedback {
         var tray = places.tray().localToScene(places.tray().getLayoutBounds());
         var height = Math.max(0, tray.getMinY() - MARGIN - map.getMinY());
         return new BoundingBox(map.getMinX(), map.getMinY(), map.getWidth(), height);
+    }
+
+    private void showLateForecast() {
+        if (lifted) {
+            announce();
+            showTarget();
+        }
     }
 
     private void announce() {
@@ -123,6 +141,7 @@ final class DragFeedback {
     }
 
     private void lift(boolean up) {
+        lifted = up;
         stage.lift(up && !item.fromTray() ? item.member() : null);
         trayCard().ifPresent(card -> card.lift(up));
     }

@@ -5,6 +5,7 @@ import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Tone;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /// The callbacks through which the map changes the selection and the cluster.
 public interface MapActions {
@@ -29,6 +30,12 @@ public interface MapActions {
 
     /// Predicts the effect of a drop without changing anything.
     DragForecast forecast(Entity dragged, DropTarget target);
+
+    /// Predicts the effect of a drop that may take long to compute. The receiver runs on the FX
+    /// thread: once before this returns, and again if that was a placeholder.
+    default void forecast(Entity dragged, DropTarget target, Consumer<DragForecast> receiver) {
+        receiver.accept(forecast(dragged, target));
+    }
 
     /// Performs a drop. Unless the change is trivial, shows its plan to the user first.
     void drop(Entity dragged, DropTarget target);

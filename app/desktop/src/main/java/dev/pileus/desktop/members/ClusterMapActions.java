@@ -8,17 +8,15 @@ import dev.pileus.desktop.map.MapActions.LaneMode;
 import dev.pileus.desktop.map.MapActions.TrayProgress;
 import dev.pileus.desktop.members.join.JoinActions;
 import dev.pileus.desktop.shell.Shell;
-import dev.pileus.model.plan.EvacuationPlan;
+import dev.pileus.model.scriptlet.ScriptletSetup;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
-import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.Consumer;
 
 /// Turns selection and drag and drop on the cluster map into actions on members and instances.
 public final class ClusterMapActions implements MapActions {
@@ -89,6 +87,25 @@ public final class ClusterMapActions implements MapActions {
         };
     }
 
+    /// Under a placement scriptlet, forecasts an evacuation or a removal in the background.
+    @Override
+    public void forecast(Entity dragged, DropTarget target, Consumer<DragForecast> receiver) {
+        boolean evacuates =
+                target instanceof DropTarget.Maintenance || target instanceof DropTarget.Bin;
+        if (evacuates
+                && dragged instanceof Entity.Member(var member)
+                && ScriptletSetup.saved(cluster.image().get()).isSet()) {
+            receiver.accept(said(Phrase.of("plan.computing")));
+            maintenance.forecastInBackground(
+                    target instanceof DropTarget.Bin
+                            ? maintenance.removalForecast(member)
+                            : maintenance.evacuationForecast(member),
+                    receiver);
+        } else {
+            receiver.accept(forecast(dragged, target));
+        }
+    }
+
     private DragForecast move(Entity.Instance instance, String target) {
         var move = changes.move(key(instance), target);
         return new DragForecast(
@@ -124,8 +141,8 @@ public final class ClusterMapActions implements MapActions {
 
     private DragForecast forecast(String member, DropTarget target) {
         return switch (target) {
-            case DropTarget.Maintenance() -> maintenance.evacuationForecast(member);
-            case DropTarget.Bin() -> removal(member);
+            case DropTarget.Maintenance() -> maintenance.evacuationForecast(member).get();
+            case DropTarget.Bin() -> maintenance.removalForecast(member).get();
             case DropTarget.Lane lane when rests(member) ->
                     isOtherDomain(member, lane)
                             ? said(Phrase.of("members.drop.restore", lane.name()))
@@ -133,31 +150,6 @@ public final class ClusterMapActions implements MapActions {
             case DropTarget.Lane lane -> said(arrangement(lane));
             case DropTarget.OtherMember _, DropTarget.NewDomain _ -> said(Phrase.verbatim(""));
         };
-    }
-
-    private DragForecast removal(String member) {
-        var plan = changes.removal(member, Optional.of(Map.of()));
-        var messages = messages();
-        var obstacles = plan.obstacles();
-        if (!obstacles.isEmpty()) {
-            return new DragForecast(
-                    messages.text(obstacles.getFirst().headline()), "", Tone.DANGER, Map.of());
-        }
-        var verdict = plan.verdicts().getFirst();
-        var evacuation = plan.removal().evacuation();
-        var sentences = new ArrayList<Phrase>();
-        sentences.add(plan.text("drop"));
-        evacuation
-                .map(new Forecasts(messages)::arrows)
-                .filter(targets -> !targets.isEmpty())
-                .ifPresent(targets -> sentences.add(Phrase.verbatim("(" + targets + ")")));
-        plan.onlyCopies().map(Remark::headline).ifPresent(sentences::add);
-
-        return new DragForecast(
-                messages.text(new Phrase.Joined(" ", sentences)),
-                messages.text(verdict.headline()),
-                verdict.tone(),
-                evacuation.<Map<String, Integer>>map(EvacuationPlan::arrivals).orElse(Map.of()));
     }
 
     private DragForecast said(Phrase sentence) {

@@ -2,6 +2,7 @@ package dev.pileus.desktop.members;
 
 import dev.pileus.desktop.map.MapActions.DragForecast;
 import dev.pileus.model.members.CautionTexts;
+import dev.pileus.model.members.MemberRemoval;
 import dev.pileus.model.members.QuorumTexts;
 import dev.pileus.model.plan.Destination;
 import dev.pileus.model.plan.EvacuationPlan;
@@ -9,6 +10,8 @@ import dev.pileus.model.plan.InstanceForecast;
 import dev.pileus.model.plan.RestorePlan;
 import dev.pileus.model.plan.UserImpact;
 import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,6 +53,30 @@ public final class Forecasts {
                 "",
                 Tone.OK,
                 Map.of());
+    }
+
+    /// Summarizes a removal, or gives its first obstacle.
+    DragForecast of(MemberRemoval plan) {
+        var obstacles = plan.obstacles();
+        if (!obstacles.isEmpty()) {
+            return new DragForecast(
+                    messages.text(obstacles.getFirst().headline()), "", Tone.DANGER, Map.of());
+        }
+        var verdict = plan.verdicts().getFirst();
+        var evacuation = plan.removal().evacuation();
+        var sentences = new ArrayList<Phrase>();
+        sentences.add(plan.text("drop"));
+        evacuation
+                .map(this::arrows)
+                .filter(targets -> !targets.isEmpty())
+                .ifPresent(targets -> sentences.add(Phrase.verbatim("(" + targets + ")")));
+        plan.onlyCopies().map(Remark::headline).ifPresent(sentences::add);
+
+        return new DragForecast(
+                messages.text(new Phrase.Joined(" ", sentences)),
+                messages.text(verdict.headline()),
+                verdict.tone(),
+                evacuation.<Map<String, Integer>>map(EvacuationPlan::arrivals).orElse(Map.of()));
     }
 
     private String sentence(EvacuationPlan plan) {
@@ -118,7 +145,7 @@ public final class Forecasts {
     }
 
     /// Where the instances go, e.g. `2 → m1, 1 → m3`; empty when none moves.
-    String arrows(EvacuationPlan plan) {
+    private String arrows(EvacuationPlan plan) {
         return arrows(targets(plan.instances()));
     }
 

@@ -20,6 +20,8 @@ import dev.pileus.model.text.Phrase;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// Evacuates and restores members. For the FX thread.
 public final class Maintenance {
@@ -64,8 +66,32 @@ public final class Maintenance {
         return Phrase.of("plan.mode." + InstanceTexts.word(mode));
     }
 
-    DragForecast evacuationForecast(String member) {
-        return forecasts().of(evacuation(member, EvacuationMode.AUTOMATIC));
+    /// Returns the computation of a forecast from the present image, for any thread.
+    Supplier<DragForecast> evacuationForecast(String member) {
+        var forecasts = forecasts();
+        var image = context.image();
+        return () ->
+                forecasts.of(
+                        EvacuationPlan.of(
+                                image, member, EvacuationMode.AUTOMATIC, context.remote()));
+    }
+
+    /// Like [#evacuationForecast], for the removal of a member that has no volumes.
+    Supplier<DragForecast> removalForecast(String member) {
+        var forecasts = forecasts();
+        var image = context.image();
+        var planning = context.planning().withVolumes(Map.of());
+        return () -> forecasts.of(new MemberRequest.Remove(member).draft(image, planning));
+    }
+
+    void forecastInBackground(Supplier<DragForecast> forecast, Consumer<DragForecast> receiver) {
+        context.tasks()
+                .<DragForecast>start(
+                        "forecast a drop",
+                        context.lifetime(),
+                        forecast::get,
+                        receiver,
+                        context::report);
     }
 
     DragForecast restoreForecast(String member) {
@@ -74,10 +100,6 @@ public final class Maintenance {
 
     private Forecasts forecasts() {
         return new Forecasts(context.shell().messages().get());
-    }
-
-    private EvacuationPlan evacuation(String member, EvacuationMode mode) {
-        return EvacuationPlan.of(context.image(), member, mode, context.remote());
     }
 
     private RestorePlan returning(String member, RestoreMode mode) {

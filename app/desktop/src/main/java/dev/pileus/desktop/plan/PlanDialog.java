@@ -54,7 +54,8 @@ final class PlanDialog implements Content, PlanDialogController.Host {
     public Node open(Messages messages, Lifetime drawn) {
         return Screens.PLAN_DIALOG.open(
                 messages,
-                new PlanDialogController(messages, job.options(), execution, image, this, drawn));
+                new PlanDialogController(
+                        messages, job.options(), execution, image, this, service.tasks(), drawn));
     }
 
     @Override

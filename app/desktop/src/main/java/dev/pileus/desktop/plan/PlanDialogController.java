@@ -2,6 +2,7 @@ package dev.pileus.desktop.plan;
 
 import dev.pileus.desktop.FxThread;
 import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.Tasks;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.shell.Notice;
 import dev.pileus.desktop.shell.ShellWindow.DialogScroll;
@@ -9,7 +10,6 @@ import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlanSheet.State;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.FollowUp;
-import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.fxml.FXML;
 import javafx.scene.Node;
@@ -37,11 +39,15 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import javafx.util.StringConverter;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The dialog that shows a change before it runs or, when reopened, its progress and outcome.
 final class PlanDialogController {
     /// The most commands and failures that are shown; the table still has a row for every step.
     private static final int MOST_LINES = 50;
+
+    private static final Logger LOG = LoggerFactory.getLogger(PlanDialogController.class);
 
     private final Messages messages;
     private final List<PlanOption> offered;
@@ -49,6 +55,8 @@ final class PlanDialogController {
     private final ObservableValue<ClusterImage> cluster;
     private final Host host;
     private final Lifetime lifetime;
+    private final OptionPlanner planner;
+    private final BooleanProperty possible = new SimpleBooleanProperty();
     private @Nullable PlannedChange shown;
     private boolean nothingLeft;
     private String allCommands = "";
@@ -92,6 +100,7 @@ final class PlanDialogController {
             Optional<PlanRun> execution,
             ObservableValue<ClusterImage> cluster,
             Host host,
+            Tasks tasks,
             Lifetime lifetime) {
         this.messages = messages;
         this.offered = List.copyOf(offered);
@@ -99,6 +108,7 @@ final class PlanDialogController {
         this.cluster = cluster;
         this.host = host;
         this.lifetime = lifetime;
+        this.planner = new OptionPlanner(tasks, lifetime, this::showPlanned, this::showFailure);
     }
 
     /// The owner of the dialog, which runs the changes and keeps the dialog's state.
@@ -154,7 +164,16 @@ final class PlanDialogController {
         modes.getItems().setAll(offered);
         modes.getSelectionModel().selectFirst();
         present(progressArea, false);
-        host.shown().ifPresent(this::show);
+        run.disableProperty()
+                .bind(
+                        possible.not()
+                                .or(planner.pending())
+                                .or(
+                                        acknowledgement
+                                                .visibleProperty()
+                                                .and(acknowledgement.selectedProperty().not())));
+        save.disableProperty().bind(planner.pending());
+        host.shown().ifPresentOrElse(this::show, this::showThatItIsPlanned);
         modes.valueProperty().subscribe(_ -> refresh());
         execution.ifPresent(any -> lifetime.follow(any.status(), _ -> refresh()));
         lifetime.follow(cluster, _ -> refresh());
@@ -178,21 +197,40 @@ final class PlanDialogController {
         boolean runs = execution.filter(PlanRun::isRunning).isPresent();
         boolean offers = !runs && ended.map(result -> !result.isDone()).orElse(true);
         var option = modes.getValue();
-        show(
-                execution
-                        .filter(_ -> !offers || option.again().isPresent())
-                        .map(PlanRun::change)
-                        .orElseGet(() -> option.change().get()));
+        execution
+                .filter(_ -> !offers || option.again().isPresent())
+                .map(PlanRun::change)
+                .ifPresentOrElse(this::show, () -> planner.plan(option, cluster.getValue()));
 
         present(modeRow, offers && offered.size() > 1);
         present(run, offers);
         present(save, execution.isEmpty());
         present(progressArea, runs);
         cancel.setText(messages.text(cancelTitle()));
-        execution.ifPresent(any -> showStatus(any, ended));
-        if (ended.isPresent()) {
-            run.setText(messages.text("plan.retry"));
+        execution.ifPresent(this::showStatus);
+    }
+
+    private void showThatItIsPlanned() {
+        title.setText(messages.text("plan.computing"));
+        run.setText("…");
+        List.of(subtitle, verdicts, table, after, remarks, commandArea, acknowledgement, saved)
+                .forEach(node -> present(node, false));
+    }
+
+    private void showPlanned(PlannedChange change) {
+        boolean first = shown == null;
+        show(change);
+        execution.ifPresent(this::showStatus);
+        if (first) {
+            FxThread.later(() -> firstFocus().requestFocus());
         }
+    }
+
+    private void showFailure(Throwable failure) {
+        LOG.error("A plan could not be computed", failure);
+        shown = null;
+        showThatItIsPlanned();
+        title.setText(messages.text("shell.mishap"));
     }
 
     private String cancelTitle() {
@@ -219,6 +257,7 @@ final class PlanDialogController {
         present(subtitle, !sheet.subtitle().isEmpty());
         verdicts.getChildren().setAll(drawn(sheet.verdicts()));
         present(verdicts, !sheet.verdicts().isEmpty());
+        present(table, true);
         rows.show(sheet);
         after.setText(sheet.after());
         present(after, !sheet.after().isEmpty());
@@ -246,8 +285,7 @@ final class PlanDialogController {
                         Phrase.of("plan.nothingLeft.detail"));
         remarks.getChildren().setAll(drawn(List.of(remark)));
         present(remarks, true);
-        run.disableProperty().unbind();
-        run.setDisable(true);
+        possible.set(false);
     }
 
     private void showApproval(PlanSheet.Approval approval) {
@@ -260,29 +298,28 @@ final class PlanDialogController {
         acknowledgement.setText(approval.acknowledgement());
         acknowledgement.setSelected(false);
         present(acknowledgement, asks);
-        run.disableProperty().unbind();
-        if (asks) {
-            run.disableProperty().bind(acknowledgement.selectedProperty().not());
-        } else {
-            run.setDisable(!approval.possible());
-        }
+        possible.set(approval.possible());
     }
 
     private List<Node> drawn(List<Remark> remarks) {
         return remarks.stream().map(remark -> RemarkBox.of(remark, messages)).toList();
     }
 
-    private void showStatus(PlanRun running, Optional<Outcome> ended) {
+    private void showStatus(PlanRun running) {
         var status = running.status().get();
+        var ended = status.outcome();
         progressText.setText(messages.text(status.said()));
         progress.setProgress(status.share());
         Map<Object, State> states = new HashMap<>();
-        if (ended.isEmpty() || running.change().equals(shown)) {
+        if (ended.isEmpty()) {
+            states.putAll(running.observe(cluster.getValue()));
+        } else if (running.change().equals(shown)) {
             states.putAll(running.change().states(cluster.getValue()));
         }
         states.putAll(status.states());
         rows.showStates(messages.text("plan.state"), states, messages);
         ended.ifPresent(result -> {
+            run.setText(messages.text("plan.retry"));
             var all = result.remarks();
             outcome.getChildren().setAll(drawn(all.stream().limit(MOST_LINES).toList()));
             if (all.size() > MOST_LINES) {

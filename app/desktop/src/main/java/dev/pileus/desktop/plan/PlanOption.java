@@ -4,7 +4,12 @@ import dev.pileus.desktop.shell.Notice;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.request.ChangeRequest;
+import dev.pileus.model.request.InstanceRequest;
+import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.request.SettingsRequest;
+import dev.pileus.model.scriptlet.ScriptletSetup;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import java.util.Optional;
 import java.util.Set;
@@ -14,14 +19,15 @@ import java.util.function.Supplier;
 
 /// One variant of a change that the plan dialog offers, such as an evacuation mode.
 ///
-/// @param change computes the change from the latest cluster image on each call
+/// @param planner takes the latest cluster image on the FX thread, and returns the computation of
+///   the change; with a source, that may run on any thread
 /// @param again retries after a failure where the cluster image does not show what is left to do,
 ///   and receives the change as shown and its rows already done; if empty, the change is recomputed
 /// @param next returns the extra action to offer when the change has ended
 /// @param source empty for an undo or a repair, which cannot be saved
 record PlanOption(
         Phrase title,
-        Supplier<? extends PlannedChange> change,
+        Supplier<Supplier<? extends PlannedChange>> planner,
         Optional<BiConsumer<PlannedChange, Set<Object>>> again,
         Function<Outcome, Optional<Notice.Choice>> next,
         Optional<Source> source) {
@@ -29,15 +35,29 @@ record PlanOption(
     record Source(ChangeRequest request, PlanningContext context) {}
 
     PlanOption(Phrase title, Supplier<? extends PlannedChange> change) {
-        this(title, change, Optional.empty(), _ -> Optional.empty(), Optional.empty());
+        this(title, () -> change, Optional.empty(), _ -> Optional.empty(), Optional.empty());
+    }
+
+    /// Computes the change from the latest cluster image.
+    PlannedChange plan() {
+        return planner.get().get();
+    }
+
+    /// Returns whether planning may run a placement scriptlet, which can take most of a second.
+    boolean mayRunScriptlet(ClusterImage image) {
+        if (source.isEmpty()) {
+            return false;
+        }
+        return switch (source.get().request()) {
+            case SettingsRequest(var changes) ->
+                    changes.stream().anyMatch(one -> one.key().equals(ScriptletSetup.KEY));
+            case MemberRequest.Evacuate _, MemberRequest.Remove _, InstanceRequest.Move _ ->
+                    ScriptletSetup.saved(image).isSet();
+            default -> false;
+        };
     }
 
     PlanOption retriedBy(BiConsumer<PlannedChange, Set<Object>> retry) {
-        return new PlanOption(title, change, Optional.of(retry), next, source);
-    }
-
-    PlanOption from(ChangeRequest request, PlanningContext context) {
-        return new PlanOption(
-                title, change, again, next, Optional.of(new Source(request, context)));
+        return new PlanOption(title, planner, Optional.of(retry), next, source);
     }
 }

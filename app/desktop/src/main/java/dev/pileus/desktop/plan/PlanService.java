@@ -96,13 +96,24 @@ public final class PlanService {
         var option =
                 new PlanOption(
                         Phrase.verbatim(""),
-                        () -> saved.plan(imageFor(request), context, shell.messages().get()));
-        propose(request, List.of(option.from(request, context)));
+                        () -> {
+                            var image = imageFor(request);
+                            var messages = shell.messages().get();
+                            return () -> saved.plan(image, context, messages);
+                        },
+                        Optional.empty(),
+                        _ -> Optional.empty(),
+                        Optional.of(new PlanOption.Source(request, context)));
+        propose(request, List.of(option));
     }
 
     /// Sets what the dialog's Save button does.
     public void saveWith(PlanSaver files) {
         saver = files;
+    }
+
+    Tasks tasks() {
+        return tasks;
     }
 
     PlanSaver saver() {
@@ -139,7 +150,7 @@ public final class PlanService {
     /// dialog instead if the runner needs the consent of the user, as on a production cluster.
     public void run(Proposal proposal) {
         var options = proposal.options(planning, this::imageFor);
-        var plan = options.getFirst().change().get();
+        var plan = options.getFirst().plan();
         if (plan.isEmpty() && plan.obstacles().isEmpty()) {
             return;
         }
@@ -171,7 +182,7 @@ public final class PlanService {
                                 option.retriedBy((shown, done) ->
                                         start(
                                                 resumable(subject, options, undoes),
-                                                undoes ? option.change().get() : shown,
+                                                undoes ? option.plan() : shown,
                                                 confirmed(shown),
                                                 done)));
         return new PlanJob(subject, retried.toList(), undoes);
@@ -307,7 +318,7 @@ public final class PlanService {
                 new PlanOption(
                         Phrase.verbatim(""), () -> next.change().apply(cluster.image().get()));
         var job = resumable(subject, List.of(option), next.title().equals(FollowUp.UNDO));
-        var plan = option.change().get();
+        var plan = option.plan();
         if (!runner.refusals(plan, Consent.NONE).isEmpty()) {
             propose(job);
         } else if (!refuseIfReadOnly()) {

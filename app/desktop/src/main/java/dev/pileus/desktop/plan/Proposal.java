@@ -93,9 +93,10 @@ public final class Proposal {
                 .map(variant ->
                         new PlanOption(
                                 variant.title(),
-                                () ->
-                                        variant.request()
-                                                .plan(image.apply(variant.request()), planning),
+                                () -> {
+                                    var now = image.apply(variant.request());
+                                    return () -> variant.request().plan(now, planning);
+                                },
                                 again,
                                 next,
                                 Optional.of(new PlanOption.Source(variant.request(), planning))))

@@ -300,8 +300,9 @@ public final class Form {
         var label = label("field-note");
         follow(
                 () -> {
-                    ToneStyle.paint(label, note.get().tone());
-                    var text = messages.text(note.get().text());
+                    var now = note.get();
+                    ToneStyle.paint(label, now.tone());
+                    var text = messages.text(now.text());
                     label.setText(text);
                     show(!text.isEmpty(), label);
                 },

@@ -4,6 +4,7 @@ import dev.pileus.desktop.Desktop;
 import dev.pileus.desktop.FxThread;
 import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.Screens;
+import dev.pileus.desktop.Tasks;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.theme.Look;
 import dev.pileus.desktop.theme.Theme;
@@ -59,6 +60,7 @@ public final class PlanWindow implements AutoCloseable {
                             execution,
                             new SimpleObjectProperty<>(image),
                             host(),
+                            new Tasks(),
                             lifetime);
             var scene =
                     new Scene(new StackPane(Screens.PLAN_DIALOG.open(messages, dialog)), 860, 800);

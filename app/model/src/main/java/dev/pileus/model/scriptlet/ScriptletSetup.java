@@ -12,7 +12,7 @@ public record ScriptletSetup(String source, long steps, boolean keepsLog) {
     /// The server setting that holds the scriptlet.
     public static final String KEY = "instances.placement.scriptlet";
 
-    /// A few tenths of a second at worst, since plans are computed on the thread of the window.
+    /// A few tenths of a second at worst, since the user waits for the plan.
     private static final long PLAN_STEPS = 2_000_000;
 
     /// A few seconds, which is as long as servers wait for one instance of an evacuation.

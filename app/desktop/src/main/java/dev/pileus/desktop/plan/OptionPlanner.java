@@ -1,0 +1,77 @@
+package dev.pileus.desktop.plan;
+
+import dev.pileus.desktop.LatestTask;
+import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.Tasks;
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.store.ClusterImage;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.ReadOnlyBooleanProperty;
+import javafx.beans.property.SimpleBooleanProperty;
+
+/// Computes the plan of the option that is chosen in a dialog: at once, or in the background if a
+/// placement scriptlet may have to run. FX thread only.
+final class OptionPlanner {
+    private final BooleanProperty pending = new SimpleBooleanProperty();
+    private final LatestTask<Supplier<Runnable>, Runnable> background;
+    private final Consumer<PlannedChange> planned;
+    private Optional<PlanOption> chosen = Optional.empty();
+
+    /// Grows whenever the results that are under way become useless.
+    private long generation;
+
+    OptionPlanner(
+            Tasks tasks,
+            Lifetime lifetime,
+            Consumer<PlannedChange> planned,
+            Consumer<Throwable> failed) {
+        this.planned = planned;
+        background =
+                new LatestTask<>(
+                        tasks,
+                        "compute a plan",
+                        lifetime,
+                        Supplier::get,
+                        Runnable::run,
+                        failure -> {
+                            pending.set(true);
+                            failed.accept(failure);
+                        });
+    }
+
+    /// Returns whether the chosen option has no plan yet. The plan on the screen must not run then.
+    ReadOnlyBooleanProperty pending() {
+        return pending;
+    }
+
+    void plan(PlanOption option, ClusterImage image) {
+        if (!chosen.equals(Optional.of(option))) {
+            chosen = Optional.of(option);
+            generation++;
+            pending.set(true);
+        }
+        if (!option.mayRunScriptlet(image)) {
+            generation++;
+            deliver(option.plan());
+            return;
+        }
+        long asked = generation;
+        var computation = option.planner().get();
+        background.take(() -> {
+            var change = computation.get();
+            return () -> {
+                if (asked == generation) {
+                    deliver(change);
+                }
+            };
+        });
+    }
+
+    private void deliver(PlannedChange change) {
+        planned.accept(change);
+        pending.set(false);
+    }
+}
