@@ -4,6 +4,7 @@ import dev.pileus.database.Database;
 import dev.pileus.database.Database.ChangeSubscription;
 import dev.pileus.database.Database.TableListener;
 import dev.pileus.database.DatabaseException;
+import dev.pileus.domain.instances.ImageVolumes;
 import dev.pileus.domain.instances.InstanceSupervisor;
 import dev.pileus.domain.networks.NetworkHost;
 import dev.pileus.domain.volumes.VolumeRecovery;
@@ -40,6 +41,7 @@ final class InstanceTasks implements AutoCloseable {
 
     private final InstanceSupervisor keeper;
     private final NetworkHost networks;
+    private final ImageVolumes images;
     private final Database database;
     private final List<ChangeSubscription> changes = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService clock = clock("instances-");
@@ -52,9 +54,14 @@ final class InstanceTasks implements AutoCloseable {
 
     private final Semaphore looks = new Semaphore(LOOKS);
 
-    InstanceTasks(InstanceSupervisor keeper, NetworkHost networks, Database database) {
+    InstanceTasks(
+            InstanceSupervisor keeper,
+            NetworkHost networks,
+            ImageVolumes images,
+            Database database) {
         this.keeper = keeper;
         this.networks = networks;
+        this.images = images;
         this.database = database;
     }
 
@@ -77,6 +84,7 @@ final class InstanceTasks implements AutoCloseable {
     void start(MoveWiring moves, VolumeRecovery volumes) {
         changes.add(follow(NetworkHost.TABLES, networks::follow));
         changes.add(follow(InstanceSupervisor.TABLES, keeper::follow));
+        changes.add(follow(ImageVolumes.TABLES, images::follow));
         var steps = new ArrayList<>(moves.recovery());
         steps.addAll(List.of(volumes::run, this::startInstances, () -> repeat(moves, volumes)));
         begin(clock, steps);
@@ -121,6 +129,7 @@ final class InstanceTasks implements AutoCloseable {
         attempt(networks::follow);
         every(clock, POLL_INTERVAL, this::reconcileAsync);
         every(tidying, TIDY, keeper::tidy);
+        every(tidying, TIDY, images::prune);
         every(
                 tidying,
                 TIDY,

@@ -12,6 +12,7 @@ import dev.pileus.domain.instances.CreationService;
 import dev.pileus.domain.instances.DeviceChecks;
 import dev.pileus.domain.instances.DiskSources;
 import dev.pileus.domain.instances.ImageSource;
+import dev.pileus.domain.instances.ImageVolumes;
 import dev.pileus.domain.instances.InstanceDraftFactory;
 import dev.pileus.domain.instances.InstanceLists;
 import dev.pileus.domain.instances.InstanceRecovery;
@@ -59,6 +60,7 @@ final class InstanceWiring implements AutoCloseable {
     final PlacementService placement;
     private final LiveClusterData clusterData;
     final InstanceVolumes volumes;
+    private final ImageVolumes imageVolumes;
     private final NetworkHost networks;
     private final LxcDevices devices;
     private final InstanceRemoval removal;
@@ -91,6 +93,7 @@ final class InstanceWiring implements AutoCloseable {
                         stateDir,
                         new GuestApiService(base.global, base.here, base.facts.hostName()));
         volumes = new InstanceVolumes(definitions.pools());
+        imageVolumes = new ImageVolumes(base.global, base.here, definitions.pools(), work);
         networks = definitions.networkHost();
         removal = new InstanceRemoval(base.global, containers, volumes, base.events, work);
         devices = new LxcDevices(containers);
@@ -148,7 +151,7 @@ final class InstanceWiring implements AutoCloseable {
                         work,
                         power,
                         images,
-                        new Contents(base.global, images, volumes, new DirFolders()));
+                        new Contents(base.global, images, imageVolumes, volumes, new DirFolders()));
         relocation = new InstanceRelocation(base.global, checks, volumes, containers, base.events);
         access = new InstanceAccessWiring(base, stateDir, containers, work, volumes);
         tasks =
@@ -170,6 +173,7 @@ final class InstanceWiring implements AutoCloseable {
                                         removal,
                                         time)),
                         networks,
+                        imageVolumes,
                         base.global);
     }
 
@@ -195,7 +199,7 @@ final class InstanceWiring implements AutoCloseable {
                         sources.random()),
                 images,
                 checks,
-                new Contents(base.global, images, volumes, new DirFolders()),
+                new Contents(base.global, images, imageVolumes, volumes, new DirFolders()),
                 base.operations,
                 powers,
                 work,

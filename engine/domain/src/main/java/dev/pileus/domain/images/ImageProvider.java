@@ -84,6 +84,11 @@ public final class ImageProvider implements ImageSource {
     }
 
     @Override
+    public void recordUse(String fingerprint) {
+        images.recordUse(fingerprint);
+    }
+
+    @Override
     public void unpack(String project, BaseImage image, Path folder, Progress progress) {
         progress.put("create_instance_from_image_unpack_progress", "Unpacking image");
         images.unpack(image.fingerprint(), folder);

@@ -114,6 +114,10 @@ public final class ImagesService {
     public void unpack(String fingerprint, Path folder) {
         copies.demandHere(fingerprint);
         files.unpack(fingerprint, folder);
+        recordUse(fingerprint);
+    }
+
+    void recordUse(String fingerprint) {
         database.change(reader -> ImagesRepository.used(fingerprint, time.instant()));
     }
 

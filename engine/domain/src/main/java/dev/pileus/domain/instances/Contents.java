@@ -17,13 +17,19 @@ import java.util.Optional;
 public final class Contents {
     private final Database database;
     private final ImageSource images;
+    private final ImageVolumes unpacked;
     private final InstanceVolumes volumes;
     private final RootFolders roots;
 
     public Contents(
-            Database database, ImageSource images, InstanceVolumes volumes, RootFolders roots) {
+            Database database,
+            ImageSource images,
+            ImageVolumes unpacked,
+            InstanceVolumes volumes,
+            RootFolders roots) {
         this.database = database;
         this.images = images;
+        this.unpacked = unpacked;
         this.volumes = volumes;
         this.roots = roots;
     }
@@ -53,13 +59,27 @@ public final class Contents {
     void stage(StoredInstance instance, Optional<BaseImage> image, Progress progress)
             throws InterruptedException {
         var incoming = incoming(instance);
-        incoming.create(volumes.settings(instance));
-        var files = new InstanceVolume(incoming.mount());
+        var settings = volumes.settings(instance);
         if (image.isEmpty()) {
-            roots.create(files.rootfs());
+            incoming.create(settings);
+            roots.create(new InstanceVolume(incoming.mount()).rootfs());
             return;
         }
-        images.unpack(instance.project(), image.get(), files.folder(), progress);
+        var fingerprint = image.get().fingerprint();
+        if (unpacked.create(
+                incoming,
+                fingerprint,
+                settings,
+                volume -> unpack(instance, image.get(), volume, progress))) {
+            images.recordUse(fingerprint);
+        }
+    }
+
+    private void unpack(
+            StoredInstance instance, BaseImage image, PoolVolume volume, Progress progress)
+            throws InterruptedException {
+        var files = new InstanceVolume(volume.mount());
+        images.unpack(instance.project(), image, files.folder(), progress);
         if (!roots.exists(files.rootfs())) {
             throw new ApiException(400, "The image has no rootfs");
         }

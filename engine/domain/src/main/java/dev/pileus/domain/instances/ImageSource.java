@@ -38,6 +38,9 @@ public interface ImageSource {
     void unpack(String project, BaseImage image, Path folder, Progress progress)
             throws InterruptedException;
 
+    /// Postpones the expiry of a cached image, as [#unpack] does.
+    default void recordUse(String fingerprint) {}
+
     /// What instances inherit from their image.
     ///
     /// @param architecture as the REST API names it

@@ -30,9 +30,9 @@ final class ActivePools {
                 .toList();
     }
 
-    /// Forgets a pool that is being deleted.
-    void forget(String pool) {
-        pools.remove(pool);
+    /// Runs the deletion of a pool, while no other thread can activate it again.
+    void delete(String pool, Runnable deletion) {
+        pools.computeIfAbsent(pool, Activation::new).delete(deletion);
     }
 
     /// Deactivates all active pools. Failures are only logged.
@@ -55,6 +55,14 @@ final class ActivePools {
             if (!wanted.equals(active)) {
                 driver.activate(pool, config);
                 active = wanted;
+            }
+        }
+
+        synchronized void delete(Runnable deletion) {
+            try {
+                deletion.run();
+            } finally {
+                active = null;
             }
         }
 

@@ -17,11 +17,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The pool-specific part of definitions: validation, and delegation to the storage drivers.
 final class PoolKind implements DefinitionKind {
     static final String ENTITY = "storage-pool";
 
+    private static final Logger LOG = LoggerFactory.getLogger(PoolKind.class);
     private static final DefinitionTables TABLES =
             new DefinitionTables("storage_pools", "storage_pool_id", "driver");
     private static final Set<String> ABSENT_DRIVERS = Set.of("btrfs", "lvm", "zfs", "ceph");
@@ -119,8 +122,35 @@ final class PoolKind implements DefinitionKind {
 
     @Override
     public void delete(Definition pool, Map<String, String> config) {
-        active.forget(pool.name());
-        driver(pool.type()).delete(pool.name(), config);
+        var driver = driver(pool.type());
+        // the keys of a part whose creation failed may name the storage of another pool
+        var created =
+                pool.parts().stream()
+                        .anyMatch(part ->
+                                part.stage() == DefinitionStage.CREATED
+                                        && pool.config(part).equals(config));
+        active.delete(
+                pool.name(),
+                () -> {
+                    if (created && driver.features().contains(PoolFeature.COPY_ON_WRITE)) {
+                        deleteImages(driver, pool.name(), config);
+                    }
+                    driver.delete(pool.name(), config);
+                });
+    }
+
+    /// Deletes the unpacked images, which are no reason to keep a pool. A failure is only logged:
+    /// the storage may be gone already, and the driver refuses if volumes are left.
+    private void deleteImages(PoolDriver driver, String pool, Map<String, String> config) {
+        try {
+            active.activate(driver, pool, config);
+            var volumes = driver.volumes(pool, config);
+            volumes.list(VolumeName.Kind.IMAGE)
+                    .keySet()
+                    .forEach(name -> volumes.delete(new VolumeName(VolumeName.Kind.IMAGE, name)));
+        } catch (ApiException e) {
+            LOG.info("Cannot delete the images in storage pool {}: {}", pool, e.text());
+        }
     }
 
     /// Returns a driver that works on this host; 400 with the reason if it does not.

@@ -92,6 +92,7 @@ final class TestServer implements AutoCloseable {
         var tokens = new TokenOperations(here, events, clock, UUID::randomUUID);
         operations = new OperationsService(database, here, events, clock, UUID::randomUUID, tokens);
         volumes = new InstanceVolumes(PlainVolumes.in(folder));
+        var unpacked = new ImageVolumes(database, here, PlainVolumes.in(folder), work);
         var folders = new PlainFolders();
         var removal = new InstanceRemoval(database, containers, volumes, events, work);
         var disks = new DiskSources(database, volumes, (within, path) -> Files.exists(path));
@@ -155,7 +156,7 @@ final class TestServer implements AutoCloseable {
                                 new Random(1)),
                         new OneImage(),
                         checks,
-                        new Contents(database, new OneImage(), volumes, folders),
+                        new Contents(database, new OneImage(), unpacked, volumes, folders),
                         operations,
                         power,
                         work,
@@ -170,7 +171,7 @@ final class TestServer implements AutoCloseable {
                         work,
                         powerSwitch,
                         new OneImage(),
-                        new Contents(database, new OneImage(), volumes, folders));
+                        new Contents(database, new OneImage(), unpacked, volumes, folders));
         keeper =
                 new InstanceSupervisor(
                         database,

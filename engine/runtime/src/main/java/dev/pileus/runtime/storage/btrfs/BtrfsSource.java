@@ -31,6 +31,17 @@ sealed interface BtrfsSource permits LoopFileSource, BlockDeviceSource, Subvolum
     /// Returns the source of a pool that is to be created.
     static BtrfsSource wanted(Path stateDir, String pool, Map<String, String> config) {
         var source = config.getOrDefault(SOURCE, "");
+        if (UUID.matcher(source).matches() && config.containsKey(INITIAL_SOURCE)) {
+            // the keys of a pool that was deleted on only some members, and is created again
+            return wanted(
+                    stateDir,
+                    pool,
+                    Map.of(
+                            SOURCE,
+                            config.getOrDefault(INITIAL_SOURCE, ""),
+                            MOUNT_OPTIONS,
+                            options(config)));
+        }
         if (!source.isEmpty() && !source.startsWith("/")) {
             throw new ApiException(400, "Source '" + source + "' is not an absolute path");
         }
