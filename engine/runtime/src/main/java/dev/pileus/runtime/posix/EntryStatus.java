@@ -9,12 +9,14 @@ import java.lang.foreign.MemorySegment;
 /// All that `statx(2)` tells about a file of any type. Owners are the IDs on the disk.
 ///
 /// @param mode the file type and permission bits
+/// @param allocated the bytes that the file takes on the disk
 /// @param represented the `dev_t` that a device node stands for
 public record EntryStatus(
         int mode,
         int uid,
         int gid,
         long size,
+        long allocated,
         int links,
         long represented,
         Timestamp accessed,
@@ -40,6 +42,7 @@ public record EntryStatus(
                 statx.get(JAVA_INT, 20),
                 statx.get(JAVA_INT, 24),
                 statx.get(JAVA_LONG, 40),
+                statx.get(JAVA_LONG, 48) * 512,
                 statx.get(JAVA_INT, 16),
                 device(statx, 128),
                 time(statx, 64),

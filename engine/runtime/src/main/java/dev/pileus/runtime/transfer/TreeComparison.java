@@ -180,7 +180,7 @@ final class TreeComparison implements AutoCloseable {
         if (had == null || !had.digest().equals(digest)) {
             patch.open();
         }
-        patch.compare(file);
+        patch.compare(file, status.allocated() < status.size());
         index.endFile();
         remember(name, status, had == null);
     }
@@ -289,11 +289,12 @@ final class TreeComparison implements AutoCloseable {
             }
         }
 
-        void compare(PathHandle file) throws IOException {
+        /// @param sparse whether chunks of zeros are holes; in other files they keep their space
+        void compare(PathHandle file, boolean sparse) throws IOException {
             had = fresh ? null : base().chunk();
             var size = metadata.size();
             try (var content = file.reading()) {
-                var offset = size <= Wire.CHUNK ? 0 : content.nextData(0);
+                var offset = 0L;
                 while (offset < size) {
                     proceed();
                     var number = offset / Wire.CHUNK;
@@ -302,7 +303,7 @@ final class TreeComparison implements AutoCloseable {
                     content.read(start, buffer.asSlice(0, length));
                     MemorySegment.copy(buffer, ValueLayout.JAVA_BYTE, 0, bytes, 0, length);
                     offset = start + length;
-                    if (!Arrays.equals(bytes, 0, length, ZEROS, 0, length)) {
+                    if (!sparse || !Arrays.equals(bytes, 0, length, ZEROS, 0, length)) {
                         chunk(number, length);
                     } else if (offset < size) {
                         offset = content.nextData(offset);
@@ -328,7 +329,7 @@ final class TreeComparison implements AutoCloseable {
             }
         }
 
-        /// Clears the receiver's chunks that have become zeros. Truncation removes those beyond the
+        /// Clears the receiver's chunks that have become holes. Truncation removes those beyond the
         /// end.
         private void clearBefore(long number) throws IOException {
             for (; had != null && had.number() < number; had = base().chunk()) {

@@ -34,7 +34,7 @@ final class TreeIndex {
     /// @param version proves the file unchanged as long as it has it; may be [#UNKNOWN]
     record Entry(Kind kind, String name, Digest128 digest, Version version) {}
 
-    /// A chunk of a file that is not all zeros.
+    /// A chunk of a file that is no hole.
     record Chunk(long number, Digest128 digest) {}
 
     static final class IndexWriter {

@@ -77,11 +77,13 @@ class TreeDifferencesTest {
     @Test
     void sendsAWholeTreeWithoutItsHoles() throws Exception {
         sh(to, "mkdir stale; touch stale/f g");
+        sh(from, "head -c 1000000 /dev/zero >big");
 
         assertThat(pass(Pass.LAST)).isLessThan(1_100_000);
 
         assertThat(census(to)).isEqualTo(census(from));
         assertThat(Integer.parseInt(sh(to, "du -k sparse | cut -f1").strip())).isLessThan(1000);
+        assertThat(Integer.parseInt(sh(to, "du -k big | cut -f1").strip())).isGreaterThan(900);
     }
 
     @ParameterizedTest
@@ -103,7 +105,8 @@ class TreeDifferencesTest {
                 "setfattr -x user.note g a; setfattr -n user.new -v 1 c .",
                 "chmod 600 g; chmod 700 a/b",
                 "truncate -s 5 big; truncate -s 1M g",
-                "dd if=/dev/zero of=big bs=300k seek=1 count=1 conv=notrunc status=none",
+                "dd if=/dev/zero of=big bs=200k seek=1 count=1 conv=notrunc status=none",
+                "fallocate --punch-hole --offset 100k --length 300k big",
                 "truncate -s 0 big; truncate -s 1000000 big",
                 "echo middle | dd of=sparse bs=1M seek=7 conv=notrunc status=none"
             })

@@ -1,0 +1,5 @@
+/// Tests.
+@NullMarked
+package dev.pileus.runtime.transfer;
+
+import org.jspecify.annotations.NullMarked;
