@@ -131,6 +131,8 @@ public record Instance(
     /// @param config null to keep the current config
     /// @param devices null to keep the current devices
     /// @param profiles null to keep the current profiles
+    /// @param refresh whether to copy a running container, stop it for the last difference and
+    ///   start it on the target; needs `instance_refresh_migration`
     public record InstancePost(
             String name,
             boolean migration,
@@ -140,7 +142,31 @@ public record Instance(
             String project,
             @JsonProperty("Config") @Nullable Map<String, String> config,
             @JsonProperty("Devices") @Nullable Map<String, Map<String, String>> devices,
-            @JsonProperty("Profiles") @Nullable List<String> profiles) {
+            @JsonProperty("Profiles") @Nullable List<String> profiles,
+            boolean refresh) {
+        public InstancePost(
+                String name,
+                boolean migration,
+                boolean live,
+                boolean instanceOnly,
+                String pool,
+                String project,
+                @Nullable Map<String, String> config,
+                @Nullable Map<String, Map<String, String>> devices,
+                @Nullable List<String> profiles) {
+            this(
+                    name,
+                    migration,
+                    live,
+                    instanceOnly,
+                    pool,
+                    project,
+                    config,
+                    devices,
+                    profiles,
+                    false);
+        }
+
         public InstancePost {
             name = Absent.text(name);
             pool = Absent.text(pool);

@@ -11,6 +11,8 @@ import dev.pileus.domain.members.ClusterSettings.ConfiguredCluster;
 import dev.pileus.domain.members.Liveness;
 import dev.pileus.domain.operations.OperationsService;
 import dev.pileus.domain.operations.TokenOperations;
+import dev.pileus.domain.transfer.VolumeDifferences;
+import dev.pileus.runtime.transfer.TreeDifferences;
 import dev.pileus.server.http.HttpServer;
 import dev.pileus.server.http.MemberListeners;
 import dev.pileus.server.http.ServerFacts;
@@ -19,7 +21,9 @@ import dev.pileus.server.http.TlsListener;
 import dev.pileus.trust.ClientIdentity;
 import dev.pileus.trust.Fingerprint;
 import dev.pileus.trust.PasswordHash;
+import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Clock;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.UUID;
@@ -45,6 +49,7 @@ final class BaseWiring {
     final Liveness liveness;
     final ConfigService config;
     final CertificatesService certificates;
+    final VolumeDifferences differences;
 
     BaseWiring(
             Database global,
@@ -52,12 +57,14 @@ final class BaseWiring {
             ThisMember here,
             Sources sources,
             ServerFacts facts,
-            ClientIdentity identity) {
+            ClientIdentity identity,
+            Path scratch) {
         this.global = global;
         this.local = local;
         this.here = here;
         this.sources = sources;
         this.facts = facts;
+        differences = new VolumeDifferences(new TreeDifferences(scratch, Clock.systemUTC()));
         http = new HttpServer();
         tls = new TlsContext(identity);
         var clients = new TlsListener(http, tls);

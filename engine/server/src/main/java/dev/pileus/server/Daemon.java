@@ -117,7 +117,8 @@ public final class Daemon implements AutoCloseable {
     }
 
     private void run(DaemonOptions options) throws IOException {
-        SqliteLibrary.unpack(directory.scratch());
+        var scratch = directory.scratch();
+        SqliteLibrary.unpack(scratch);
         var sources = Sources.ofThisHost();
         var facts = HostFacts.read();
         var identity =
@@ -141,7 +142,8 @@ public final class Daemon implements AutoCloseable {
                         clusterPeers.here(),
                         sources,
                         facts,
-                        clusterPeers.presented());
+                        clusterPeers.presented(),
+                        scratch);
         var peers = new PeerClient(clusterPeers, base.liveness, base.cluster);
         var definitions = new DefinitionWiring(base, directory.path(), peers);
         var storage = new ImageAndVolumeWiring(base, directory.path(), definitions.pools(), peers);

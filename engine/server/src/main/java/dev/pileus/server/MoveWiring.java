@@ -11,6 +11,8 @@ import dev.pileus.domain.moves.IncomingCopies;
 import dev.pileus.domain.moves.InstanceMigration;
 import dev.pileus.domain.moves.MoveService;
 import dev.pileus.domain.moves.MoveService.InstanceStart;
+import dev.pileus.domain.moves.OutgoingCopies;
+import dev.pileus.domain.moves.RunningMove;
 import dev.pileus.domain.moves.StaleCopies;
 import dev.pileus.domain.peers.Message.Done;
 import dev.pileus.domain.peers.MessageHandlers;
@@ -26,6 +28,7 @@ final class MoveWiring {
     private final StaleCopies staleCopies;
     private final IncomingCopies incomingCopies;
     private final ReceivingMember receiver;
+    private final RunningMove running;
     private final MoveService moves;
     private final Evacuation evacuation;
     private final EvacuationService evacuations;
@@ -52,14 +55,23 @@ final class MoveWiring {
                         peers);
         incomingCopies =
                 new IncomingCopies(
-                        base.global, base.here, instanceWiring.work, instanceWiring.volumes);
+                        base.global,
+                        base.here,
+                        instanceWiring.work,
+                        instanceWiring.volumes,
+                        base.differences);
         var migration =
                 new InstanceMigration(
                         base.global,
                         base.here,
                         instanceWiring.power,
                         instanceWiring.volumes,
-                        instanceWiring.snapshots,
+                        new OutgoingCopies(
+                                instanceWiring.power,
+                                instanceWiring.volumes,
+                                instanceWiring.snapshots,
+                                base.differences,
+                                peers),
                         peers,
                         staleCopies,
                         base.events,
@@ -71,6 +83,15 @@ final class MoveWiring {
                         instanceWiring.work,
                         instanceWiring.power,
                         migration,
+                        base.sources.time());
+        running =
+                new RunningMove(
+                        base.global,
+                        base.here,
+                        instanceWiring.work,
+                        instanceWiring.power,
+                        migration,
+                        peers,
                         base.sources.time());
         moves =
                 new MoveService(
@@ -101,8 +122,7 @@ final class MoveWiring {
         evacuations = evacuations(instanceWiring, peers);
         healing = healing(definitions.warnings(), peers);
         rebalancing =
-                new RebalanceWiring(
-                        base, definitions.resources(), instanceWiring, receiver, migration, peers);
+                new RebalanceWiring(base, definitions.resources(), instanceWiring, running, peers);
     }
 
     private EvacuationService evacuations(InstanceWiring instanceWiring, Peers peers) {
@@ -152,6 +172,7 @@ final class MoveWiring {
     /// Registers the handlers of messages from other members.
     void answer(MessageHandlers handlers) {
         rebalancing.answer(handlers);
+        handlers.on(RunningMove.Undo.class, (request, _) -> running.undo(request));
         handlers.on(
                         IncomingCopies.ReceiveFiles.class,
                         (part, stream) -> {
@@ -184,7 +205,11 @@ final class MoveWiring {
 
     /// Returns the startup steps that recover from moves and evacuations interrupted by a restart.
     List<Work> recovery() {
-        return List.of(evacuations::recover, staleCopies::begin, staleCopies::deleteStale);
+        return List.of(
+                evacuations::recover,
+                running::recover,
+                staleCopies::begin,
+                staleCopies::deleteStale);
     }
 
     /// Retries deleting stale instance copies and finishing interrupted evacuations.

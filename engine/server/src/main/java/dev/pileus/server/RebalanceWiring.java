@@ -5,15 +5,13 @@ import dev.pileus.domain.evacuation.LoadShedding;
 import dev.pileus.domain.evacuation.MemberLoad;
 import dev.pileus.domain.evacuation.RebalanceMove;
 import dev.pileus.domain.evacuation.RebalanceService;
-import dev.pileus.domain.evacuation.ReceivingMember;
-import dev.pileus.domain.moves.InstanceMigration;
+import dev.pileus.domain.moves.RunningMove;
 import dev.pileus.domain.peers.MessageHandlers;
 import dev.pileus.domain.peers.Peers;
 import dev.pileus.domain.resources.ResourcesService;
 
 /// Creates the services that even out the load of the members.
 final class RebalanceWiring {
-    private final RebalanceMove move;
     private final LoadShedding shedding;
     private final RebalanceService rounds;
 
@@ -21,20 +19,10 @@ final class RebalanceWiring {
             BaseWiring base,
             ResourcesService resources,
             InstanceWiring instances,
-            ReceivingMember receiver,
-            InstanceMigration migration,
+            RunningMove running,
             Peers peers) {
         var time = base.sources.time();
-        move =
-                new RebalanceMove(
-                        base.global,
-                        base.operations,
-                        instances.work,
-                        instances.power,
-                        receiver,
-                        migration,
-                        peers,
-                        time);
+        var move = new RebalanceMove(base.global, base.operations, instances.power, running, time);
         shedding =
                 new LoadShedding(
                         base.global,
@@ -62,8 +50,7 @@ final class RebalanceWiring {
     /// Registers the handlers of messages from other members.
     void answer(MessageHandlers handlers) {
         handlers.on(RebalanceService.LoadQuery.class, (_, _) -> shedding.load())
-                .on(RebalanceService.Shed.class, (request, _) -> shedding.shed(request))
-                .on(RebalanceMove.Undo.class, (request, _) -> move.undo(request));
+                .on(RebalanceService.Shed.class, (request, _) -> shedding.shed(request));
     }
 
     /// Starts a round if one is due; a periodic task of the leader.

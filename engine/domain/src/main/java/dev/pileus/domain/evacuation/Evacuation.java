@@ -263,6 +263,7 @@ public final class Evacuation {
         if (carried.get() && step.decision() instanceof EvacuationDecision.Moved(var target)) {
             startThere(instance, target, report);
         }
+        migration.clearSource(instance.id());
     }
 
     /// Describes the instance's location for the report. Reads it from the database, since a failed
@@ -327,7 +328,6 @@ public final class Evacuation {
             throws InterruptedException {
         // also true if an earlier, aborted evacuation stopped it
         var shallBeUp = power.shallBeUp(instance);
-        stop(held, instance, false, report);
         try {
             carry(held, instance, target.id(), report);
         } catch (RuntimeException | InterruptedException e) {
@@ -364,7 +364,8 @@ public final class Evacuation {
                 member,
                 MemberPhase.CREATED,
                 origin.isEmpty() ? Map.of(Instance.EVACUATE_ORIGIN, here.name()) : Map.of(),
-                TransferProgress.silent(time));
+                TransferProgress.silent(time),
+                () -> stop(held, instance, false, report));
     }
 
     private void resume(Held held, boolean shallBeUp, Exception why) {

@@ -91,6 +91,8 @@ final class EvacuationPlanner {
         MIGRATE("migrate"),
         /// Behaves as [#MIGRATE], since running containers cannot be migrated.
         LIVE_MIGRATE("live-migrate"),
+        /// Behaves as [#MIGRATE], which always copies a running container before it stops it.
+        REFRESH_MIGRATE("refresh-migrate"),
         STOP("stop"),
         /// Behaves as [#STOP], since the runtime state of containers cannot be saved.
         STATEFUL_STOP("stateful-stop"),
@@ -107,7 +109,7 @@ final class EvacuationPlanner {
         }
 
         boolean moves() {
-            return this == MIGRATE || this == LIVE_MIGRATE;
+            return this == MIGRATE || this == LIVE_MIGRATE || this == REFRESH_MIGRATE;
         }
 
         /// Parses a mode; the empty string means [#AUTO].

@@ -59,7 +59,7 @@ public final class ReceivingMember {
                 });
     }
 
-    /// Stops an instance and migrates it back to the member that it was evacuated from.
+    /// Migrates an instance back to the member that it was evacuated from, and stops it on the way.
     ///
     /// @return whether the instance must be started there
     /// @throws ApiException 404 if the instance is not on this member
@@ -72,20 +72,23 @@ public final class ReceivingMember {
                     var origin = now.ownSetting(Instance.EVACUATE_ORIGIN);
                     var home = database.read(reader -> MembersReader.known(reader, origin));
                     shallBeUp.set(power.shallBeUp(now));
-                    stop(held, now);
                     try {
                         migration.carry(
                                 held,
-                                here(instance),
+                                now,
                                 home,
                                 MemberPhase.RESTORING,
                                 Map.of(Instance.EVACUATE_ORIGIN, ""),
-                                TransferProgress.silent(time));
+                                TransferProgress.silent(time),
+                                () -> stop(held, now));
                     } catch (RuntimeException | InterruptedException e) {
                         resume(held, shallBeUp.get());
                         throw e;
                     }
                 });
+        if (!shallBeUp.get()) {
+            migration.clearSource(instance);
+        }
         return shallBeUp.get();
     }
 
@@ -122,10 +125,10 @@ public final class ReceivingMember {
         power.stoppedForAWhile(held, instance);
     }
 
-    /// Restarts an instance that was stopped for a failed migration; 404 if it has left this
+    /// Restarts an instance if it was stopped for a failed migration; 404 if it has left this
     /// member.
     void resume(Held held, boolean shallBeUp) {
-        if (shallBeUp) {
+        if (shallBeUp && !power.power(here(held.row())).isUp()) {
             power.start(held, here(held.row()));
         }
     }

@@ -14,6 +14,7 @@ import dev.pileus.domain.instances.StoredInstance;
 import dev.pileus.domain.members.MaintenanceService;
 import dev.pileus.domain.members.Member;
 import dev.pileus.domain.members.MembersReader;
+import dev.pileus.domain.moves.StaleCopies;
 import dev.pileus.domain.operations.Progress;
 import dev.pileus.domain.peers.Peers;
 import java.util.List;
@@ -105,6 +106,8 @@ public final class Restoration {
         }
         if (shallBeUp) {
             start(instance, report);
+            // after the start, to keep the downtime short; a silent member clears up later
+            var _ = peers.askAll(List.of(home), new StaleCopies.Clear());
         }
     }
 

@@ -11,6 +11,7 @@ import dev.pileus.domain.peers.Message;
 import dev.pileus.domain.peers.Message.Done;
 import dev.pileus.domain.storage.VolumeMoves;
 import dev.pileus.domain.storage.VolumeSettings;
+import dev.pileus.domain.transfer.VolumeDifferences;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -26,9 +27,15 @@ public final class IncomingCopies {
     private final KeyedLocks work;
     private final InstanceVolumes volumes;
     private final VolumeMoves moves;
+    private final VolumeDifferences differences;
 
     public IncomingCopies(
-            Database database, ThisMember here, KeyedLocks work, InstanceVolumes volumes) {
+            Database database,
+            ThisMember here,
+            KeyedLocks work,
+            InstanceVolumes volumes,
+            VolumeDifferences differences) {
+        this.differences = differences;
         this.database = database;
         this.here = here;
         this.work = work;
@@ -55,13 +62,17 @@ public final class IncomingCopies {
             throws InterruptedException {
         try {
             var staged = VolumeMoves.aside(copy.instance(), volumes.of(copy.pool(), copy.handle()));
+            var settings =
+                    database.read(reader -> Instances.find(reader, copy.instance()))
+                            .map(volumes::settings)
+                            .orElse(VolumeSettings.DEFAULT);
             if (part.first()) {
-                staged.create(
-                        database.read(reader -> Instances.find(reader, copy.instance()))
-                                .map(volumes::settings)
-                                .orElse(VolumeSettings.DEFAULT));
+                staged.createToFill(settings);
             }
-            staged.receive(part.snapshot(), stream);
+            differences.receive(staged, part.snapshot(), stream);
+            if (part.last()) {
+                staged.filled(settings);
+            }
         } catch (ApiException refused) {
             drain(stream);
             throw refused;
@@ -77,11 +88,14 @@ public final class IncomingCopies {
         }
     }
 
-    /// Sends the files of an instance or snapshot to the migration's target.
+    /// Sends the difference between the previous part and an instance or snapshot to the
+    /// migration's target.
     ///
-    /// @param snapshot the snapshot's name; empty for the instance itself, which is sent last
+    /// @param snapshot the snapshot's name; empty for the instance itself, which follows its
+    ///   snapshots and is sent repeatedly if it runs
     /// @param first whether no other part of this migration has been sent
-    public record ReceiveFiles(String attempt, String snapshot, boolean first)
+    /// @param last whether no other part follows
+    public record ReceiveFiles(String attempt, String snapshot, boolean first, boolean last)
             implements Message<Done> {
         @Override
         public Class<Done> answer() {

@@ -13,27 +13,21 @@ import dev.pileus.domain.instances.DeviceChecks;
 import dev.pileus.domain.instances.InstanceRunner;
 import dev.pileus.domain.instances.InstanceVolumes;
 import dev.pileus.domain.instances.Instances;
-import dev.pileus.domain.instances.SnapshotsService;
 import dev.pileus.domain.instances.StoredInstance;
 import dev.pileus.domain.members.Member;
 import dev.pileus.domain.members.MemberPhase;
 import dev.pileus.domain.members.MembersReader;
 import dev.pileus.domain.moves.CopiesRepository.InstanceCopy;
 import dev.pileus.domain.peers.Peers;
-import dev.pileus.domain.storage.PoolVolume;
-import dev.pileus.domain.storage.VolumeDriver;
 import dev.pileus.domain.storage.VolumeMoves;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Migrates stopped instances from this member to others. Safe for use by many threads.
+/// Migrates instances from this member to others. Safe for use by many threads.
 public final class InstanceMigration {
     private static final Logger LOG = LoggerFactory.getLogger(InstanceMigration.class);
 
@@ -41,7 +35,7 @@ public final class InstanceMigration {
     private final ThisMember here;
     private final InstanceRunner power;
     private final InstanceVolumes volumes;
-    private final SnapshotsService snapshots;
+    private final OutgoingCopies outgoing;
     private final VolumeMoves moves;
     private final Peers peers;
     private final StaleCopies staleCopies;
@@ -53,7 +47,7 @@ public final class InstanceMigration {
             ThisMember here,
             InstanceRunner power,
             InstanceVolumes volumes,
-            SnapshotsService snapshots,
+            OutgoingCopies outgoing,
             Peers peers,
             StaleCopies staleCopies,
             EventHub events,
@@ -62,7 +56,7 @@ public final class InstanceMigration {
         this.here = here;
         this.power = power;
         this.volumes = volumes;
-        this.snapshots = snapshots;
+        this.outgoing = outgoing;
         this.moves = new VolumeMoves(database);
         this.peers = peers;
         this.staleCopies = staleCopies;
@@ -70,8 +64,15 @@ public final class InstanceMigration {
         this.ids = ids;
     }
 
-    /// Migrates an instance. On return it is located on the target. After an exception it is still
-    /// on this member, unless the database became unreachable, which leaves the outcome unknown.
+    /// Stops an instance for the last pass of its migration, unless it is stopped.
+    @FunctionalInterface
+    public interface Shutdown {
+        void run() throws InterruptedException;
+    }
+
+    /// Migrates a stopped instance. On return it is located on the target. After an exception it is
+    /// still on this member, unless the database became unreachable, which leaves the outcome
+    /// unknown.
     ///
     /// @param phase the phase that the target must be in at the commit
     /// @param keys instance configuration keys to set in the same commit; an empty value removes
@@ -93,6 +94,42 @@ public final class InstanceMigration {
         carryAsItIs(held, instance, target, phase, keys, progress);
     }
 
+    /// Migrates an instance that may be up, with the outcomes of the other `carry`. It is stopped
+    /// only after its files have been copied once, so it may still be up after an exception.
+    ///
+    /// The caller starts it on the target and then calls [#clearSource], which would otherwise
+    /// prolong the downtime.
+    public void carry(
+            Held held,
+            StoredInstance instance,
+            Member target,
+            MemberPhase phase,
+            Map<String, String> keys,
+            TransferProgress progress,
+            Shutdown shutdown)
+            throws InterruptedException {
+        if (!instance.whole()) {
+            throw new ApiException(404, "Instance not found");
+        }
+        migrate(
+                held,
+                instance,
+                target,
+                phase,
+                keys,
+                progress,
+                () -> {
+                    shutdown.run();
+                    demandDown(instance);
+                });
+    }
+
+    /// Deletes the files that a migration has left on this member. If that fails, or is never
+    /// called, the next periodic cleanup does it.
+    public void clearSource(long instance) throws InterruptedException {
+        staleCopies.attempt(instance);
+    }
+
     /// Migrates an instance that may still be being created; the commit completes its creation.
     void carryAsItIs(
             Held held,
@@ -102,14 +139,31 @@ public final class InstanceMigration {
             Map<String, String> keys,
             TransferProgress progress)
             throws InterruptedException {
+        demandDown(instance);
+        migrate(held, instance, target, phase, keys, progress, () -> {});
+        clearSource(instance.id());
+    }
+
+    private void demandDown(StoredInstance instance) {
         if (power.power(instance).isUp()) {
             throw new ApiException(400, "Instance must be stopped to be moved statelessly");
         }
+    }
+
+    private void migrate(
+            Held held,
+            StoredInstance instance,
+            Member target,
+            MemberPhase phase,
+            Map<String, String> keys,
+            TransferProgress progress,
+            Shutdown shutdown)
+            throws InterruptedException {
         var copy = expected(instance, target);
         staleCopies.begins(copy);
         try {
             announce(instance, copy);
-            deliver(instance, copy, target, progress);
+            outgoing.send(instance, copy.attempt(), target, progress, shutdown);
             // frees the name: after the commit another instance may take its name here
             moves.setAside(held, volumes.of(instance));
             commit(instance, copy, target, phase, keys);
@@ -122,7 +176,6 @@ public final class InstanceMigration {
         }
         tellSettled(instance, target);
         progress.done();
-        staleCopies.attempt(copy.leftOn(here.id()));
         events.publish(
                 LifecycleEvent.of("instance-migrated", instance.url())
                         .in(instance.project())
@@ -183,40 +236,6 @@ public final class InstanceMigration {
             throw new ApiException(
                     400,
                     "The target has no storage pool \"%s\" that is ready".formatted(copy.pool()));
-        }
-    }
-
-    private void deliver(
-            StoredInstance instance, InstanceCopy copy, Member target, TransferProgress progress)
-            throws InterruptedException {
-        var volume = volumes.whole(instance);
-        var parts =
-                Stream.concat(
-                                snapshots.list(instance).stream().map(snapshot -> snapshot.name()),
-                                Stream.of(VolumeDriver.CURRENT))
-                        .toList();
-        progress.expect(parts.stream().mapToLong(part -> volume.usage(part).used()).sum());
-        for (var part : parts) {
-            deliver(
-                    volume,
-                    new IncomingCopies.ReceiveFiles(
-                            copy.attempt(), part, part.equals(parts.getFirst())),
-                    target,
-                    progress);
-        }
-    }
-
-    private void deliver(
-            PoolVolume volume,
-            IncomingCopies.ReceiveFiles part,
-            Member target,
-            TransferProgress progress)
-            throws InterruptedException {
-        try (var stream = volume.send(part.snapshot())) {
-            peers.send(target, part, progress.watch(stream));
-        } catch (IOException e) {
-            var why = Objects.requireNonNullElse(e.getMessage(), "the connection has ended");
-            throw new ApiException(500, "Failed to send the files: " + why);
         }
     }
 

@@ -53,6 +53,7 @@ public final class MoveService implements InstanceDelivery {
     private final KeyedLocks work;
     private final InstanceRunner power;
     private final InstanceMigration migration;
+    private final RunningMove running;
     private final Peers peers;
     private final InstanceRelocation relocation;
     private final InstantSource time;
@@ -77,6 +78,7 @@ public final class MoveService implements InstanceDelivery {
         this.work = work;
         this.power = power;
         this.migration = migration;
+        this.running = new RunningMove(database, here, work, power, migration, peers, time);
         this.peers = peers;
         this.relocation = relocation;
         this.time = time;
@@ -86,11 +88,13 @@ public final class MoveService implements InstanceDelivery {
     /// may rename and reconfigure it on the way. If the move fails, all of that is reverted.
     ///
     /// @param target a member name, `@GROUP`, or empty to stay on this member
-    /// @throws ApiException 400 if the instance is up or the move is not supported; also any
-    ///   placement error
+    /// @throws ApiException 400 if the instance is up and no `refresh` allows its restart, or if
+    ///   the move is not supported; also any placement error
     public Operation moving(StoredInstance instance, InstancePost wanted, String target) {
         demandPossible(wanted, target);
-        demandDown(instance, wanted.live());
+        if (!wanted.refresh()) {
+            demandDown(instance, wanted.live());
+        }
         var wish = PlacementTarget.of(target);
         var staying = target.isEmpty() || target.equals(here.name());
         var planned = relocation.plan(instance, wanted, staying);
@@ -100,6 +104,13 @@ public final class MoveService implements InstanceDelivery {
                     target.isEmpty()
                             ? "The instance is there already"
                             : "Requested target server is the same as current server");
+        }
+        var restarts =
+                wanted.refresh() && !staying && !InstanceRelocation.differ(instance, planned);
+        if (wanted.refresh() && !restarts && power.power(instance).isUp()) {
+            throw new ApiException(
+                    400,
+                    "Instance must be stopped to change its name, project, storage pool or configuration during a move");
         }
         if (wanted.instanceOnly() && !staying && !snapshots.list(instance).isEmpty()) {
             throw new ApiException(400, "Snapshots move with their instance: delete them first");
@@ -116,18 +127,32 @@ public final class MoveService implements InstanceDelivery {
         return operations.start(
                 BackgroundTask.of(
                                 "Migrating instance",
-                                progress ->
+                                progress -> {
+                                    if (restarts) {
+                                        running.run(
+                                                instance,
+                                                _ -> {},
+                                                home.orElseThrow(),
+                                                keys(wish),
+                                                new TransferProgress(
+                                                        progress, instance.name(), time));
+                                    } else {
                                         work.alone(
                                                 instance.id(),
                                                 held ->
                                                         move(
                                                                 held, instance, wanted, wish, home,
-                                                                progress)))
+                                                                progress));
+                                    }
+                                })
                         .in(instance.project())
                         .about("instances", instance.url()));
     }
 
     private void demandPossible(InstancePost wanted, String target) {
+        if (wanted.refresh() && wanted.live()) {
+            throw new ApiException(400, "A move with refresh must be stateless");
+        }
         if (!target.isEmpty() && !here.isClustered()) {
             throw new ApiException(400, "Target only allowed when clustered");
         }
@@ -161,7 +186,7 @@ public final class MoveService implements InstanceDelivery {
             throw new ApiException(
                     400,
                     live
-                            ? "Unable to perform live container migration: stop the instance, or use --stateless"
+                            ? "Unable to perform live container migration: stop the instance, or use --stateless --refresh to restart it on the target"
                             : "Instance must be stopped to be moved statelessly");
         }
     }

@@ -142,8 +142,17 @@ public final class StaleCopies {
         database.change(reader -> CopiesRepository.markStale(copy));
     }
 
+    /// Tries to delete this member's stale copy of an instance, if it has one.
+    void attempt(long instance) throws InterruptedException {
+        for (var copy : database.read(reader -> CopiesRepository.on(reader, here.id()))) {
+            if (copy.instance() == instance && !copy.arriving()) {
+                attempt(copy);
+            }
+        }
+    }
+
     /// Tries to delete a copy. If that fails or the instance is busy, the next cleanup retries.
-    void attempt(InstanceCopy copy) throws InterruptedException {
+    private void attempt(InstanceCopy copy) throws InterruptedException {
         try {
             work.unlessBusy(copy.instance(), _ -> clear(copy));
         } catch (RuntimeException e) {

@@ -42,6 +42,11 @@ public final class TransferProgress {
         total = bytes;
     }
 
+    /// Returns the bytes transferred so far.
+    long moved() {
+        return moved;
+    }
+
     void moved(long bytes) {
         moved += bytes;
         var now = time.instant();

@@ -112,6 +112,7 @@ public final class InstanceOptions {
                                     "auto",
                                     "migrate",
                                     "live-migrate",
+                                    "refresh-migrate",
                                     "stop",
                                     "stateful-stop",
                                     "force-stop"),

@@ -60,6 +60,18 @@ public final class PoolVolume {
         driver.create(name, settings);
     }
 
+    /// Creates the volume like [#create], but may leave its quota to [#filled].
+    public void createToFill(VolumeSettings settings) {
+        create(driver.hasSoftQuotas() ? VolumeSettings.DEFAULT : settings);
+    }
+
+    /// Sets the quota that [#createToFill] has left out.
+    public void filled(VolumeSettings settings) {
+        if (driver.hasSoftQuotas() && settings.size() > 0) {
+            resize(settings.size());
+        }
+    }
+
     /// Creates the volume with the files of another one in any pool, replacing an existing one.
     ///
     /// @param snapshot may be [VolumeDriver#CURRENT]

@@ -126,6 +126,12 @@ public interface VolumeDriver {
     /// @throws dev.pileus.api.ApiException 400 if the driver cannot apply that size
     void resize(VolumeName volume, long bytes);
 
+    /// Returns whether a volume can do without a quota, and can be given one below its use. A copy
+    /// is then limited once it is filled, so that a full volume always fits.
+    default boolean hasSoftQuotas() {
+        return false;
+    }
+
     /// Returns the used bytes of a volume and its quota, which is 0 if it has none. May walk all
     /// files.
     ///

@@ -70,7 +70,7 @@ class EvacuationPlannerTest {
     void refusesOtherModes() {
         assertRefused(
                 400,
-                "Invalid value \"dance\" (not one of [auto migrate live-migrate stop stateful-stop force-stop])",
+                "Invalid value \"dance\" (not one of [auto migrate live-migrate refresh-migrate stop stateful-stop force-stop])",
                 () -> InstanceEvacuationMode.of("dance"));
     }
 

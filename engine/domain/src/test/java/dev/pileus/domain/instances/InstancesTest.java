@@ -107,7 +107,7 @@ class InstancesTest {
                 "foo|bar|Unknown configuration key: foo",
                 "limits.cpu|x|Invalid CPU limit syntax",
                 "security.secureboot|true|Configuration key \"security.secureboot\" is not supported by this server",
-                "cluster.evacuate|x|Invalid value \"x\" (not one of [auto migrate live-migrate stop stateful-stop force-stop])"
+                "cluster.evacuate|x|Invalid value \"x\" (not one of [auto migrate live-migrate refresh-migrate stop stateful-stop force-stop])"
             })
     void refusesKeysAndValues(String key, String value, String text) {
         assertRefused(400, text, () -> server.create("c1", Map.of(key, value)));

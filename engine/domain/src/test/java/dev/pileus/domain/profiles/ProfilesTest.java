@@ -127,7 +127,7 @@ class ProfilesTest {
                 "boot.autostart|x|Invalid value for a boolean \"x\"",
                 "boot.host_shutdown_timeout|x|Invalid value for an integer \"x\"",
                 "snapshots.expiry|bogus|Invalid expiry expression \"bogus\"",
-                "cluster.evacuate|x|Invalid value \"x\" (not one of [auto migrate live-migrate stop stateful-stop force-stop])",
+                "cluster.evacuate|x|Invalid value \"x\" (not one of [auto migrate live-migrate refresh-migrate stop stateful-stop force-stop])",
                 "volatile.foo|x|Volatile keys can only be set on instances",
                 "snapshots.schedule|@daily|Configuration key \"snapshots.schedule\" is not supported by this server",
                 "limits.memory.enforce|soft|Configuration key \"limits.memory.enforce\" is not supported by this server",

@@ -190,6 +190,11 @@ final class BtrfsVolumes extends DirVolumes {
     }
 
     @Override
+    public boolean hasSoftQuotas() {
+        return true;
+    }
+
+    @Override
     public void resize(VolumeName volume, long bytes) {
         limit(path(volume), bytes);
     }

@@ -1,0 +1,107 @@
+package dev.pileus.domain.moves;
+
+import dev.pileus.api.InstanceSnapshot;
+import dev.pileus.domain.instances.InstanceRunner;
+import dev.pileus.domain.instances.InstanceVolumes;
+import dev.pileus.domain.instances.SnapshotsService;
+import dev.pileus.domain.instances.StoredInstance;
+import dev.pileus.domain.members.Member;
+import dev.pileus.domain.moves.IncomingCopies.ReceiveFiles;
+import dev.pileus.domain.moves.InstanceMigration.Shutdown;
+import dev.pileus.domain.peers.Peers;
+import dev.pileus.domain.storage.PoolVolume;
+import dev.pileus.domain.storage.VolumeDriver;
+import dev.pileus.domain.transfer.VolumeDifferences;
+import dev.pileus.domain.transfer.VolumeDifferences.Outgoing;
+import dev.pileus.domain.transfer.VolumeDifferences.StreamSink;
+
+/// Sends the files of migrating instances to the [IncomingCopies] of their targets. Thread-safe.
+public final class OutgoingCopies {
+    /// A pass that sends more bytes has taken long enough for further changes to pile up.
+    private static final long SHORT_PASS = 16_000_000;
+
+    /// Ends the catching up with an instance that writes as fast as it is copied.
+    private static final int MOST_PASSES_AHEAD = 3;
+
+    private final InstanceRunner power;
+    private final InstanceVolumes volumes;
+    private final SnapshotsService snapshots;
+    private final VolumeDifferences differences;
+    private final Peers peers;
+
+    public OutgoingCopies(
+            InstanceRunner power,
+            InstanceVolumes volumes,
+            SnapshotsService snapshots,
+            VolumeDifferences differences,
+            Peers peers) {
+        this.power = power;
+        this.volumes = volumes;
+        this.snapshots = snapshots;
+        this.differences = differences;
+        this.peers = peers;
+    }
+
+    /// Sends the snapshots and, if the instance is up, its files; then shuts it down and sends what
+    /// has changed. The caller holds the instance's lock.
+    void send(
+            StoredInstance instance,
+            String attempt,
+            Member target,
+            TransferProgress progress,
+            Shutdown shutdown)
+            throws InterruptedException {
+        var volume = volumes.whole(instance);
+        progress.expect(volume.usage(VolumeDriver.CURRENT).used());
+        var parts = new Parts(attempt, target, progress);
+        try (var outgoing = differences.toEmpty()) {
+            for (var snapshot :
+                    snapshots.list(instance).stream().map(InstanceSnapshot::name).toList()) {
+                outgoing.send(volume, snapshot, parts.next(snapshot));
+            }
+            if (power.power(instance).isUp()) {
+                sendAhead(outgoing, volume, parts);
+            }
+            shutdown.run();
+            outgoing.send(volume, VolumeDriver.CURRENT, parts.last());
+        }
+    }
+
+    private static void sendAhead(Outgoing outgoing, PoolVolume volume, Parts parts)
+            throws InterruptedException {
+        for (var pass = 0; pass < MOST_PASSES_AHEAD; pass++) {
+            var before = parts.progress.moved();
+            outgoing.sendAhead(volume, parts.next(VolumeDriver.CURRENT));
+            if (parts.progress.moved() - before <= SHORT_PASS) {
+                return;
+            }
+        }
+    }
+
+    /// Addresses the streams of one migration.
+    private final class Parts {
+        private final String attempt;
+        private final Member target;
+        private final TransferProgress progress;
+        private boolean first = true;
+
+        Parts(String attempt, Member target, TransferProgress progress) {
+            this.attempt = attempt;
+            this.target = target;
+            this.progress = progress;
+        }
+
+        StreamSink next(String snapshot) {
+            return sink(new ReceiveFiles(attempt, snapshot, first, false));
+        }
+
+        StreamSink last() {
+            return sink(new ReceiveFiles(attempt, VolumeDriver.CURRENT, first, true));
+        }
+
+        private StreamSink sink(ReceiveFiles part) {
+            first = false;
+            return stream -> peers.send(target, part, progress.watch(stream));
+        }
+    }
+}

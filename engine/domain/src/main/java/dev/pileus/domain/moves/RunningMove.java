@@ -1,0 +1,201 @@
+package dev.pileus.domain.moves;
+
+import dev.pileus.api.ApiException;
+import dev.pileus.api.Instance;
+import dev.pileus.database.Database;
+import dev.pileus.database.DatabaseException;
+import dev.pileus.domain.KeyedLocks;
+import dev.pileus.domain.KeyedLocks.Held;
+import dev.pileus.domain.ThisMember;
+import dev.pileus.domain.instances.InstanceRunner;
+import dev.pileus.domain.instances.InstanceSupervisor;
+import dev.pileus.domain.instances.Instances;
+import dev.pileus.domain.instances.StoredInstance;
+import dev.pileus.domain.members.Member;
+import dev.pileus.domain.members.MemberPhase;
+import dev.pileus.domain.members.MembersReader;
+import dev.pileus.domain.moves.CopiesRepository.InstanceCopy;
+import dev.pileus.domain.moves.MoveService.InstanceStart;
+import dev.pileus.domain.peers.Message;
+import dev.pileus.domain.peers.Message.Done;
+import dev.pileus.domain.peers.Peers;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Moves a running instance with a short downtime: copies it, stops it, copies the difference and
+/// starts it on the target. A failure before the stop leaves it running. After a later one, also if
+/// it does not start on the target, it is started here again. Thread-safe.
+public final class RunningMove {
+    private static final Logger LOG = LoggerFactory.getLogger(RunningMove.class);
+
+    private final Database database;
+    private final ThisMember here;
+    private final KeyedLocks work;
+    private final InstanceRunner power;
+    private final InstanceMigration migration;
+    private final Peers peers;
+    private final InstantSource time;
+
+    public RunningMove(
+            Database database,
+            ThisMember here,
+            KeyedLocks work,
+            InstanceRunner power,
+            InstanceMigration migration,
+            Peers peers,
+            InstantSource time) {
+        this.database = database;
+        this.here = here;
+        this.work = work;
+        this.power = power;
+        this.migration = migration;
+        this.peers = peers;
+        this.time = time;
+    }
+
+    /// Moves an instance, and starts it on the target unless it has been stopped before the move.
+    ///
+    /// @param check sees the instance once it is locked, and may throw to refuse the move
+    /// @param keys instance configuration keys to set with the new location
+    public void run(
+            StoredInstance instance,
+            Consumer<StoredInstance> check,
+            Member target,
+            Map<String, String> keys,
+            TransferProgress progress)
+            throws InterruptedException {
+        var stopped = new AtomicBoolean();
+        try {
+            work.alone(
+                    instance.id(),
+                    held -> {
+                        var now = resident(instance.id());
+                        check.accept(now);
+                        migration.carry(
+                                held,
+                                now,
+                                target,
+                                MemberPhase.CREATED,
+                                keys,
+                                progress,
+                                () -> stop(held, now, stopped));
+                    });
+            if (stopped.get()) {
+                // outside the instance lock, which a return needs
+                peers.ask(target, new InstanceStart(instance.id()));
+            }
+        } catch (RuntimeException e) {
+            if (stopped.get()) {
+                restart(instance);
+            }
+            throw e;
+        }
+        migration.clearSource(instance.id());
+    }
+
+    private void stop(Held held, StoredInstance instance, AtomicBoolean stopped)
+            throws InterruptedException {
+        if (power.power(instance).isUp()) {
+            stopped.set(true);
+            power.end(held, instance, InstanceSupervisor.timeout(instance));
+            power.stoppedForAWhile(held, instance);
+        }
+    }
+
+    /// Starts the instance here after a failed move, fetching it first if it has left. The target
+    /// refuses if the instance runs there after all.
+    private void restart(StoredInstance instance) throws InterruptedException {
+        try {
+            var location =
+                    database.readLatest(reader -> Instances.find(reader, instance.id()))
+                            .map(StoredInstance::member)
+                            .orElse(here.id());
+            if (location != here.id()) {
+                peers.ask(
+                        member(location),
+                        new Undo(
+                                instance.id(),
+                                here.id(),
+                                instance.ownSetting(Instance.CLUSTER_GROUP)));
+            }
+            work.alone(
+                    instance.id(),
+                    held -> {
+                        var now = resident(instance.id());
+                        if (!power.power(now).isUp()) {
+                            power.start(held, now);
+                        }
+                    });
+        } catch (ApiException | DatabaseException e) {
+            LOG.error("{} may be down after a failed move: {}", instance.url(), e.getMessage());
+        }
+    }
+
+    /// Migrates a stopped instance back to the member that it came from.
+    public Done undo(Undo request) throws InterruptedException {
+        work.alone(
+                request.instance(),
+                held ->
+                        migration.carry(
+                                held,
+                                resident(request.instance()),
+                                member(request.origin()),
+                                MemberPhase.CREATED,
+                                Map.of(Instance.CLUSTER_GROUP, request.group()),
+                                TransferProgress.silent(time)));
+        return new Done();
+    }
+
+    /// Has the instances started that left this member just before its daemon ended. Their stale
+    /// copies show them, since those are deleted after the start. Must be called only at startup.
+    public void recover() {
+        database.readLatest(reader -> CopiesRepository.on(reader, here.id())).stream()
+                .filter(copy -> !copy.arriving())
+                .forEach(this::startElsewhere);
+    }
+
+    private void startElsewhere(InstanceCopy copy) {
+        var target =
+                database.read(reader -> Instances.find(reader, copy.instance()))
+                        .filter(instance -> instance.member() != here.id())
+                        .filter(instance ->
+                                instance.ownSetting(Instance.LAST_POWER).equals("RUNNING"))
+                        .map(instance -> member(instance.member()))
+                        .filter(member -> member.phase() == MemberPhase.CREATED);
+        try {
+            target.ifPresent(member -> peers.ask(member, new InstanceStart(copy.instance())));
+        } catch (ApiException e) {
+            LOG.warn("{} may be down after an interrupted move: {}", copy.handle(), e.text());
+        }
+    }
+
+    private StoredInstance resident(long instance) {
+        return database.readLatest(reader -> Instances.find(reader, instance))
+                .filter(found -> found.member() == here.id() && found.whole())
+                .orElseThrow(() -> new ApiException(404, "Instance not found"));
+    }
+
+    private Member member(long id) {
+        return database.read(reader -> MembersReader.known(reader, id));
+    }
+
+    /// Requests the return of an instance that did not start on its target.
+    ///
+    /// @param group its `volatile.cluster.group` before the move
+    public record Undo(long instance, long origin, String group) implements Message<Done> {
+        @Override
+        public Class<Done> answer() {
+            return Done.class;
+        }
+
+        @Override
+        public Duration timeout() {
+            return Duration.ofDays(1);
+        }
+    }
+}
