@@ -37,6 +37,11 @@ public final class KeyedLocks {
         }
     }
 
+    /// Returns whether a thread holds the object's lock at this moment.
+    public boolean isBusy(long row) {
+        return lock(row).isLocked();
+    }
+
     private ReentrantLock lock(long row) {
         return locks.computeIfAbsent(row, id -> new ReentrantLock(true));
     }

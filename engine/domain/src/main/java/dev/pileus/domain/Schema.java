@@ -25,7 +25,8 @@ public final class Schema {
                     "V015__followed_images.sql",
                     "V016__removals.sql",
                     "V017__image_origins.sql",
-                    "V018__member_starts.sql");
+                    "V018__member_starts.sql",
+                    "V019__shared_pools.sql");
 
     private Schema() {}
 

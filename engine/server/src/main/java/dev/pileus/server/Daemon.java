@@ -156,7 +156,7 @@ public final class Daemon implements AutoCloseable {
                                 definitions,
                                 clusterWiring.members(),
                                 peers,
-                                storage.supply()));
+                                storage));
         var moves = new MoveWiring(base, definitions, instances, peers);
         started(base.operations);
         started(EventAppender.attach(base.events));
@@ -242,7 +242,7 @@ public final class Daemon implements AutoCloseable {
         routes.addAll(definitions.routes(forwarding, purge));
         routes.add(new MetricsWiring(base, definitions, instances).routes(trust, forwarding));
         routes.addAll(storage.routes(forwarding, forwarder, instances));
-        routes.addAll(instances.routes(forwarder, moves.moves()));
+        routes.addAll(instances.routes(forwarder, moves.moves(), moves.shared.offlineMoves));
         routes.addAll(
                 clusterWiring.routes(
                         moves.evacuations(),

@@ -55,6 +55,8 @@ final class ImageAndVolumeWiring {
     private final ImageSecrets secrets;
     private final ImageCopies copies;
     final VolumesService volumes;
+    final CustomVolumes places;
+    final KeyedLocks work = new KeyedLocks();
     private final VolumeCreation creation;
     private final VolumeSnapshotsService snapshots;
     private final VolumeSender sender;
@@ -91,8 +93,8 @@ final class ImageAndVolumeWiring {
                         time);
         aliases = new ImageAliasesService(base.global, base.events);
         secrets = new ImageSecrets(base.global, base.tokens, base.sources.random());
-        var places = new CustomVolumes(pools);
-        var work = new KeyedLocks();
+        places = new CustomVolumes(pools);
+
         volumes = new VolumesService(base.global, base.here, places, work, base.events);
         sender = new VolumeSender(base.global, base.here, places, work);
         creation =
@@ -141,7 +143,7 @@ final class ImageAndVolumeWiring {
     /// @param instances provides the service that publishes instances as images
     List<Routes> routes(
             TargetForwarding forwarding, Forwarder forwarder, InstanceWiring instances) {
-        var homes = new VolumeForwarding(volumes, forwarder);
+        var homes = new VolumeForwarding(volumes, instances.custody, forwarder);
         var publishing =
                 new PublishedInstances(
                         instances.publishing(files, intake, base.clusterSettings), forwarder);

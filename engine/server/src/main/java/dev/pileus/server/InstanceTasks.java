@@ -138,6 +138,34 @@ final class InstanceTasks implements AutoCloseable {
                     volumes.deleteExpired();
                 });
         every(tidying, CLEAR_UP, moves::clearUp);
+        moves.shared.schedule(this::everyAlone);
+    }
+
+    /// Repeats work on a thread of its own, since shared storage may not answer for a long time.
+    private void everyAlone(Duration period, Work work) {
+        var free = new Semaphore(1);
+        every(
+                clock,
+                period,
+                () -> {
+                    if (free.tryAcquire()) {
+                        starts.execute(() -> {
+                            try {
+                                attempt(() -> untilLeaderless(work));
+                            } finally {
+                                free.release();
+                            }
+                        });
+                    }
+                });
+    }
+
+    private static void untilLeaderless(Work work) throws InterruptedException {
+        try {
+            work.run();
+        } catch (DatabaseException e) {
+            LOG.debug("Looks after shared pools later: {}", e.getMessage());
+        }
     }
 
     private static void every(ScheduledExecutorService clock, Duration period, Work work) {

@@ -2,6 +2,7 @@ package dev.pileus.server;
 
 import dev.pileus.domain.KeyedLocks;
 import dev.pileus.domain.config.ConfigValues;
+import dev.pileus.domain.evacuation.OfflineMoveService;
 import dev.pileus.domain.guest.GuestApiService;
 import dev.pileus.domain.images.ImageFiles;
 import dev.pileus.domain.images.ImageImportService;
@@ -35,6 +36,7 @@ import dev.pileus.domain.peers.Peers;
 import dev.pileus.domain.placement.PlacementService;
 import dev.pileus.domain.scriptlets.LiveClusterData;
 import dev.pileus.domain.scriptlets.ScriptletService;
+import dev.pileus.domain.volumes.VolumeCustody;
 import dev.pileus.domain.volumes.VolumeRecovery;
 import dev.pileus.runtime.images.TemplateFiles;
 import dev.pileus.runtime.lxc.LxcContainers;
@@ -61,6 +63,7 @@ final class InstanceWiring implements AutoCloseable {
     private final LiveClusterData clusterData;
     final InstanceVolumes volumes;
     private final ImageVolumes imageVolumes;
+    final VolumeCustody custody;
     private final NetworkHost networks;
     private final LxcDevices devices;
     private final InstanceRemoval removal;
@@ -78,15 +81,16 @@ final class InstanceWiring implements AutoCloseable {
 
     /// Puts the services together.
     ///
-    /// @param images the source of images for new instances
+    /// @param storage provides images and custom volumes
     InstanceWiring(
             BaseWiring base,
             Path stateDir,
             DefinitionWiring definitions,
             MembersService members,
             Peers peers,
-            ImageSource images) {
+            ImageAndVolumeWiring storage) {
         this.base = base;
+        var images = storage.supply();
         var time = base.sources.time();
         containers =
                 new LxcContainers(
@@ -94,6 +98,14 @@ final class InstanceWiring implements AutoCloseable {
                         new GuestApiService(base.global, base.here, base.facts.hostName()));
         volumes = new InstanceVolumes(definitions.pools());
         imageVolumes = new ImageVolumes(base.global, base.here, definitions.pools(), work);
+        custody =
+                new VolumeCustody(
+                        base.global,
+                        base.here,
+                        storage.places,
+                        storage.work,
+                        peers,
+                        VolumeCustody.Activity.of(containers, work));
         networks = definitions.networkHost();
         removal = new InstanceRemoval(base.global, containers, volumes, base.events, work);
         devices = new LxcDevices(containers);
@@ -183,7 +195,7 @@ final class InstanceWiring implements AutoCloseable {
     }
 
     private DiskSources disks() {
-        return new DiskSources(base.global, volumes, LxcDevices::exists);
+        return new DiskSources(base.global, volumes, LxcDevices::exists, custody::mount);
     }
 
     private CreationService creation(ImageSource images) {
@@ -209,10 +221,12 @@ final class InstanceWiring implements AutoCloseable {
     }
 
     /// @param moves migrates instances to other members
-    List<Routes> routes(Forwarder forwarder, MoveService moves) {
+    List<Routes> routes(Forwarder forwarder, MoveService moves, OfflineMoveService offlineMoves) {
         var homes = homes(forwarder);
         var routes = new ArrayList<>(access.routes(homes));
-        routes.add(new InstanceRoutes(lists, instances, moves, powers, snapshots, homes));
+        routes.add(
+                new InstanceRoutes(
+                        lists, instances, moves, offlineMoves, powers, snapshots, homes));
         routes.add(new NetworkLeaseRoutes(networks, instances));
         routes.add(new InstanceCreationRoutes(creation, instances, moves, forwarder));
         routes.add(new RebuildRoutes(rebuilds, homes));

@@ -2,7 +2,6 @@ package dev.pileus.server;
 
 import dev.pileus.domain.evacuation.Evacuation;
 import dev.pileus.domain.evacuation.EvacuationService;
-import dev.pileus.domain.evacuation.HealingService;
 import dev.pileus.domain.evacuation.ReceivingMember;
 import dev.pileus.domain.evacuation.Restoration;
 import dev.pileus.domain.evacuation.ShutdownService;
@@ -17,7 +16,6 @@ import dev.pileus.domain.moves.StaleCopies;
 import dev.pileus.domain.peers.Message.Done;
 import dev.pileus.domain.peers.MessageHandlers;
 import dev.pileus.domain.peers.Peers;
-import dev.pileus.domain.warnings.WarningsService;
 import dev.pileus.server.InstanceTasks.Work;
 import java.util.List;
 
@@ -32,7 +30,7 @@ final class MoveWiring {
     private final MoveService moves;
     private final Evacuation evacuation;
     private final EvacuationService evacuations;
-    private final HealingService healing;
+    final SharedPoolWiring shared;
     private final RebalanceWiring rebalancing;
 
     /// Puts the services together.
@@ -120,7 +118,7 @@ final class MoveWiring {
                         base.events,
                         base.sources.time());
         evacuations = evacuations(instanceWiring, peers);
-        healing = healing(definitions.warnings(), peers);
+        shared = new SharedPoolWiring(base, definitions, instanceWiring, peers);
         rebalancing =
                 new RebalanceWiring(base, definitions.resources(), instanceWiring, running, peers);
     }
@@ -136,20 +134,6 @@ final class MoveWiring {
                         peers,
                         base.events);
         return new EvacuationService(base.operations, evacuation, restoration);
-    }
-
-    private HealingService healing(WarningsService warnings, Peers peers) {
-        return new HealingService(
-                base.global,
-                base.here,
-                maintenance,
-                base.liveness,
-                base.clusterSettings,
-                base.operations,
-                warnings,
-                peers,
-                base.events,
-                base.sources.time());
     }
 
     MoveService moves() {
@@ -173,6 +157,7 @@ final class MoveWiring {
     void answer(MessageHandlers handlers) {
         rebalancing.answer(handlers);
         handlers.on(RunningMove.Undo.class, (request, _) -> running.undo(request));
+        shared.answer(handlers);
         handlers.on(
                         IncomingCopies.ReceiveFiles.class,
                         (part, stream) -> {
@@ -206,6 +191,7 @@ final class MoveWiring {
     /// Returns the startup steps that recover from moves and evacuations interrupted by a restart.
     List<Work> recovery() {
         return List.of(
+                shared.staleMounts::run,
                 evacuations::recover,
                 running::recover,
                 staleCopies::begin,
@@ -220,6 +206,6 @@ final class MoveWiring {
 
     /// Returns the periodic tasks of the leader.
     List<Runnable> chores() {
-        return List.of(healing::heal, rebalancing::rebalance);
+        return List.of(shared.healing::heal, rebalancing::rebalance);
     }
 }

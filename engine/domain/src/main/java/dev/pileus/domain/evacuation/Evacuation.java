@@ -214,7 +214,7 @@ public final class Evacuation {
                 database.readLatest(reader ->
                         Placement.eligible(
                                 placement.candidates(reader, online),
-                                evacuated.need(reader, instance)));
+                                EvacuatedInstances.need(reader, instance)));
         try {
             return placement
                     .consult(

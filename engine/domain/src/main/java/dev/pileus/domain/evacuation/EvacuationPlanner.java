@@ -15,8 +15,11 @@ import dev.pileus.domain.placement.Placement.PlacementNeeds;
 import dev.pileus.domain.placement.Placement.PlacementTarget;
 import dev.pileus.domain.placement.PlacementService;
 import dev.pileus.domain.projects.Projects;
+import dev.pileus.domain.storage.SharedPools;
+import dev.pileus.domain.volumes.Volumes;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -163,11 +166,31 @@ final class EvacuationPlanner {
             return new EvacuatedInstance(
                     instance,
                     power.power(instance).isUp(),
-                    DeviceMobility.of(instance.expandedDevices(), networks),
+                    isMovable(reader, instance, networks) && !sharesMount(reader, instance),
                     need(reader, instance));
         }
 
-        PlacementNeeds need(Reader reader, StoredInstance instance) {
+        /// Returns whether an instance's devices are also available on other members.
+        static boolean isMovable(Reader reader, StoredInstance instance, Set<String> networks) {
+            var shared = SharedPools.names(reader);
+            var local = new HashMap<>(instance.expandedDevices());
+            local.values()
+                    .removeIf(device ->
+                            "disk".equals(device.get("type"))
+                                    && shared.contains(device.getOrDefault("pool", "")));
+            return DeviceMobility.of(local, networks);
+        }
+
+        /// Returns whether another running instance of this member uses a volume that the instance
+        /// would have to take along.
+        private boolean sharesMount(Reader reader, StoredInstance instance) {
+            return Volumes.sharedOf(reader, instance).stream()
+                    .filter(volume -> SharedPools.isExclusive(reader, volume.pool()))
+                    .flatMap(volume -> Volumes.usersOn(reader, here.id(), volume).stream())
+                    .anyMatch(other -> other.id() != instance.id() && InstanceRunner.wasUp(other));
+        }
+
+        static PlacementNeeds need(Reader reader, StoredInstance instance) {
             var group = instance.ownSetting(Instance.CLUSTER_GROUP);
             var project = Projects.known(reader, instance.project());
             return new PlacementNeeds(
@@ -176,7 +199,7 @@ final class EvacuationPlanner {
                             : new PlacementTarget.InGroup(group),
                     instance.own().architecture(),
                     PlacementService.allowedGroups(project),
-                    Set.of(here.id()));
+                    Set.of(instance.member()));
         }
 
         /// An instance of a member that is to be evacuated.

@@ -9,6 +9,7 @@ import dev.pileus.domain.Revision;
 import dev.pileus.domain.profiles.Devices;
 import dev.pileus.domain.projects.Feature;
 import dev.pileus.domain.projects.Projects;
+import dev.pileus.domain.storage.SharedPools;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -19,16 +20,18 @@ public final class DeviceChecks {
             """
             SELECT v.id, v.revision FROM storage_volumes v
             JOIN storage_pools p ON p.id = v.storage_pool_id
-            WHERE v.node_id = ? AND v.project_id = ? AND v.name = ? AND p.name = ?\
-            """;
+            WHERE (v.node_id = ? OR %s) AND v.project_id = ? AND v.name = ? AND p.name = ?\
+            """
+                    .formatted(SharedPools.CONDITION);
 
     private static final String WITHOUT_VOLUME =
             """
-            SELECT id FROM nodes WHERE id NOT IN (
-                SELECT v.node_id FROM storage_volumes v
+            SELECT id FROM nodes n WHERE NOT EXISTS (
+                SELECT 1 FROM storage_volumes v
                 JOIN storage_pools p ON p.id = v.storage_pool_id
-                WHERE v.project_id = ? AND v.name = ? AND p.name = ?)\
-            """;
+                WHERE (v.node_id = n.id OR %s) AND v.project_id = ? AND v.name = ? AND p.name = ?)\
+            """
+                    .formatted(SharedPools.CONDITION);
 
     private final Devices devices;
     private final DiskSources disks;

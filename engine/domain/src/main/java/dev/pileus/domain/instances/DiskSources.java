@@ -19,12 +19,25 @@ public final class DiskSources {
     private final Database database;
     private final InstanceVolumes volumes;
     private final BiPredicate<Path, Path> exists;
+    private final Function<PoolVolume, Path> mounter;
 
     /// Creates the resolver for this member.
     ///
     /// @param exists tests whether a path (second argument) exists in a host directory (first
     ///   argument) that symbolic links must not leave
     public DiskSources(Database database, InstanceVolumes volumes, BiPredicate<Path, Path> exists) {
+        this(database, volumes, exists, PoolVolume::mount);
+    }
+
+    /// Creates a resolver that can use the volumes of shared pools.
+    ///
+    /// @param mounter mounts a custom volume, taking it from another member if necessary
+    public DiskSources(
+            Database database,
+            InstanceVolumes volumes,
+            BiPredicate<Path, Path> exists,
+            Function<PoolVolume, Path> mounter) {
+        this.mounter = mounter;
         this.database = database;
         this.volumes = volumes;
         this.exists = exists;
@@ -34,7 +47,7 @@ public final class DiskSources {
     /// source is missing and not required.
     Optional<ContainerSpec.Mount> mount(
             StoredInstance instance, String device, Map<String, String> keys) {
-        return resolve(instance, device, keys, PoolVolume::mount);
+        return resolve(instance, device, keys, mounter);
     }
 
     /// Checks that the source of a required non-root disk is on this member, and mounts nothing.

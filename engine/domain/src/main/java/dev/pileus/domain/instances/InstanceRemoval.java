@@ -5,6 +5,7 @@ import dev.pileus.domain.KeyedLocks;
 import dev.pileus.domain.KeyedLocks.Held;
 import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.events.LifecycleEvent;
+import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.PoolVolume;
 import dev.pileus.domain.storage.VolumeName.Purpose;
 
@@ -32,7 +33,8 @@ public final class InstanceRemoval {
 
     /// Deletes a stopped instance and publishes `instance-deleted`.
     void remove(Held held, StoredInstance instance) {
-        database.change(reader -> InstanceStatements.whole(instance, false));
+        database.change(reader ->
+                InstanceStatements.incomplete(Instances.latestInAnyProject(reader, instance)));
         undo(held, instance);
         events.publish(
                 LifecycleEvent.of("instance-deleted", instance.url()).in(instance.project()));
@@ -40,7 +42,13 @@ public final class InstanceRemoval {
 
     /// Deletes an incomplete instance without publishing an event.
     void undo(Held held, StoredInstance instance) {
-        if (database.readLatest(reader -> Instances.find(reader, instance.id())).isPresent()) {
+        var now = database.readLatest(reader -> Instances.find(reader, instance.id()));
+        if (now.filter(found -> found.member() != instance.member()).isPresent()
+                && volumes.of(instance).has(PoolFeature.SHARED)) {
+            // the files are those of the member that has it now
+            return;
+        }
+        if (now.isPresent()) {
             clear(instance);
         } else {
             // it was abandoned, so its name may belong to another instance

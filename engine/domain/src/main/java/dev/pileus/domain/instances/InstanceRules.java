@@ -11,6 +11,7 @@ import dev.pileus.domain.profiles.Profiles;
 import dev.pileus.domain.projects.Feature;
 import dev.pileus.domain.projects.Projects;
 import dev.pileus.domain.projects.StoredProject;
+import dev.pileus.domain.storage.SharedPools;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -117,7 +118,7 @@ final class InstanceRules {
         var profiles = profiles(reader, project, own.profiles());
         var expansion = expand(reader, own, profiles);
         demandPossible(project, expansion);
-        InstanceVolumes.rootPool(expansion.devices());
+        SharedPools.demandRootDisks(reader, InstanceVolumes.rootPool(expansion.devices()));
         return new CheckedInstance(project, own, profiles, expansion);
     }
 

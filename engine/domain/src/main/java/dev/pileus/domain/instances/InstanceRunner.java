@@ -11,6 +11,9 @@ import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.events.LifecycleEvent;
 import dev.pileus.domain.instances.Containers.LiveDevices;
 import dev.pileus.domain.projects.Projects;
+import dev.pileus.domain.storage.PoolFeature;
+import dev.pileus.domain.storage.StaleMount;
+import dev.pileus.domain.storage.VolumeName;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -107,6 +110,7 @@ public final class InstanceRunner {
     }
 
     private void launch(StoredInstance instance) {
+        demandAccess(instance);
         demandAllowed(instance);
         ImageRequirements.check(instance.expandedConfig(), containers::hasCgroupV1);
         var named = assignNicNames(instance, ContainerSpecFactory.nics(instance.expandedDevices()));
@@ -136,6 +140,18 @@ public final class InstanceRunner {
                                                 "")))
                         .add(InstanceStatements.used(named, time.instant()))
                         .build());
+    }
+
+    /// Checks with the leader that an instance on a shared pool has not been taken from this
+    /// member, whose own replica may be outdated.
+    private void demandAccess(StoredInstance instance) {
+        if (volumes.of(instance).has(PoolFeature.SHARED)) {
+            database.readLatest(reader -> {
+                StaleMount.demandNone(
+                        reader, instance.member(), VolumeName.Kind.CONTAINER, instance.id());
+                return Instances.latestInAnyProject(reader, instance);
+            });
+        }
     }
 
     /// Checks the project's restrictions again, since the project or a profile may have changed.
@@ -244,7 +260,7 @@ public final class InstanceRunner {
     }
 
     /// Returns whether the recorded last power state is RUNNING.
-    static boolean wasUp(StoredInstance instance) {
+    public static boolean wasUp(StoredInstance instance) {
         return instance.ownSetting(Instance.LAST_POWER).equals(RUNNING);
     }
 
@@ -271,6 +287,23 @@ public final class InstanceRunner {
         } else {
             forget(instance.handle());
         }
+    }
+
+    /// Kills a container whose volumes may have been fenced, and returns whether it was up. Records
+    /// nothing, since the instance may be on another member.
+    public boolean abort(Held held, String handle) {
+        var wasUp = containers.power(handle).isUp();
+        up.remove(handle);
+        containers.kill(handle);
+        plugs.forget(handle);
+        var _ = containers.takeReboot(handle);
+        return wasUp;
+    }
+
+    /// Deletes the configuration file and logs of a stopped instance that has left this member.
+    public void departed(Held held, String handle) {
+        forget(handle);
+        containers.forget(handle);
     }
 
     /// Stops tracking an instance that has stopped or left this member.
@@ -300,9 +333,10 @@ public final class InstanceRunner {
     }
 
     /// Returns the batch that sets local keys; empty if they already have these values, as for a
-    /// moved instance that is still recorded as running.
+    /// moved instance that is still recorded as running, or if it has left its member.
     private static Batch set(Reader reader, StoredInstance instance, Map<String, String> keys) {
         return InstancesRepository.find(reader, instance.id())
+                .filter(now -> now.member() == instance.member())
                 .filter(now ->
                         keys.entrySet().stream()
                                 .anyMatch(key ->

@@ -218,6 +218,11 @@ final class InstanceStatements {
                 .build();
     }
 
+    /// Marks the instance as incomplete; the batch fails if it has changed or moved.
+    static Batch incomplete(StoredInstance instance) {
+        return Batch.builder().add(touch(instance)).add(whole(instance, false)).build();
+    }
+
     /// Assigns the instance to another member, sets the given keys and marks it as complete.
     static Batch changeMember(StoredInstance instance, long member, Map<String, String> keys) {
         return Batch.builder()

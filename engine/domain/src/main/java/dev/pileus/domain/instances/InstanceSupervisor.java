@@ -160,7 +160,7 @@ public final class InstanceSupervisor {
     }
 
     /// Returns `boot.autostart` or, if it is unset, whether the instance was last running.
-    private static boolean shallStart(StoredInstance instance) {
+    public static boolean shallStart(StoredInstance instance) {
         return instance.setting("boot.autostart").isEmpty()
                 ? InstanceRunner.wasUp(instance)
                 : instance.flag("boot.autostart");
@@ -341,7 +341,8 @@ public final class InstanceSupervisor {
         return Duration.ofSeconds(number(instance, "boot.host_shutdown_timeout", USUAL_TIMEOUT));
     }
 
-    private static long priority(StoredInstance instance, String key) {
+    /// Returns the value of a priority key, 0 by default.
+    public static long priority(StoredInstance instance, String key) {
         var value = instance.setting(key);
         return value.isEmpty() ? 0 : Long.parseLong(value);
     }

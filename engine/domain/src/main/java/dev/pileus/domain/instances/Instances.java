@@ -4,6 +4,7 @@ import dev.pileus.api.ApiException;
 import dev.pileus.database.Batch;
 import dev.pileus.database.Reader;
 import dev.pileus.domain.projects.StoredProject;
+import dev.pileus.domain.storage.SharedPools;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -100,6 +101,11 @@ public final class Instances {
                         """,
                         member)
                 .list(row -> row.text("name"));
+    }
+
+    /// Returns whether an instance's root disk is on a pool that all members share.
+    public static boolean hasSharedRoot(Reader reader, StoredInstance instance) {
+        return SharedPools.isShared(reader, InstanceVolumes.rootPool(instance.expandedDevices()));
     }
 
     /// Checks that the project allows the current caller to target a cluster member.

@@ -3,7 +3,9 @@ package dev.pileus.domain.members;
 import dev.pileus.api.ApiException;
 import dev.pileus.database.Batch;
 import dev.pileus.database.Database;
+import dev.pileus.database.Reader;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /// Changes a member's phase during evacuation and restore (contract 11). The `evacuation` package
 /// handles the instances, and runs only one evacuation of a member at a time.
@@ -32,6 +34,16 @@ public final class MaintenanceService {
     /// Sets the phase to EVACUATED.
     public void evacuated(String name) {
         change(name, MemberPhase.EVACUATED, now -> {});
+    }
+
+    /// Sets the phase to EVACUATED together with other changes, unless it is already.
+    public void evacuated(String name, Function<Reader, Batch> along) {
+        database.change(reader -> {
+            var phase = transition(reader, name, MemberPhase.EVACUATED, _ -> {});
+            return phase.isEmpty()
+                    ? phase
+                    : Batch.builder().add(phase).add(along.apply(reader)).build();
+        });
     }
 
     /// Sets the phase to RESTORING. Also resumes an interrupted restore.
@@ -69,16 +81,19 @@ public final class MaintenanceService {
     }
 
     private void change(String name, MemberPhase next, Consumer<MemberPhase> check) {
-        database.change(reader -> {
-            var member = MembersReader.known(MembersRepository.all(reader), name);
-            if (member.phase() == MemberPhase.PENDING) {
-                throw new ApiException(400, "Cannot evacuate or restore a pending cluster member");
-            }
-            if (MembersRepository.closedForRemoval(reader).containsKey(member.id())) {
-                throw new ApiException(400, "Cluster member is being removed");
-            }
-            check.accept(member.phase());
-            return member.phase() == next ? Batch.empty() : MembersRepository.phase(member, next);
-        });
+        database.change(reader -> transition(reader, name, next, check));
+    }
+
+    private static Batch transition(
+            Reader reader, String name, MemberPhase next, Consumer<MemberPhase> check) {
+        var member = MembersReader.known(MembersRepository.all(reader), name);
+        if (member.phase() == MemberPhase.PENDING) {
+            throw new ApiException(400, "Cannot evacuate or restore a pending cluster member");
+        }
+        if (MembersRepository.closedForRemoval(reader).containsKey(member.id())) {
+            throw new ApiException(400, "Cluster member is being removed");
+        }
+        check.accept(member.phase());
+        return member.phase() == next ? Batch.empty() : MembersRepository.phase(member, next);
     }
 }

@@ -19,6 +19,7 @@ import dev.pileus.domain.members.MemberPhase;
 import dev.pileus.domain.members.MembersReader;
 import dev.pileus.domain.moves.CopiesRepository.InstanceCopy;
 import dev.pileus.domain.peers.Peers;
+import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.VolumeMoves;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,7 @@ public final class InstanceMigration {
     private final VolumeMoves moves;
     private final Peers peers;
     private final StaleCopies staleCopies;
+    private final SharedMigration shared;
     private final EventHub events;
     private final Supplier<UUID> ids;
 
@@ -60,6 +62,7 @@ public final class InstanceMigration {
         this.moves = new VolumeMoves(database);
         this.peers = peers;
         this.staleCopies = staleCopies;
+        this.shared = new SharedMigration(database, power, volumes, peers, events);
         this.events = events;
         this.ids = ids;
     }
@@ -159,6 +162,11 @@ public final class InstanceMigration {
             TransferProgress progress,
             Shutdown shutdown)
             throws InterruptedException {
+        if (volumes.of(instance).has(PoolFeature.SHARED)) {
+            shutdown.run();
+            shared.carry(held, instance, target, phase, keys);
+            return;
+        }
         var copy = expected(instance, target);
         staleCopies.begins(copy);
         try {

@@ -326,7 +326,7 @@ public final class MoveService implements InstanceDelivery {
         }
     }
 
-    /// Checks custom volumes, which are local to one member and do not migrate with an instance.
+    /// Checks custom volumes, which do not migrate with an instance.
     private static final class LocalVolumes {
         private LocalVolumes() {}
 
@@ -342,7 +342,7 @@ public final class MoveService implements InstanceDelivery {
                         if (isVolume(keys)
                                 && Volumes.all(reader).stream()
                                         .noneMatch(volume ->
-                                                volume.member() == home.id()
+                                                volume.isOn(home.id())
                                                         && volume.pool().equals(pool)
                                                         && volume.project().equals(owner)
                                                         && volume.name().equals(source))) {

@@ -15,8 +15,8 @@ import dev.pileus.domain.moves.CopiesRepository.InstanceCopy;
 import dev.pileus.domain.peers.Message;
 import dev.pileus.domain.peers.Message.Done;
 import dev.pileus.domain.peers.Peers;
-import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.PoolVolume;
+import dev.pileus.domain.storage.SharedPools;
 import dev.pileus.domain.storage.VolumeMoves;
 import java.util.List;
 import java.util.Optional;
@@ -80,20 +80,22 @@ public final class StaleCopies {
         deleteOrphans();
     }
 
-    /// Deletes temporary volumes that belong to no instance or copy on this member. Those on shared
-    /// pools may be another member's.
+    /// Deletes temporary volumes that belong to no instance or copy on this member.
     private void deleteOrphans() {
-        var temporary =
-                volumes.inventory(database.read(reader -> Instances.pools(reader, here.id())))
-                        .temporary();
+        var temporary = volumes.inventory(database.read(this::localPools)).temporary();
         if (temporary.isEmpty()) {
             return;
         }
         temporary.keySet().removeAll(database.readLatest(this::wanted));
-        temporary.values().stream()
-                .flatMap(List::stream)
-                .filter(volume -> !volume.has(PoolFeature.SHARED))
-                .forEach(PoolVolume::delete);
+        temporary.values().stream().flatMap(List::stream).forEach(PoolVolume::delete);
+    }
+
+    /// Omits shared pools, whose temporary volumes may be another member's.
+    private List<String> localPools(Reader reader) {
+        var shared = SharedPools.names(reader);
+        return Instances.pools(reader, here.id()).stream()
+                .filter(pool -> !shared.contains(pool))
+                .toList();
     }
 
     private Set<Long> wanted(Reader reader) {

@@ -22,6 +22,11 @@ public interface Peers {
     /// Returns whether a server responds at the member's address, regardless of its heartbeats.
     boolean answers(RemoteMember member);
 
+    /// Returns whether another member is offline, and does not respond to a direct request either.
+    default boolean isDown(Member member) {
+        return online().stream().noneMatch(other -> other.id() == member.id()) && !answers(member);
+    }
+
     /// Sends a message and waits for the response.
     <A> A ask(RemoteMember member, Message<A> message);
 

@@ -7,6 +7,8 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A volume in one of this member's pools, which need not exist. Methods that have a namesake in
@@ -44,6 +46,17 @@ public final class PoolVolume {
     /// @param row the object's ID in the database
     public PoolVolume temporary(VolumeName.Purpose purpose, long row) {
         return sibling(purpose.of(row));
+    }
+
+    /// Returns this volume, and the existing temporary volumes of its owner in this pool.
+    ///
+    /// @param row the owner's ID in the database
+    public List<PoolVolume> withTemporaries(long row) {
+        var temporary =
+                driver.list(name.kind()).keySet().stream()
+                        .map(this::sibling)
+                        .filter(other -> other.name.owner().equals(OptionalLong.of(row)));
+        return Stream.concat(Stream.of(this), temporary).toList();
     }
 
     public boolean exists() {

@@ -10,11 +10,13 @@ import org.jspecify.annotations.Nullable;
 
 /// A custom volume as it is in the database.
 ///
-/// @param member the id in `nodes` of the member that stores it
+/// @param member the id in `nodes` of the member that stores it; on a shared pool, of the one that
+///   holds it now (see [VolumeCustody])
 /// @param location that member's name
 /// @param snapshots the oldest first
 /// @param whole false while its files are being copied
 /// @param revision grows with every change
+/// @param shared whether its pool is shared, so that every member can use it
 public record StoredVolume(
         long id,
         String pool,
@@ -27,10 +29,46 @@ public record StoredVolume(
         Instant createdAt,
         List<StoredVolumeSnapshot> snapshots,
         boolean whole,
-        long revision) {
+        long revision,
+        boolean shared) {
     public StoredVolume {
         config = Map.copyOf(config);
         snapshots = List.copyOf(snapshots);
+    }
+
+    /// Creates a volume of a pool that is not shared.
+    public StoredVolume(
+            long id,
+            String pool,
+            String project,
+            String name,
+            long member,
+            String location,
+            String description,
+            Map<String, String> config,
+            Instant createdAt,
+            List<StoredVolumeSnapshot> snapshots,
+            boolean whole,
+            long revision) {
+        this(
+                id,
+                pool,
+                project,
+                name,
+                member,
+                location,
+                description,
+                config,
+                createdAt,
+                snapshots,
+                whole,
+                revision,
+                false);
+    }
+
+    /// Returns whether the member with this ID can use the volume.
+    public boolean isOn(long other) {
+        return shared || member == other;
     }
 
     /// Returns its directory name within the pool: `PROJECT_NAME`.
@@ -43,10 +81,10 @@ public record StoredVolume(
     }
 
     /// Returns its API URL. In a cluster this includes `target`, since other members may have
-    /// volumes of the same name.
+    /// volumes of the same name, unless the pool is shared.
     public String url(boolean clustered) {
         var url = Urls.in(project, "storage-pools", pool, "volumes", StorageVolume.CUSTOM, name);
-        return clustered ? targeted(url, location) : url;
+        return clustered && !shared ? targeted(url, location) : url;
     }
 
     /// Returns the API URL of the snapshot with this name.
@@ -61,7 +99,7 @@ public record StoredVolume(
                         name,
                         "snapshots",
                         snapshot);
-        return clustered ? targeted(url, location) : url;
+        return clustered && !shared ? targeted(url, location) : url;
     }
 
     static String targeted(String url, String member) {
@@ -82,7 +120,8 @@ public record StoredVolume(
                 createdAt,
                 snapshots,
                 whole,
-                revision);
+                revision,
+                shared);
     }
 
     /// Returns a copy with other snapshots.
@@ -99,7 +138,8 @@ public record StoredVolume(
                 createdAt,
                 others,
                 whole,
-                revision);
+                revision,
+                shared);
     }
 
     StorageVolume shown(List<String> usedBy) {
@@ -109,7 +149,7 @@ public record StoredVolume(
                 name,
                 StorageVolume.CUSTOM,
                 usedBy,
-                location,
+                shared ? "" : location,
                 StorageVolume.FILESYSTEM,
                 project,
                 createdAt);

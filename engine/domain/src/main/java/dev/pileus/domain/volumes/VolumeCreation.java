@@ -21,6 +21,7 @@ import dev.pileus.domain.options.Options;
 import dev.pileus.domain.peers.Peers;
 import dev.pileus.domain.projects.ProjectRoom;
 import dev.pileus.domain.projects.Projects;
+import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.PoolVolume;
 import dev.pileus.domain.storage.VolumeDriver;
 import dev.pileus.domain.storage.VolumeMoves;
@@ -310,6 +311,10 @@ public final class VolumeCreation {
     }
 
     private void undo(Held held, StoredVolume volume) {
+        if (places.of(volume).has(PoolFeature.SHARED)) {
+            // throws if another member has taken over, and may have given the name to a new volume
+            var _ = database.readLatest(reader -> VolumesService.again(reader, volume));
+        }
         places.incoming(volume).delete();
         moves.remove(
                 held,

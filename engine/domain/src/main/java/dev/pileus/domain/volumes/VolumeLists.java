@@ -4,6 +4,7 @@ import dev.pileus.api.StorageVolume;
 import dev.pileus.database.Reader;
 import dev.pileus.domain.instances.Instances;
 import dev.pileus.domain.instances.StoredInstance;
+import dev.pileus.domain.storage.SharedPools;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -20,18 +21,19 @@ final class VolumeLists {
             String target,
             Predicate<StoredVolume> volumes,
             Predicate<StoredInstance> instances) {
+        var shared = SharedPools.isShared(reader, pool);
         var ofInstances =
                 Instances.all(reader).stream()
                         .filter(instances)
                         .filter(instance -> isOn(instance, pool))
-                        .map(VolumeLists::volume);
+                        .map(instance -> volume(instance, shared ? "" : instance.location()));
         var custom =
                 VolumesRepository.all(reader).stream()
                         .filter(volume -> volume.pool().equals(pool))
                         .filter(volumes)
                         .map(volume -> volume.shown(VolumeUses.urls(reader, volume)));
         return Stream.concat(ofInstances, custom)
-                .filter(volume -> target.isEmpty() || volume.location().equals(target))
+                .filter(volume -> target.isEmpty() || shared || volume.location().equals(target))
                 .toList();
     }
 
@@ -44,14 +46,14 @@ final class VolumeLists {
         return "disk".equals(device.get("type")) && "/".equals(device.get("path"));
     }
 
-    private static StorageVolume volume(StoredInstance instance) {
+    private static StorageVolume volume(StoredInstance instance, String location) {
         return new StorageVolume(
                 Map.of(),
                 "",
                 instance.name(),
                 instance.type(),
                 List.of(instance.url()),
-                instance.location(),
+                location,
                 StorageVolume.FILESYSTEM,
                 instance.project(),
                 instance.createdAt());

@@ -79,7 +79,7 @@ public final class VolumeRecovery {
     }
 
     /// Deletes temporary volumes whose id matches no volume of this member. Those on shared pools
-    /// may be another member's.
+    /// may be another member's, and are left to [dev.pileus.domain.storage.SharedOrphans].
     private void deleteOrphans(Map<Long, List<PoolVolume>> temporary) {
         if (temporary.isEmpty()) {
             return;
@@ -117,7 +117,7 @@ public final class VolumeRecovery {
     private void recover(Held held, Inventory pools) throws InterruptedException {
         try {
             for (var volume : database.readLatest(Volumes::all)) {
-                if (volume.id() == held.row()) {
+                if (volume.id() == held.row() && volume.member() == here.id()) {
                     recover(held, volume, pools);
                 }
             }

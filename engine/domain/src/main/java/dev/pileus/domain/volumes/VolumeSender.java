@@ -47,9 +47,10 @@ public final class VolumeSender {
     /// @throws ApiException 404 if the volume no longer exists
     Optional<Source> find(Read wanted) {
         var volume = database.readLatest(reader -> VolumesService.latest(reader, wanted.volume()));
-        if (!volume.whole() || volume.member() != here.id()) {
+        if (!volume.whole() || !volume.isOn(here.id())) {
             throw Volumes.unknown();
         }
+        Volumes.heldBy(here.id(), volume);
         if (wanted.snapshot() == Read.NONE) {
             return Optional.of(new Source(places.of(volume), VolumeDriver.CURRENT));
         }

@@ -3,13 +3,14 @@ package dev.pileus.domain.volumes;
 import dev.pileus.database.Reader;
 import dev.pileus.domain.Urls;
 import dev.pileus.domain.instances.Instances;
+import dev.pileus.domain.instances.StoredInstance;
 import dev.pileus.domain.projects.Feature;
 import dev.pileus.domain.projects.Projects;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// Finds the objects that use a volume: instances on its member, and profiles.
+/// Finds the objects that use a volume: instances that can reach it, and profiles.
 final class VolumeUses {
     private static final String PROFILES =
             """
@@ -41,13 +42,17 @@ final class VolumeUses {
 
     /// URLs of instances that have it as a disk.
     static List<String> instances(Reader reader, StoredVolume volume) {
-        return Instances.on(reader, volume.member()).stream()
-                .filter(instance ->
-                        instance.expandedDevices().values().stream()
-                                .anyMatch(device -> names(device, volume)))
-                .filter(instance -> sees(reader, instance.project(), volume))
-                .map(instance -> instance.url())
+        var near = volume.shared() ? Instances.all(reader) : Instances.on(reader, volume.member());
+        return near.stream()
+                .filter(instance -> has(reader, instance, volume))
+                .map(StoredInstance::url)
                 .toList();
+    }
+
+    static boolean has(Reader reader, StoredInstance instance, StoredVolume volume) {
+        return instance.expandedDevices().values().stream()
+                        .anyMatch(device -> names(device, volume))
+                && sees(reader, instance.project(), volume);
     }
 
     private static boolean names(Map<String, String> device, StoredVolume volume) {

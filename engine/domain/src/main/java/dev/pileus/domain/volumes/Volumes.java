@@ -2,6 +2,8 @@ package dev.pileus.domain.volumes;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.database.Reader;
+import dev.pileus.domain.instances.Instances;
+import dev.pileus.domain.instances.StoredInstance;
 import dev.pileus.domain.projects.Feature;
 import dev.pileus.domain.projects.Projects;
 import java.util.List;
@@ -14,6 +16,33 @@ public final class Volumes {
     /// Returns all custom volumes, sorted by pool, project, name and member id.
     public static List<StoredVolume> all(Reader reader) {
         return VolumesRepository.all(reader);
+    }
+
+    /// Returns the volumes of shared pools that an instance has as disks.
+    public static List<StoredVolume> sharedOf(Reader reader, StoredInstance instance) {
+        return all(reader).stream()
+                .filter(volume -> volume.shared() && VolumeUses.has(reader, instance, volume))
+                .toList();
+    }
+
+    /// Returns the instances of the member with this ID that have the volume as a disk.
+    public static List<StoredInstance> usersOn(Reader reader, long member, StoredVolume volume) {
+        return Instances.on(reader, member).stream()
+                .filter(instance -> VolumeUses.has(reader, instance, volume))
+                .toList();
+    }
+
+    /// Checks that a member still holds a volume.
+    ///
+    /// @throws ApiException 409 if it has been handed to another one
+    static StoredVolume heldBy(long member, StoredVolume volume) {
+        if (volume.member() != member) {
+            throw new ApiException(
+                    409,
+                    "Member \"%s\" has just taken over the storage volume: try again"
+                            .formatted(volume.location()));
+        }
+        return volume;
     }
 
     /// The project that owns the volumes seen in a project.
@@ -32,11 +61,11 @@ public final class Volumes {
                 .toList();
     }
 
-    /// Finds the volume with this name on one member.
+    /// Finds the volume with this name that a member can use.
     static Optional<StoredVolume> on(
             Reader reader, long member, String pool, String owner, String name) {
         return named(reader, pool, owner, name).stream()
-                .filter(volume -> volume.member() == member)
+                .filter(volume -> volume.isOn(member))
                 .findFirst();
     }
 
@@ -49,7 +78,10 @@ public final class Volumes {
         demandPool(reader, pool);
         var found =
                 named(reader, pool, owner, name).stream()
-                        .filter(volume -> target.isEmpty() || volume.location().equals(target))
+                        .filter(volume ->
+                                target.isEmpty()
+                                        || volume.shared()
+                                        || volume.location().equals(target))
                         .toList();
         if (found.size() > 1) {
             throw new ApiException(

@@ -3,6 +3,7 @@ package dev.pileus.domain.volumes;
 import dev.pileus.database.Batch;
 import dev.pileus.database.Reader;
 import dev.pileus.database.Row;
+import dev.pileus.domain.storage.SharedPools;
 import dev.pileus.domain.volumes.StoredVolume.StoredVolumeSnapshot;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,13 +18,14 @@ final class VolumesRepository {
     private static final String VOLUMES =
             """
             SELECT v.id, p.name AS pool, o.name AS project, v.name, v.node_id, n.name AS location,
-                   v.description, v.creation_date, v.whole, v.revision
+                   v.description, v.creation_date, v.whole, v.revision, %s AS shared
             FROM storage_volumes v
             JOIN storage_pools p ON p.id = v.storage_pool_id
             JOIN projects o ON o.id = v.project_id
             JOIN nodes n ON n.id = v.node_id
             ORDER BY p.name, o.name, v.name, v.node_id\
-            """;
+            """
+                    .formatted(SharedPools.CONDITION);
 
     /// Selects a volume's id by pool, member, project and name, since the same batch may insert its
     /// row.
@@ -60,7 +62,8 @@ final class VolumesRepository {
                     Instant.parse(row.text("creation_date")),
                     snapshots.getOrDefault(id, List.of()),
                     row.flag("whole"),
-                    row.number("revision"));
+                    row.number("revision"),
+                    row.flag("shared"));
         });
     }
 
@@ -137,6 +140,7 @@ final class VolumesRepository {
                                 volume.project(),
                                 volume.name()));
         volume.snapshots().forEach(snapshot -> batch.add(insert(volume, snapshot)));
+        batch.add(unique(volume));
         return batch.build();
     }
 
@@ -235,6 +239,34 @@ final class VolumesRepository {
                         moved.pool(),
                         moved.project(),
                         volume.id())
+                .add(unique(moved))
+                .build();
+    }
+
+    /// Returns a guard that makes its batch fail if two members have given a volume of a shared
+    /// pool this name.
+    private static Batch unique(StoredVolume volume) {
+        return Batch.builder()
+                .one(
+                        """
+                        UPDATE storage_volumes SET name = name WHERE id IN (
+                            SELECT v.id FROM storage_volumes v
+                            JOIN storage_pools p ON p.id = v.storage_pool_id
+                            JOIN projects o ON o.id = v.project_id
+                            WHERE p.name = ? AND o.name = ? AND v.name = ? AND (v.node_id = ? OR %s))\
+                        """
+                                .formatted(SharedPools.CONDITION),
+                        volume.pool(),
+                        volume.project(),
+                        volume.name(),
+                        volume.member())
+                .build();
+    }
+
+    /// Makes another member the holder of a volume of a shared pool.
+    static Batch handOver(StoredVolume volume, long member) {
+        return touched(volume)
+                .one("UPDATE storage_volumes SET node_id = ? WHERE id = ?", member, volume.id())
                 .build();
     }
 

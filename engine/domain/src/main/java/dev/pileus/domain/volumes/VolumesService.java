@@ -17,12 +17,14 @@ import dev.pileus.domain.options.Options;
 import dev.pileus.domain.projects.ProjectRoom;
 import dev.pileus.domain.storage.VolumeMoves;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/// Manages custom volumes (contract 13.4). Names are unique per member; calls that change files
-/// must be made on the member that stores them. Methods take the request's project and resolve the
-/// project that owns its volumes. Refusals are [ApiException]s. Safe for use by many threads.
+/// Manages custom volumes (contract 13.4). Names are unique per member, and in the cluster on a
+/// shared pool; calls that change files must be made on the member that stores them. Methods take
+/// the request's project and resolve the project that owns its volumes. Refusals are
+/// [ApiException]s. Safe for use by many threads.
 public final class VolumesService {
     private final Database database;
     private final ThisMember here;
@@ -83,6 +85,15 @@ public final class VolumesService {
         return database.read(reader -> known(reader, pool, project, name, target));
     }
 
+    /// Finds a custom volume if its pool is shared.
+    public Optional<StoredVolume> findShared(String pool, String project, String name) {
+        return database
+                .read(reader -> Volumes.named(reader, pool, Volumes.owner(reader, project), name))
+                .stream()
+                .filter(StoredVolume::shared)
+                .findFirst();
+    }
+
     public boolean isHere(StoredVolume volume) {
         return volume.member() == here.id();
     }
@@ -101,7 +112,9 @@ public final class VolumesService {
                         "volumes",
                         volume.type(),
                         volume.name());
-        return here.isClustered() ? StoredVolume.targeted(url, volume.location()) : url;
+        return here.isClustered() && !volume.location().isEmpty()
+                ? StoredVolume.targeted(url, volume.location())
+                : url;
     }
 
     /// Returns the API URL of a snapshot from a listing, where it is named `VOLUME/SNAPSHOT`.
@@ -195,12 +208,14 @@ public final class VolumesService {
         }
     }
 
-    /// Reloads a volume by name; 404 if it is gone, or another volume has taken the name.
+    /// Reloads a volume by name; 404 if it is gone, or another volume has taken the name; 409 if
+    /// another member holds it now.
     ///
     /// @param which matched by name alone if it is new and its id is 0
     static StoredVolume again(Reader reader, StoredVolume which) {
         return Volumes.on(reader, which.member(), which.pool(), which.project(), which.name())
                 .filter(found -> which.id() == 0 || which.id() == found.id())
+                .map(found -> Volumes.heldBy(which.member(), found))
                 .orElseThrow(Volumes::unknown);
     }
 
@@ -211,7 +226,7 @@ public final class VolumesService {
         if (which.id() == 0) {
             return again(reader, which);
         }
-        return latest(reader, which.id());
+        return Volumes.heldBy(which.member(), latest(reader, which.id()));
     }
 
     /// @throws ApiException 404

@@ -10,6 +10,7 @@ public enum WarningType {
     POOL_UNAVAILABLE("Storage pool unavailable", Severity.HIGH),
     SETTING_IGNORED("Configuration key has no effect", Severity.LOW),
     CERTIFICATE_NOT_UPDATED("Unable to update cluster certificate", Severity.LOW),
+    INSTANCE_NOT_STARTED("Failed to autostart instance", Severity.HIGH),
     INSTANCES_STRANDED("Instances of an offline cluster member cannot be moved", Severity.HIGH);
 
     private final String title;

@@ -119,7 +119,7 @@ public final class WarningsService {
     }
 
     /// Returns the URLs of the objects that have an unresolved warning of this type.
-    List<String> unresolved(WarningType type) {
+    public List<String> unresolved(WarningType type) {
         return list().stream()
                 .filter(warning -> warning.type().equals(type.title()))
                 .filter(warning -> !warning.status().equals(WarningStatus.RESOLVED.word()))

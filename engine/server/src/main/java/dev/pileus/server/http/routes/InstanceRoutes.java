@@ -6,6 +6,7 @@ import dev.pileus.api.Instance.InstancePost;
 import dev.pileus.api.InstanceState.InstanceStateChange;
 import dev.pileus.api.InstanceUpdate;
 import dev.pileus.domain.Urls;
+import dev.pileus.domain.evacuation.OfflineMoveService;
 import dev.pileus.domain.instances.InstanceLists;
 import dev.pileus.domain.instances.InstanceLists.RecursionDepth;
 import dev.pileus.domain.instances.InstancesService;
@@ -28,6 +29,7 @@ public final class InstanceRoutes implements Routes {
     private final InstanceLists lists;
     private final InstancesService instances;
     private final MoveService moves;
+    private final OfflineMoveService offlineMoves;
     private final PowerService power;
     private final SnapshotsService snapshots;
     private final InstanceForwarding homes;
@@ -36,12 +38,14 @@ public final class InstanceRoutes implements Routes {
             InstanceLists lists,
             InstancesService instances,
             MoveService moves,
+            OfflineMoveService offlineMoves,
             PowerService power,
             SnapshotsService snapshots,
             InstanceForwarding homes) {
         this.lists = lists;
         this.instances = instances;
         this.moves = moves;
+        this.offlineMoves = offlineMoves;
         this.power = power;
         this.snapshots = snapshots;
         this.homes = homes;
@@ -53,7 +57,7 @@ public final class InstanceRoutes implements Routes {
                 .get(INSTANCE, Access.PROJECT, this::showAnywhere)
                 .put(INSTANCE, Access.PROJECT, homes.atHome(this::replace))
                 .patch(INSTANCE, Access.PROJECT, homes.atHome(this::patch))
-                .post(INSTANCE, Access.PROJECT, homes.atHome(this::rename))
+                .post(INSTANCE, Access.PROJECT, this::renameAnywhere)
                 .delete(INSTANCE, Access.PROJECT, homes.atHome(this::delete))
                 .get(INSTANCE + "/state", Access.PROJECT, homes.atHome(this::state))
                 .put(INSTANCE + "/state", Access.PROJECT, homes.atHome(this::changeState));
@@ -115,6 +119,16 @@ public final class InstanceRoutes implements Routes {
     private ApiResponse patch(Request request, StoredInstance instance) {
         instances.update(instance, request.edit(InstanceUpdate.class));
         return ApiResponse.done();
+    }
+
+    /// Serves a move away from an offline member here, if the instance is on a shared pool.
+    private ApiResponse renameAnywhere(Request request) {
+        var instance = instances.find(request.project(), request.parameter("name"));
+        return !request.target().isEmpty() && offlineMoves.applies(instance)
+                ? ApiResponse.accepted(
+                        offlineMoves.moving(
+                                instance, request.document(InstancePost.class), request.target()))
+                : homes.atHome(this::rename).handle(request);
     }
 
     private ApiResponse rename(Request request, StoredInstance instance) {

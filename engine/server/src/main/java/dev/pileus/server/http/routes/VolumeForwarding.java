@@ -1,6 +1,8 @@
 package dev.pileus.server.http.routes;
 
+import dev.pileus.api.StorageVolume.NewVolume;
 import dev.pileus.domain.volumes.StoredVolume;
+import dev.pileus.domain.volumes.VolumeCustody;
 import dev.pileus.domain.volumes.VolumesService;
 import dev.pileus.server.http.ApiResponse;
 import dev.pileus.server.http.Forwarder;
@@ -11,9 +13,11 @@ import java.util.function.BiFunction;
 /// Routes requests about a custom volume to the member that stores it.
 public final class VolumeForwarding {
     private final VolumesService volumes;
+    private final VolumeCustody custody;
     private final Forwarder forwarder;
 
-    public VolumeForwarding(VolumesService volumes, Forwarder forwarder) {
+    public VolumeForwarding(VolumesService volumes, VolumeCustody custody, Forwarder forwarder) {
+        this.custody = custody;
         this.volumes = volumes;
         this.forwarder = forwarder;
     }
@@ -23,11 +27,21 @@ public final class VolumeForwarding {
     /// @param local the handler to run on the member that stores the volume
     RouteHandler atHome(BiFunction<Request, StoredVolume, ApiResponse> local) {
         return request -> {
-            var volume = find(request);
+            var volume = custody.reachable(find(request));
             return volumes.isHere(volume)
                     ? local.apply(request, volume)
                     : forwarder.forward(request, volume.location());
         };
+    }
+
+    /// Takes the source of a copy from its holder, if it is on a shared pool and that member is
+    /// down.
+    void prepareCopy(Request request, NewVolume.Source source) {
+        var project = source.project().isEmpty() ? request.project() : source.project();
+        if (request.caller().mayUse(project)) {
+            volumes.findShared(source.pool(), project, source.name().split("/", 2)[0])
+                    .ifPresent(custody::reachable);
+        }
     }
 
     /// Wraps a handler that needs only the database, and so runs on any member without forwarding.

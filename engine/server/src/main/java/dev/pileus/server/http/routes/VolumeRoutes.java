@@ -97,7 +97,10 @@ public final class VolumeRoutes implements Routes {
                 // not 201: contract 1
                 yield ApiResponse.done();
             }
-            case "copy" -> ApiResponse.accepted(creation.copy(pool, request.project(), wanted));
+            case "copy" -> {
+                homes.prepareCopy(request, wanted.source());
+                yield ApiResponse.accepted(creation.copy(pool, request.project(), wanted));
+            }
             default -> throw VolumeCreation.unknownSource(wanted.source().type());
         };
     }

@@ -1,0 +1,140 @@
+package dev.pileus.domain.moves;
+
+import dev.pileus.api.ApiException;
+import dev.pileus.database.Batch;
+import dev.pileus.database.Database;
+import dev.pileus.database.DatabaseException;
+import dev.pileus.database.Reader;
+import dev.pileus.domain.KeyedLocks.Held;
+import dev.pileus.domain.events.EventHub;
+import dev.pileus.domain.events.LifecycleEvent;
+import dev.pileus.domain.instances.DeviceChecks;
+import dev.pileus.domain.instances.InstanceRunner;
+import dev.pileus.domain.instances.InstanceVolumes;
+import dev.pileus.domain.instances.Instances;
+import dev.pileus.domain.instances.StoredInstance;
+import dev.pileus.domain.members.Member;
+import dev.pileus.domain.members.MemberPhase;
+import dev.pileus.domain.members.MembersReader;
+import dev.pileus.domain.peers.Message;
+import dev.pileus.domain.peers.Message.Done;
+import dev.pileus.domain.peers.Peers;
+import dev.pileus.domain.storage.PoolVolume;
+import dev.pileus.domain.storage.StaleMount;
+import dev.pileus.domain.storage.VolumeName;
+import java.time.Duration;
+import java.util.Map;
+
+/// Migrates stopped instances whose root disk is on a shared pool. Nothing is copied: this member
+/// unmounts the volume, and one write changes the location. Thread-safe.
+public final class SharedMigration {
+    private final Database database;
+    private final InstanceRunner power;
+    private final InstanceVolumes volumes;
+    private final Peers peers;
+    private final EventHub events;
+
+    SharedMigration(
+            Database database,
+            InstanceRunner power,
+            InstanceVolumes volumes,
+            Peers peers,
+            EventHub events) {
+        this.database = database;
+        this.power = power;
+        this.volumes = volumes;
+        this.peers = peers;
+        this.events = events;
+    }
+
+    /// Migrates an instance as [InstanceMigration#carry] describes.
+    void carry(
+            Held held,
+            StoredInstance instance,
+            Member target,
+            MemberPhase phase,
+            Map<String, String> keys) {
+        if (!database.readLatest(reader -> StaleMount.on(reader, target.id())).isEmpty()) {
+            peers.ask(target, new ReleaseStale());
+        }
+        database.readLatest(reader -> {
+            StaleMount.demandNone(
+                    reader, instance.member(), VolumeName.Kind.CONTAINER, instance.id());
+            return reassign(reader, instance, target.id(), phase, keys);
+        });
+        volumes.whole(instance).withTemporaries(instance.id()).forEach(PoolVolume::unmount);
+        try {
+            database.change(reader -> reassign(reader, instance, target.id(), phase, keys));
+        } catch (DatabaseException e) {
+            // the write may have been applied despite the error
+            if (database.readLatest(reader -> Instances.find(reader, instance.id()))
+                    .filter(now -> now.member() == target.id())
+                    .isEmpty()) {
+                throw e;
+            }
+        }
+        power.departed(held, instance.handle());
+        events.publish(migrated(instance, target.name()));
+    }
+
+    /// Returns the batch that gives an instance on a shared pool to another member.
+    ///
+    /// @param phase the phase that the target must be in
+    /// @param keys local keys to set in the same write; an empty value removes one
+    /// @throws ApiException 400 if the target lacks the pool or a volume, 403 if it is in another
+    ///   phase, 404 if the instance has moved or is gone, 409 if the target has a stale mount of it
+    public static Batch reassign(
+            Reader reader,
+            StoredInstance instance,
+            long target,
+            MemberPhase phase,
+            Map<String, String> keys) {
+        var pool = InstanceVolumes.rootPool(instance.expandedDevices());
+        var now =
+                Instances.find(reader, instance.id())
+                        .filter(found ->
+                                found.member() == instance.member()
+                                        && found.whole() == instance.whole())
+                        .filter(found ->
+                                found.handle().equals(instance.handle())
+                                        && InstanceVolumes.rootPool(found.expandedDevices())
+                                                .equals(pool))
+                        .orElseThrow(() -> new ApiException(404, "Instance not found"));
+        if (!Instances.pools(reader, target).contains(pool)) {
+            throw new ApiException(
+                    400, "The target has no storage pool \"%s\" that is ready".formatted(pool));
+        }
+        if (MembersReader.known(reader, target).phase() != phase) {
+            throw new ApiException(403, "Cluster member is evacuated");
+        }
+        StaleMount.demandNone(reader, target, VolumeName.Kind.CONTAINER, instance.id());
+        return Batch.builder()
+                .add(
+                        phase == MemberPhase.CREATED
+                                ? MembersReader.stillAtWork(target)
+                                : Batch.empty())
+                .add(DeviceChecks.claimVolumesOn(reader, now, target))
+                .add(Instances.changeMember(now, target, keys))
+                .build();
+    }
+
+    /// Returns the lifecycle event of an instance's arrival on a member.
+    public static LifecycleEvent migrated(StoredInstance instance, String target) {
+        return LifecycleEvent.of("instance-migrated", instance.url())
+                .in(instance.project())
+                .with("location", target);
+    }
+
+    /// Requests that a member release its [StaleMount]s now.
+    public record ReleaseStale() implements Message<Done> {
+        @Override
+        public Class<Done> answer() {
+            return Done.class;
+        }
+
+        @Override
+        public Duration timeout() {
+            return Duration.ofMinutes(5);
+        }
+    }
+}

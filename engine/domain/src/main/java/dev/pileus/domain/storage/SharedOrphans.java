@@ -1,0 +1,70 @@
+package dev.pileus.domain.storage;
+
+import dev.pileus.api.ApiException;
+import dev.pileus.database.Database;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Deletes the temporary volumes of shared pools whose owner's row is gone. The member that deleted
+/// the row normally deletes the volume too, so this waits until it has had ample time. Not
+/// thread-safe.
+public final class SharedOrphans {
+    private static final Logger LOG = LoggerFactory.getLogger(SharedOrphans.class);
+    private static final Duration GRACE = Duration.ofMinutes(10);
+
+    private final Database database;
+    private final LocalPools pools;
+    private final InstantSource time;
+
+    /// When each orphan was first seen.
+    private final Map<PoolVolume, Instant> seen = new HashMap<>();
+
+    public SharedOrphans(Database database, LocalPools pools, InstantSource time) {
+        this.database = database;
+        this.pools = pools;
+        this.time = time;
+    }
+
+    /// Runs one pass. Called periodically, on one member of the cluster.
+    public void delete() {
+        var shared = List.copyOf(database.read(SharedPools::names));
+        var orphans = new ArrayList<>(find(shared, VolumeName.Kind.CONTAINER, "instances"));
+        orphans.addAll(find(shared, VolumeName.Kind.CUSTOM, "storage_volumes"));
+        seen.keySet().retainAll(orphans);
+        var now = time.instant();
+        for (var orphan : orphans) {
+            if (seen.computeIfAbsent(orphan, _ -> now).plus(GRACE).isBefore(now)) {
+                delete(orphan);
+            }
+        }
+    }
+
+    /// Reads the rows after the pools, since a row is inserted before its volumes are created.
+    private List<PoolVolume> find(List<String> shared, VolumeName.Kind kind, String table) {
+        var temporary = pools.inventory(shared, kind).temporary();
+        if (!temporary.isEmpty()) {
+            database.readLatest(reader ->
+                            reader.select("SELECT id FROM " + table).list(row -> row.number("id")))
+                    .forEach(temporary::remove);
+        }
+        return temporary.values().stream().flatMap(List::stream).toList();
+    }
+
+    private static void delete(PoolVolume orphan) {
+        try {
+            if (!orphan.has(PoolFeature.MULTI_MOUNT)) {
+                orphan.fence();
+            }
+            orphan.delete();
+        } catch (ApiException e) {
+            LOG.warn("Cannot delete the leftover volume {}: {}", orphan, e.text());
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package dev.pileus.domain.storage;
+
+import dev.pileus.api.ApiException;
+import dev.pileus.database.Reader;
+import java.util.Set;
+
+/// Tells from the database what a pool's driver can do, for decisions that every member must reach
+/// alike, whatever its host has installed. A test keeps it in step with [PoolDriver#features].
+
+public final class SharedPools {
+    /// An SQL condition that holds if the row `p` of `storage_pools` is a shared pool.
+    public static final String CONDITION = "p.driver IN ('ceph', 'cephfs')";
+
+    private static final String FILE_SYSTEM = "cephfs";
+
+    private SharedPools() {}
+
+    /// Returns the names of the pools with [PoolFeature#SHARED].
+    public static Set<String> names(Reader reader) {
+        return Set.copyOf(
+                reader.select("SELECT p.name FROM storage_pools p WHERE " + CONDITION)
+                        .list(row -> row.text("name")));
+    }
+
+    public static boolean isShared(Reader reader, String pool) {
+        return names(reader).contains(pool);
+    }
+
+    /// Returns whether a pool is shared, and only one member at a time can mount each of its
+    /// volumes.
+    public static boolean isExclusive(Reader reader, String pool) {
+        return isShared(reader, pool) && !isFileSystem(reader, pool);
+    }
+
+    /// Checks that a pool can hold root disks, if it exists.
+    ///
+    /// @throws ApiException 400 if it cannot
+    public static void demandRootDisks(Reader reader, String pool) {
+        if (isFileSystem(reader, pool)) {
+            throw new ApiException(
+                    400,
+                    "Storage pool \"%s\" holds only custom volumes, no root disks".formatted(pool));
+        }
+    }
+
+    private static boolean isFileSystem(Reader reader, String pool) {
+        return !reader.select(
+                        "SELECT id FROM storage_pools WHERE name = ? AND driver = ?",
+                        pool,
+                        FILE_SYSTEM)
+                .isEmpty();
+    }
+}

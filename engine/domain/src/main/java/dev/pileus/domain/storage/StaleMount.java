@@ -1,0 +1,110 @@
+package dev.pileus.domain.storage;
+
+import dev.pileus.api.ApiException;
+import dev.pileus.database.Batch;
+import dev.pileus.database.Database;
+import dev.pileus.database.Reader;
+import dev.pileus.domain.members.MembersReader;
+import java.util.List;
+
+/// A volume of a shared pool that a member may have mounted, and has lost or is to lose by fencing.
+/// That member must unmount it, and delete this row, before it uses the volume again.
+///
+/// The row is written before the fence and again after it, with a new ID. A member that returns
+/// between the two therefore cleans up twice.
+///
+/// @param id 0 if it is not stored
+/// @param owner the row ID of the instance or custom volume, which may be gone
+/// @param volume the name at that time
+/// @param fenced whether the fence is proved
+public record StaleMount(
+        long id, long member, long owner, String pool, VolumeName volume, boolean fenced) {
+    /// Returns a mount that is still to be fenced.
+    public static StaleMount of(long member, long owner, String pool, VolumeName volume) {
+        return new StaleMount(0, member, owner, pool, volume, false);
+    }
+
+    public static List<StaleMount> all(Reader reader) {
+        return reader.select("SELECT * FROM stale_mounts ORDER BY id")
+                .list(row ->
+                        new StaleMount(
+                                row.number("id"),
+                                row.number("node_id"),
+                                row.number("owner_id"),
+                                row.text("pool"),
+                                new VolumeName(
+                                        VolumeName.Kind.valueOf(row.text("kind")),
+                                        row.text("name")),
+                                row.flag("fenced")));
+    }
+
+    /// Returns the stale mounts of the member with this ID.
+    public static List<StaleMount> on(Reader reader, long member) {
+        return all(reader).stream().filter(mount -> mount.member == member).toList();
+    }
+
+    /// Checks that a member has no stale mount of an instance's or a custom volume's files.
+    ///
+    /// @throws ApiException 409 if it has one
+    public static void demandNone(Reader reader, long member, VolumeName.Kind kind, long owner) {
+        for (var mount : on(reader, member)) {
+            if (mount.isOf(kind, owner)) {
+                throw new ApiException(
+                        409,
+                        "Member \"%s\" lost its access to \"%s\" while it was offline, and has not released the volume yet"
+                                .formatted(
+                                        MembersReader.known(reader, member).name(),
+                                        mount.volume.name()));
+            }
+        }
+    }
+
+    /// Returns the batch that deletes the rows of removed members, unless they are still to be
+    /// fenced.
+    public static Batch deleteObsolete() {
+        return Batch.builder()
+                .run(
+                        """
+                        DELETE FROM stale_mounts WHERE node_id NOT IN (SELECT id FROM nodes)
+                        AND (fenced = 1 OR kind <> 'CUSTOM' OR owner_id NOT IN (SELECT id FROM storage_volumes))\
+                        """)
+                .build();
+    }
+
+    public boolean isOf(VolumeName.Kind kind, long row) {
+        return volume.kind() == kind && owner == row;
+    }
+
+    /// Returns the batch that stores this mount under a new ID.
+    public Batch store(boolean proved) {
+        return Batch.builder()
+                .run(
+                        "INSERT OR REPLACE INTO stale_mounts (node_id, kind, owner_id, pool, name, fenced) VALUES (?, ?, ?, ?, ?, ?)",
+                        member,
+                        volume.kind().name(),
+                        owner,
+                        pool,
+                        volume.name(),
+                        proved)
+                .build();
+    }
+
+    public Batch delete() {
+        return Batch.builder().run("DELETE FROM stale_mounts WHERE id = ?", id).build();
+    }
+
+    /// Revokes the member's access to the volume and to its owner's temporary volumes, and stores
+    /// the outcome.
+    ///
+    /// @param files the volume under its present name
+    /// @throws ApiException unless the fence is proved
+    public void fence(Database database, PoolVolume files) {
+        try {
+            files.withTemporaries(owner).forEach(one -> one.fence(member));
+        } catch (ApiException e) {
+            database.change(_ -> store(false));
+            throw e;
+        }
+        database.change(_ -> store(true));
+    }
+}
