@@ -39,31 +39,32 @@ public final class CephCluster implements AutoCloseable {
 
     private final HostTraces traces = HostTraces.inNewDirectory();
     private final Path root = traces.root();
-    private final List<String> prefix;
     private final List<Process> daemons = new ArrayList<>();
 
-    private CephCluster(List<String> prefix) {
-        this.prefix = List.copyOf(prefix);
-    }
+    private CephCluster() {}
 
     /// Starts a cluster on 127.0.0.1.
     public static CephCluster start() {
-        return start("127.0.0.1", List.of());
+        return reserve().startOn("127.0.0.1");
     }
 
-    /// Starts a cluster on an IPv4 address, and waits until it can store data.
-    ///
-    /// @param prefix runs its daemons and the commands of [#run] in the network namespace that has
-    ///   the address, such as `nsenter --net=FILE`; empty for this process's namespace
-    public static CephCluster start(String address, List<String> prefix) {
+    /// Returns a cluster that is not started, but has its [#environment]. Members in namespaces
+    /// need that before the address on which they reach the host exists.
+    public static CephCluster reserve() {
         HostTraces.eraseAbandoned();
-        var ceph = new CephCluster(prefix);
+        return new CephCluster();
+    }
+
+    /// Starts the daemons on an IPv4 address of this host, and waits until the OSD is up.
+    ///
+    /// @return this cluster
+    public CephCluster startOn(String address) {
         try {
-            ceph.configure(address);
-            ceph.boot();
-            return ceph;
+            configure(address);
+            boot();
+            return this;
         } catch (RuntimeException e) {
-            ceph.close();
+            close();
             throw e;
         }
     }
@@ -114,7 +115,7 @@ public final class CephCluster implements AutoCloseable {
     ///
     /// @throws Command.CommandFailedException if the command fails
     public String run(String... words) {
-        return Command.of(prefixed(words)).in(clientEnvironment()).output();
+        return Command.of(words).in(clientEnvironment()).output();
     }
 
     /// Starts a metadata server, which serves the next file system that is created.
@@ -165,7 +166,7 @@ public final class CephCluster implements AutoCloseable {
         daemons.forEach(daemon -> Command.of("kill", signal, Long.toString(daemon.pid())).output());
     }
 
-    /// Ends the daemons and erases the cluster. Close the clusters that use it first.
+    /// Ends the daemons and erases the cluster. Clients that still run hang until they are killed.
     @Override
     public void close() {
         traces.erase();
@@ -251,7 +252,11 @@ public final class CephCluster implements AutoCloseable {
 
     private synchronized void launch(String program, String id, String... options) {
         var builder =
-                new ProcessBuilder(prefixed(program, "--foreground", "-i", id))
+                new ProcessBuilder(
+                                Programs.find(program).orElseThrow().toString(),
+                                "--foreground",
+                                "-i",
+                                id)
                         .redirectErrorStream(true);
         builder.command().addAll(List.of(options));
         builder.redirectOutput(root.resolve(program + "." + id + ".out").toFile());
@@ -262,11 +267,5 @@ public final class CephCluster implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot start " + program, e);
         }
-    }
-
-    private List<String> prefixed(String... words) {
-        var command = new ArrayList<>(prefix);
-        command.addAll(List.of(words));
-        return command;
     }
 }

@@ -15,8 +15,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 /// Marks tests that need Ceph. They are skipped if the host lacks it, and fail then with `CI=true`.
 ///
 /// A parameter of type [CephCluster] gets a cluster on 127.0.0.1 that all tests of the JVM share,
-/// so each test uses pools of its own. [CephCluster#start(String, java.util.List)] gives one on
-/// another address.
+/// so each test uses pools of its own. [CephCluster#reserve] gives one on another address.
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @Inherited
