@@ -34,7 +34,8 @@ public interface PoolDriver {
     /// Returns the keys that the driver's pools accept.
     Options keys();
 
-    /// Returns the global keys of a new pool, with the defaults that the server chooses.
+    /// Returns the global keys of a new pool, with the defaults that the server chooses. For a
+    /// shared pool, `config` also has the `source` that the members name.
     default Map<String, String> complete(String pool, Map<String, String> config) {
         return config;
     }
@@ -43,6 +44,22 @@ public interface PoolDriver {
     ///
     /// @return the member-specific keys to store, including the location of the storage
     Map<String, String> create(String pool, Map<String, String> config);
+
+    /// Does what [#create] does on a server that joins the cluster. The storage of a shared pool
+    /// exists then, and must be found.
+    default Map<String, String> join(String pool, Map<String, String> config) {
+        return create(pool, config);
+    }
+
+    /// Removes this member's part of a pool that the other members keep. The data of a shared pool
+    /// stays.
+    default void leave(String pool, Map<String, String> config) {
+        if (features().contains(PoolFeature.SHARED)) {
+            deactivate(pool, config);
+        } else {
+            delete(pool, config);
+        }
+    }
 
     /// Makes a created pool usable, for example by mounting it, and applies its keys. Called before
     /// the daemon first uses the pool, and again when a key has changed.

@@ -11,6 +11,7 @@ import dev.pileus.domain.definitions.Definition.Scope;
 import dev.pileus.domain.definitions.DefinitionKind;
 import dev.pileus.domain.definitions.DefinitionKind.DefinitionTables;
 import dev.pileus.domain.definitions.DefinitionMessages;
+import dev.pileus.domain.definitions.DefinitionsService;
 import dev.pileus.domain.storage.StoragePoolsService.PoolUse;
 import java.util.List;
 import java.util.Map;
@@ -101,7 +102,34 @@ final class PoolKind implements DefinitionKind {
 
     @Override
     public Map<String, String> complete(Reader reader, NewDefinition wanted) {
-        return driver(wanted.type()).complete(wanted.name(), wanted.config());
+        var driver = driver(wanted.type());
+        var defined = DefinitionsService.find(reader, TABLES, Scope.SERVER, wanted.name());
+        if (defined.isEmpty() || !driver.features().contains(PoolFeature.SHARED)) {
+            return driver.complete(wanted.name(), wanted.config());
+        }
+        var config = new TreeMap<>(wanted.config());
+        config.put(PoolOptions.SOURCE, commonSource(defined.get()));
+        var completed = new TreeMap<>(driver.complete(wanted.name(), config));
+        completed.remove(PoolOptions.SOURCE);
+        return completed;
+    }
+
+    /// Returns the source that the members name for a shared pool; 400 if they name different ones.
+    private static String commonSource(Definition pool) {
+        var sources =
+                pool.parts().stream()
+                        .map(part -> part.config().getOrDefault(PoolOptions.SOURCE, ""))
+                        .filter(source -> !source.isEmpty())
+                        .distinct()
+                        .sorted()
+                        .toList();
+        if (sources.size() > 1) {
+            throw new ApiException(
+                    400,
+                    "All members must have the same source for a shared pool, but they have %s"
+                            .formatted(String.join(" and ", sources)));
+        }
+        return String.join("", sources);
     }
 
     @Override
@@ -150,6 +178,16 @@ final class PoolKind implements DefinitionKind {
                     .forEach(name -> volumes.delete(new VolumeName(VolumeName.Kind.IMAGE, name)));
         } catch (ApiException e) {
             LOG.info("Cannot delete the images in storage pool {}: {}", pool, e.text());
+        }
+    }
+
+    /// Removes this member's part of a pool. A shared pool keeps its volumes, also those of images.
+    void leave(Definition pool, Map<String, String> config) {
+        var driver = driver(pool.type());
+        if (driver.features().contains(PoolFeature.SHARED)) {
+            active.delete(pool.name(), () -> driver.leave(pool.name(), config));
+        } else {
+            delete(pool, config);
         }
     }
 

@@ -207,14 +207,16 @@ public final class StoragePoolsService implements LocalPools {
         all.putAll(config);
         var wanted = new NewDefinition(pool.name(), pool.driver(), "", all);
         kind.check(wanted);
-        return kind.available(pool.driver()).create(pool.name(), wanted.config());
+        return kind.available(pool.driver()).join(pool.name(), wanted.config());
     }
 
     /// Undoes [#prepare].
     ///
     /// @param config what it returned
     public void undo(StoragePool pool, Map<String, String> config) {
-        kind.driver(pool.driver()).delete(pool.name(), config);
+        var all = new TreeMap<>(pool.config());
+        all.putAll(config);
+        kind.driver(pool.driver()).leave(pool.name(), all);
     }
 
     /// Removes all pools from this member's host when it leaves the cluster.
@@ -223,7 +225,7 @@ public final class StoragePoolsService implements LocalPools {
                 .forEach(pool ->
                         pool.on(self.id())
                                 .filter(part -> part.stage() == DefinitionStage.CREATED)
-                                .ifPresent(part -> kind.delete(pool, pool.config(part))));
+                                .ifPresent(part -> kind.leave(pool, pool.config(part))));
     }
 
     /// Returns a batch that records a joining member's parts of the pools.
