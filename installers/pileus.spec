@@ -23,7 +23,7 @@ Summary: Cluster member with the API of LXD and Incus
 AutoReqProv: no
 Requires: shadow-utils, systemd
 Recommends: lxc, lxcfs, nftables, dnsmasq, squashfs-tools, xz, zstd
-Suggests: btrfs-progs
+Suggests: btrfs-progs, attr, ceph-common, ceph-fuse, qemu-img, qemu-block-rbd, xfsprogs
 
 %description engine
 A daemon for servers: members with a replicated database, formed into a cluster

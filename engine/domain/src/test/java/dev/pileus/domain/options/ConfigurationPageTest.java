@@ -55,6 +55,14 @@ class ConfigurationPageTest {
                             "Storage pools on btrfs",
                             "`incus storage create POOL btrfs KEY=VALUE`"),
                     new Section(
+                            "storage_ceph",
+                            "Storage pools on Ceph RBD",
+                            "`incus storage create POOL ceph KEY=VALUE`"),
+                    new Section(
+                            "storage_cephfs",
+                            "Storage pools on CephFS",
+                            "`incus storage create POOL cephfs KEY=VALUE`"),
+                    new Section(
                             "storage_volume_dir",
                             "Custom volumes",
                             "`incus storage volume set POOL VOLUME KEY=VALUE`"),

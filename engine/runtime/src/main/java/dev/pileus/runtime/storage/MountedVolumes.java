@@ -9,10 +9,17 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /// The base of drivers whose volumes are mounted one by one. It transfers files through the mounts,
 /// and leaves a volume as mounted or unmounted as it found it.
 public abstract class MountedVolumes implements VolumeDriver {
+    /// Counts the users of the mounts that [#open] has made, by mount point.
+    private static final Map<Path, AtomicInteger> BORROWED = new ConcurrentHashMap<>();
+
     private final Path mounts;
     private final DirFolders folders = new DirFolders();
     private final TarStreams streams = new TarStreams();
@@ -93,19 +100,46 @@ public abstract class MountedVolumes implements VolumeDriver {
         if (!snapshot.isEmpty()) {
             return openSnapshot(volume, snapshot);
         }
-        if (isMounted(volume)) {
-            return () -> path(volume);
-        }
-        var path = mount(volume);
+        var point = path(volume);
+        return PathLocks.call(
+                point,
+                () -> {
+                    if (!isMounted(volume)) {
+                        mount(volume);
+                        BORROWED.put(point, new AtomicInteger());
+                    }
+                    var users = BORROWED.get(point);
+                    return users == null ? () -> point : borrow(volume, users);
+                });
+    }
+
+    /// Keeps a mount that [#open] has made from ending with its last user. Called by [#mount],
+    /// since an instance may start while its files are being sent.
+    protected final void keepMounted(VolumeName volume) {
+        PathLocks.run(path(volume), () -> BORROWED.remove(path(volume)));
+    }
+
+    private OpenSnapshot borrow(VolumeName volume, AtomicInteger users) {
+        var point = path(volume);
+        var closed = new AtomicBoolean();
+        users.incrementAndGet();
         return new OpenSnapshot() {
             @Override
             public Path path() {
-                return path;
+                return point;
             }
 
             @Override
             public void close() {
-                unmount(volume);
+                PathLocks.run(
+                        point,
+                        () -> {
+                            if (!closed.getAndSet(true)
+                                    && users.decrementAndGet() == 0
+                                    && BORROWED.remove(point, users)) {
+                                unmount(volume);
+                            }
+                        });
             }
         };
     }

@@ -2,6 +2,9 @@ package dev.pileus.runtime.storage;
 
 import dev.pileus.domain.storage.PoolDriver;
 import dev.pileus.runtime.storage.btrfs.BtrfsDriver;
+import dev.pileus.runtime.storage.ceph.CephDriver;
+import dev.pileus.runtime.storage.ceph.CephHost;
+import dev.pileus.runtime.storage.cephfs.CephFsDriver;
 import dev.pileus.runtime.storage.dir.DirDriver;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +21,8 @@ public final class PoolDrivers {
         var drivers = new ArrayList<PoolDriver>();
         drivers.add(new BtrfsDriver(stateDir));
         drivers.add(new DirDriver(stateDir));
+        drivers.add(new CephDriver(stateDir, CephHost.DEFAULT));
+        drivers.add(new CephFsDriver(stateDir, CephHost.DEFAULT));
         return List.copyOf(drivers);
     }
 }

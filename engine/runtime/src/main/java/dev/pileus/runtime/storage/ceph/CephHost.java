@@ -1,0 +1,101 @@
+package dev.pileus.runtime.storage.ceph;
+
+import dev.pileus.api.ApiException;
+import dev.pileus.runtime.HostProgram;
+import dev.pileus.runtime.HostProgram.Ended;
+import dev.pileus.runtime.storage.StorageTool;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/// How this host runs Ceph's programs.
+///
+/// @param environment variables that the programs get on top of the daemon's
+/// @param patience how long Ceph may take to answer one request
+public record CephHost(Map<String, String> environment, Duration patience) {
+    public static final CephHost DEFAULT = new CephHost(Map.of(), Duration.ofSeconds(30));
+
+    /// The limit for work that grows with the size of a volume.
+    public static final Duration LONG_WORK = Duration.ofHours(12);
+
+    public CephHost {
+        environment = Map.copyOf(environment);
+    }
+
+    /// Returns whether the kernel has a module, or can load it.
+    public static boolean hasModule(String name) {
+        var modules = Path.of("/lib/modules", System.getProperty("os.version"), "kernel");
+        var folder = modules.resolve(name.equals("rbd") ? "drivers/block" : "fs/" + name);
+        return Files.isDirectory(Path.of("/sys/module", name))
+                || Stream.of("", ".xz", ".zst", ".gz")
+                        .anyMatch(suffix -> Files.exists(folder.resolve(name + ".ko" + suffix)));
+    }
+
+    /// Runs a program that needs a few answers from Ceph, and returns its standard output.
+    ///
+    /// @throws ApiException 500 with its standard error if it fails, 503 if Ceph does not answer
+    public String run(StorageTool tool, String... arguments) {
+        return output(tool, attempt(tool, List.of(arguments), patience.multipliedBy(2)));
+    }
+
+    /// Runs a program and returns its outcome, whatever the exit code.
+    ///
+    /// @throws ApiException 503 if it exceeds the limit
+    public Ended attempt(StorageTool tool, List<String> arguments, Duration limit) {
+        StorageTool.obstacle(tool)
+                .ifPresent(why -> {
+                    throw new ApiException(500, "Cannot use the storage pool: " + why);
+                });
+        var command = new ArrayList<>(List.of("env", "LC_ALL=C.UTF-8"));
+        environment.forEach((name, value) -> command.add(name + "=" + value));
+        command.add(tool.program());
+        command.addAll(arguments);
+        var start = System.nanoTime();
+        try {
+            return HostProgram.of(command).keeping(1 << 26).run(limit);
+        } catch (ApiException e) {
+            throw System.nanoTime() - start < limit.toNanos() ? e : silence(tool);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ApiException(500, tool.program() + " was interrupted");
+        }
+    }
+
+    /// Returns the standard output of a program that has succeeded, and throws its error otherwise.
+    public static String output(StorageTool tool, Ended ended) {
+        if (ended.well()) {
+            return ended.output();
+        }
+        throw new ApiException(
+                500, "%s failed: %s".formatted(tool.program(), ended.errors().strip()));
+    }
+
+    ApiException silence(StorageTool tool) {
+        return new ApiException(
+                503,
+                "Ceph does not answer: %s timed out. Check \"ceph status\" on this member"
+                        .formatted(tool.program()));
+    }
+
+    /// Polls a condition, and returns whether it held within the limit.
+    public static boolean await(Duration limit, BooleanSupplier condition) {
+        var start = System.nanoTime();
+        for (var pause = 10L; !condition.getAsBoolean(); pause = Math.min(2 * pause, 1000)) {
+            if (System.nanoTime() - start > limit.toNanos()) {
+                return condition.getAsBoolean();
+            }
+            try {
+                Thread.sleep(pause);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new ApiException(500, "Interrupted while waiting for Ceph");
+            }
+        }
+        return true;
+    }
+}

@@ -1,0 +1,281 @@
+package dev.pileus.runtime.storage.ceph;
+
+import dev.pileus.api.ApiException;
+import dev.pileus.api.MemberState.Usage;
+import dev.pileus.domain.storage.OpenSnapshot;
+import dev.pileus.domain.storage.PoolFeature;
+import dev.pileus.domain.storage.VolumeName;
+import dev.pileus.domain.storage.VolumeSettings;
+import dev.pileus.runtime.storage.MountedVolumes;
+import dev.pileus.runtime.storage.PathLocks;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/// The volumes of a `ceph` pool: one RBD image each, with a file system on it.
+final class CephVolumes extends MountedVolumes {
+    static final Set<PoolFeature> FEATURES =
+            Set.of(
+                    PoolFeature.INSTANCES,
+                    PoolFeature.SHARED,
+                    PoolFeature.COPY_ON_WRITE,
+                    PoolFeature.QUOTAS);
+
+    private static final long BLOCK = 8192;
+    private static final long SMALLEST = 8 << 20;
+
+    private final CephKeys keys;
+    private final RbdImages images;
+    private final ImageNames names;
+    private final ImageMounts mounts;
+
+    /// @param pool the pool's directory on this member
+    CephVolumes(CephKeys keys, RbdImages images, Path pool) {
+        super(pool);
+        this.keys = keys;
+        this.images = images;
+        this.names = new ImageNames(keys.filesystem());
+        this.mounts = new ImageMounts(images, pool, keys.mountOptions());
+    }
+
+    @Override
+    public Set<PoolFeature> features() {
+        return FEATURES;
+    }
+
+    @Override
+    public Map<String, List<String>> list(VolumeName.Kind kind) {
+        var own =
+                images.names().stream()
+                        .filter(image -> names.volume(kind, image).isPresent())
+                        .toList();
+        var snapshots = own.isEmpty() ? Map.<String, List<String>>of() : images.allSnapshots();
+        return own.stream()
+                .collect(
+                        Collectors.toMap(
+                                image -> names.volume(kind, image).orElseThrow(),
+                                image -> visible(snapshots.getOrDefault(image, List.of()))));
+    }
+
+    @Override
+    public boolean exists(VolumeName volume) {
+        return images.names().contains(names.image(volume));
+    }
+
+    @Override
+    public List<String> snapshots(VolumeName volume) {
+        return visible(images.snapshots(names.image(volume)));
+    }
+
+    private static List<String> visible(List<String> snapshots) {
+        return snapshots.stream()
+                .flatMap(snapshot -> ImageNames.snapshotName(snapshot).stream())
+                .toList();
+    }
+
+    @Override
+    public void create(VolumeName volume, VolumeSettings settings) {
+        var type =
+                BlockFileSystem.named(
+                        settings.filesystem().isEmpty()
+                                ? keys.filesystem()
+                                : settings.filesystem());
+        var image = names.image(volume);
+        images.create(image, rounded(settings.size() > 0 ? settings.size() : keys.volumeSize()));
+        mounts.format(image, path(volume), type);
+    }
+
+    @Override
+    public void clone(VolumeName from, String snapshot, VolumeName to) {
+        var origin = names.image(from);
+        if (!snapshot.isEmpty()) {
+            derive(at(from, snapshot), to);
+        } else if (from.kind() == VolumeName.Kind.IMAGE && !isMounted(from)) {
+            if (!images.snapshots(origin).contains(ImageNames.READONLY)) {
+                images.snapshot(origin, ImageNames.READONLY);
+            }
+            derive(origin + "@" + ImageNames.READONLY, to);
+        } else {
+            var moment = "clone_" + names.image(to);
+            images.removeSnapshot(origin, moment);
+            mounts.flush(path(from));
+            images.snapshot(origin, moment);
+            try {
+                derive(origin + "@" + moment, to);
+            } finally {
+                images.removeSnapshot(origin, moment);
+            }
+        }
+    }
+
+    private void derive(String snapshot, VolumeName to) {
+        if (keys.clones()) {
+            images.clone(snapshot, names.image(to));
+        } else {
+            images.copy(snapshot, names.image(to));
+        }
+    }
+
+    @Override
+    public void rename(VolumeName from, VolumeName to) {
+        free(from);
+        images.rename(names.image(from), names.image(to));
+    }
+
+    /// Rolls the image back if `staged` is an untouched clone of one of its snapshots, which keeps
+    /// the data that they share. Copies the files otherwise.
+    @Override
+    public void replace(VolumeName volume, VolumeName staged) throws InterruptedException {
+        var image = names.image(volume);
+        var clone = images.known(names.image(staged));
+        if (!isMounted(staged)
+                && clone.parent().startsWith(image + "@")
+                && clone.size() == images.known(image).size()
+                && images.allocated(names.image(staged)) == 0) {
+            free(volume);
+            images.rollBack(clone.parent());
+            delete(staged);
+        } else {
+            super.replace(volume, staged);
+        }
+    }
+
+    @Override
+    public void delete(VolumeName volume) {
+        unmount(volume);
+        if (exists(volume)) {
+            free(volume);
+            images.remove(names.image(volume));
+        }
+    }
+
+    /// Unmounts a volume here, and fails with 409 if another member holds it.
+    private void free(VolumeName volume) {
+        var image = names.image(volume);
+        PathLocks.run(
+                path(volume),
+                () -> {
+                    unmount(volume);
+                    images.info(image)
+                            .ifPresent(info -> mounts.mapping(image).demandFree(info.id()));
+                });
+    }
+
+    /// Takes a snapshot that is what a power cut would leave just after a flush. A frozen file
+    /// system would stay frozen if the daemon died.
+    @Override
+    public void snapshot(VolumeName volume, String name) {
+        deleteSnapshot(volume, name);
+        mounts.flush(path(volume));
+        images.snapshot(names.image(volume), ImageNames.snapshot(name));
+    }
+
+    @Override
+    public void renameSnapshot(VolumeName volume, String from, String to) {
+        images.renameSnapshot(
+                names.image(volume), ImageNames.snapshot(from), ImageNames.snapshot(to));
+    }
+
+    @Override
+    public void deleteSnapshot(VolumeName volume, String name) {
+        images.removeSnapshot(names.image(volume), ImageNames.snapshot(name));
+    }
+
+    @Override
+    public OpenSnapshot openSnapshot(VolumeName volume, String name) {
+        return mounts.view(at(volume, name));
+    }
+
+    @Override
+    public Path mount(VolumeName volume) {
+        PathLocks.run(
+                path(volume),
+                () -> {
+                    keepMounted(volume);
+                    mounts.mount(names.image(volume), path(volume));
+                    outdateClonedState(volume);
+                });
+        return path(volume);
+    }
+
+    @Override
+    public void unmount(VolumeName volume) {
+        mounts.unmount(names.image(volume), path(volume));
+    }
+
+    /// Blocklists the client that the lock names and any other that has the image open.
+    @Override
+    public void fence(VolumeName volume) {
+        var image = names.image(volume);
+        images.info(image)
+                .map(info -> images.lock(info.id()))
+                .ifPresent(lock -> {
+                    var holder = lock.holder();
+                    var clients = new TreeSet<>(images.watchers(image));
+                    holder.ifPresent(held -> clients.add(ImageHolder.of(held.cookie()).address()));
+                    if (!clients.isEmpty()) {
+                        new Blocklist(images.client()).fence(clients);
+                    }
+                    holder.ifPresent(lock::release);
+                });
+    }
+
+    /// Leaves the size as it is for 0, since an image always has one.
+    @Override
+    public void resize(VolumeName volume, long bytes) {
+        if (bytes > 0) {
+            new ImageResizer(images, mounts, names.image(volume), path(volume))
+                    .resize(rounded(bytes));
+            outdateClonedState(volume);
+        }
+    }
+
+    private void outdateClonedState(VolumeName volume) {
+        if (volume.kind() == VolumeName.Kind.IMAGE) {
+            images.removeSnapshot(names.image(volume), ImageNames.READONLY);
+        }
+    }
+
+    /// Asks the file system where it is mounted, and else Ceph, since another member may hold it.
+    @Override
+    public Usage usage(VolumeName volume, String snapshot) {
+        var image = snapshot.isEmpty() ? names.image(volume) : at(volume, snapshot);
+        var size = images.known(image).size();
+        var files = path(volume).toFile();
+        if (snapshot.isEmpty() && isMounted(volume)) {
+            return new Usage(files.getTotalSpace() - files.getFreeSpace(), size);
+        }
+        return new Usage(keys.measures() ? images.allocated(image) : 0, size);
+    }
+
+    @Override
+    public void tidy() {
+        mounts.tidy(this::pointOf);
+    }
+
+    void unmountAll() {
+        mounts.unmountAll(this::pointOf);
+    }
+
+    private Path pointOf(String image) {
+        return path(
+                ImageNames.volume(image)
+                        .orElseThrow(() ->
+                                new ApiException(
+                                        500, "The RBD image %s is no volume".formatted(image))));
+    }
+
+    private String at(VolumeName volume, String snapshot) {
+        return names.image(volume) + "@" + ImageNames.snapshot(snapshot);
+    }
+
+    private static long rounded(long bytes) {
+        if (bytes < SMALLEST) {
+            throw new ApiException(400, "A volume on Ceph needs a size of at least 8MiB");
+        }
+        return Math.ceilDiv(bytes, BLOCK) * BLOCK;
+    }
+}

@@ -1,0 +1,76 @@
+package dev.pileus.runtime.storage.ceph;
+
+import dev.pileus.api.ApiException;
+import dev.pileus.runtime.storage.MountPoints;
+import dev.pileus.runtime.storage.PathLocks;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+
+/// Resizes an RBD image together with its file system, in an order that never leaves the file
+/// system larger than the image. An interrupted call can be repeated.
+record ImageResizer(RbdImages images, ImageMounts mounts, String image, Path point) {
+    void resize(long bytes) {
+        PathLocks.run(
+                point,
+                () -> {
+                    var mounted = MountPoints.isMounted(point);
+                    try {
+                        mounts.withDevice(image, point, mapping -> resize(mapping, bytes));
+                    } finally {
+                        if (mounted && !MountPoints.isMounted(point)) {
+                            mounts.mount(image, point);
+                        } else if (!mounted) {
+                            mounts.unmount(image, point);
+                        }
+                    }
+                });
+    }
+
+    private void resize(Mapping mapping, long bytes) {
+        var present = images.known(image).size();
+        var type = BlockFileSystem.of(mapping.device());
+        if (bytes < present) {
+            if (type == BlockFileSystem.XFS) {
+                throw new ApiException(400, "A volume with the file system xfs cannot be shrunk");
+            }
+            unmounted(
+                    "shrunk",
+                    held -> {
+                        BlockFileSystem.resizeExt4(held.device(), bytes);
+                        held.resize(bytes);
+                    });
+            return;
+        }
+        mapping.resize(bytes);
+        if (type == BlockFileSystem.XFS) {
+            mounts.mount(image, point);
+        }
+        if (!MountPoints.isMounted(point) || !type.growMounted(mapping.device(), point)) {
+            try {
+                unmounted(
+                        "grown on this host",
+                        held -> BlockFileSystem.resizeExt4(held.device(), bytes));
+            } catch (ApiException e) {
+                if (e.status() == 400) {
+                    mapping.resize(present);
+                }
+                throw e;
+            }
+        }
+    }
+
+    /// Unmounts the image for the work; 400 if it is in use.
+    private void unmounted(String change, Consumer<Mapping> work) {
+        try {
+            if (MountPoints.isMounted(point)) {
+                mounts.unmount(image, point);
+            }
+        } catch (ApiException e) {
+            throw e.status() == 409
+                    ? new ApiException(
+                            400, "The volume cannot be %s while it is in use".formatted(change))
+                    : e;
+        }
+        mounts.withDevice(image, point, work);
+    }
+}

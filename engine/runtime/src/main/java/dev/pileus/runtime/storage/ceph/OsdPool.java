@@ -1,0 +1,201 @@
+package dev.pileus.runtime.storage.ceph;
+
+import static dev.pileus.runtime.storage.ceph.CephClient.CEPH;
+import static dev.pileus.runtime.storage.ceph.CephClient.RADOS;
+import static dev.pileus.runtime.storage.ceph.CephClient.RBD;
+
+import dev.pileus.api.ApiException;
+import dev.pileus.api.MemberState.PoolUsage;
+import dev.pileus.api.MemberState.Usage;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Claims an OSD pool for a storage pool, and gives it up again. Members may do so concurrently.
+///
+/// The claim is a lock whose cookie is the storage pool's ID, which all members know. The empty
+/// image `incus_OSDPOOL` tells Incus as well that the OSD pool is taken.
+final class OsdPool {
+    private static final Logger LOG = LoggerFactory.getLogger(OsdPool.class);
+    private static final String CLAIM = "pileus_pool";
+
+    /// What `rbd` keeps in a pool without images, and data of removed ones that is still being
+    /// trimmed.
+    private static final Pattern BOOKKEEPING =
+            Pattern.compile(
+                    "\t("
+                            + CLAIM
+                            + "|rbd_(directory|info|trash|children|mirroring|task|trash_purge_schedule|mirror_snapshot_schedule)|rbd_data\\.\\p{XDigit}+\\.\\p{XDigit}{16})");
+
+    private final CephKeys keys;
+    private final RbdImages images;
+    private final CephClient client;
+    private final String name;
+    private final RadosLock claim;
+
+    /// Held under the storage pool's ID if the OSD pool was created for it.
+    private final RadosLock created;
+
+    OsdPool(CephKeys keys, RbdImages images) {
+        this.keys = keys;
+        this.images = images;
+        this.client = images.client();
+        this.name = images.pool();
+        this.claim = new RadosLock(client, name, CLAIM, "owner");
+        this.created = new RadosLock(client, name, CLAIM, "created");
+    }
+
+    /// Creates the OSD pool if it is missing, and claims it.
+    ///
+    /// @throws ApiException 400 if it belongs to another server or another application
+    void claim() {
+        if (!keys.dataPool().isEmpty() && !client.hasPool(keys.dataPool())) {
+            throw new ApiException(
+                    400,
+                    "The OSD pool \"%s\" of ceph.osd.data_pool_name does not exist"
+                            .formatted(keys.dataPool()));
+        }
+        if (client.createPool(name, keys.placementGroups())) {
+            created.acquire(keys.id(), "created by the storage pool");
+        }
+        // listed first: a member of this cluster claims before it creates anything
+        var present = images.names();
+        if (!isOwn(claim)) {
+            takeOver(present);
+        }
+        if (!present.contains(marker())) {
+            var ended =
+                    client.attempt(
+                            RBD,
+                            "create",
+                            images.spec(marker()),
+                            "--size",
+                            "0",
+                            "--image-feature",
+                            "layering");
+            if (!ended.well() && !images.names().contains(marker())) {
+                CephHost.output(RBD, ended);
+            }
+        }
+    }
+
+    private void takeOver(List<String> present) {
+        present.stream()
+                .filter(ImageNames::isVolume)
+                .findFirst()
+                .ifPresent(image -> {
+                    throw new ApiException(
+                            400,
+                            "The OSD pool \"%s\" holds volumes of another server, such as \"%s\""
+                                    .formatted(name, image));
+                });
+        var other = claim.holder().filter(holder -> !holder.cookie().equals(keys.id()));
+        if (!keys.forcesReuse()
+                && (other.isPresent()
+                        || present.contains(marker())
+                        || present.contains("lxd_" + name))) {
+            throw taken();
+        }
+        var ended = client.attempt(RBD, "pool", "init", name);
+        if (ended.errors().contains("different application")) {
+            throw new ApiException(
+                    400,
+                    "The OSD pool \"%s\" belongs to another application than RBD".formatted(name));
+        }
+        CephHost.output(RBD, ended);
+        other.ifPresent(claim::release);
+        if (!claim.acquire(keys.id(), "owner of the OSD pool").cookie().equals(keys.id())) {
+            throw taken();
+        }
+    }
+
+    private ApiException taken() {
+        return new ApiException(
+                400,
+                "Pool '%s' in cluster '%s' seems to be in use by another server. Use 'ceph.osd.force_reuse=true' to force"
+                        .formatted(name, client.cluster()));
+    }
+
+    /// Fails with 400 unless the storage pool has claimed this OSD pool.
+    void demandClaimed() {
+        if (!client.hasPool(name) || !isOwn(claim)) {
+            throw new ApiException(
+                    400,
+                    "The OSD pool \"%s\" is not the one that the other members use: check this member's source and its Ceph configuration"
+                            .formatted(name));
+        }
+    }
+
+    /// Gives up the claim. Deletes the OSD pool only if it was created for the storage pool and
+    /// holds nothing else.
+    void release() {
+        if (!client.hasPool(name) || !isOwn(claim)) {
+            return;
+        }
+        images.names().stream()
+                .filter(image -> ImageNames.isDisposable(image) || image.equals(marker()))
+                .forEach(images::remove);
+        try {
+            if (keys.isPristine() && isOwn(created) && isEmpty()) {
+                var ended =
+                        client.attempt(
+                                CEPH,
+                                "osd",
+                                "pool",
+                                "delete",
+                                name,
+                                name,
+                                "--yes-i-really-really-mean-it");
+                if (ended.well()) {
+                    return;
+                }
+                LOG.warn("The empty OSD pool {} stays: {}", name, ended.errors().strip());
+            }
+            claim.holder()
+                    .filter(holder -> holder.cookie().equals(keys.id()))
+                    .ifPresent(claim::release);
+        } catch (ApiException e) {
+            if (e.status() == 503 || client.hasPool(name)) {
+                throw e;
+            }
+        }
+    }
+
+    private boolean isEmpty() {
+        return images.names().isEmpty()
+                && client.runLong(RADOS, "-p", name, "ls", "--all")
+                        .lines()
+                        .allMatch(BOOKKEEPING.asMatchPredicate());
+    }
+
+    PoolUsage usage() {
+        var figures =
+                client.query(CEPH, "df")
+                        .required("pools")
+                        .valueStream()
+                        .filter(pool ->
+                                pool.required("name")
+                                        .asString()
+                                        .equals(keys.dataPool().isEmpty() ? name : keys.dataPool()))
+                        .findFirst()
+                        .orElseThrow(() ->
+                                new ApiException(
+                                        500,
+                                        "Ceph reports no usage for the OSD pool \"%s\""
+                                                .formatted(name)))
+                        .required("stats");
+        // "bytes_used" counts every replica, which "max_avail" does not
+        var used = figures.required("stored").asLong();
+        return new PoolUsage(
+                new Usage(used, used + figures.required("max_avail").asLong()), new Usage(0, 0));
+    }
+
+    private boolean isOwn(RadosLock lock) {
+        return lock.holder().filter(holder -> holder.cookie().equals(keys.id())).isPresent();
+    }
+
+    private String marker() {
+        return "incus_" + name;
+    }
+}

@@ -1,0 +1,75 @@
+package dev.pileus.runtime.storage.ceph;
+
+import static dev.pileus.runtime.storage.ceph.CephClient.RADOS;
+
+import java.util.Optional;
+
+/// An exclusive lock on an object of an OSD pool. It has no expiry, and outlasts the program that
+/// took it.
+record RadosLock(CephClient client, String pool, String object, String name) {
+    /// @param locker Ceph's name for the program that took the lock
+    /// @param cookie identifies the holder
+    record Holder(String locker, String cookie, String description) {}
+
+    /// Takes the lock if it is free, and returns its holder, which has this cookie on success.
+    Holder acquire(String cookie, String description) {
+        while (true) {
+            var ended =
+                    client.attempt(
+                            RADOS,
+                            "-p",
+                            pool,
+                            "lock",
+                            "get",
+                            object,
+                            name,
+                            "--lock-cookie",
+                            cookie,
+                            "--lock-description",
+                            description);
+            if (!ended.errors().contains("failed locking: (16)")) {
+                CephHost.output(RADOS, ended);
+            }
+            var holder = holder();
+            if (holder.isPresent()) {
+                return holder.get();
+            }
+        }
+    }
+
+    Optional<Holder> holder() {
+        var ended =
+                client.attempt(RADOS, "-p", pool, "lock", "info", object, name, "--format=json");
+        if (ended.errors().contains("get_lock_info(): (2)")) {
+            return Optional.empty();
+        }
+        return CephClient.parse(CephHost.output(RADOS, ended))
+                .required("lockers")
+                .valueStream()
+                .map(locker ->
+                        new Holder(
+                                locker.required("name").asString(),
+                                locker.required("cookie").asString(),
+                                locker.path("description").asString()))
+                .findFirst();
+    }
+
+    /// Frees the lock if this holder still has it.
+    void release(Holder holder) {
+        var ended =
+                client.attempt(
+                        RADOS,
+                        "-p",
+                        pool,
+                        "lock",
+                        "break",
+                        object,
+                        name,
+                        holder.locker(),
+                        "--lock-cookie",
+                        holder.cookie());
+        if (!ended.errors().contains("failed breaking lock: (2)")) {
+            CephHost.output(RADOS, ended);
+        }
+    }
+}

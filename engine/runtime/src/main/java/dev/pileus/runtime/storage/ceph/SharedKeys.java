@@ -1,0 +1,82 @@
+package dev.pileus.runtime.storage.ceph;
+
+import dev.pileus.api.ApiException;
+import dev.pileus.domain.options.Options;
+import dev.pileus.domain.options.ValueRule;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/// The keys that `ceph` and `cephfs` pools have in common.
+public final class SharedKeys {
+    /// A random ID of the pool, by which all members recognize its storage in Ceph as theirs.
+    public static final String ID = "volatile.pool.id";
+
+    public static final String SOURCE = "source";
+    private static final String INITIAL_SOURCE = "volatile.initial_source";
+
+    private SharedKeys() {}
+
+    /// Starts the table of a driver's keys.
+    ///
+    /// @param location the rule for `source`
+    public static Options.Builder options(String driver, ValueRule location) {
+        return Options.builder()
+                .keys(location, SOURCE, INITIAL_SOURCE)
+                .keys(CephClient.NAME, ID, driver + ".cluster_name", driver + ".user.name")
+                .userKeys();
+    }
+
+    /// Adds a new ID, the default cluster and user, and the global key that repeats `source`.
+    public static Map<String, String> complete(
+            String driver, String locationKey, Map<String, String> config) {
+        var keys = new TreeMap<>(Options.present(config));
+        keys.put(ID, UUID.randomUUID().toString());
+        keys.putIfAbsent(driver + ".cluster_name", "ceph");
+        keys.putIfAbsent(driver + ".user.name", "admin");
+        if (keys.containsKey(SOURCE)) {
+            keys.putIfAbsent(locationKey, keys.get(SOURCE));
+        }
+        demandAgreement(locationKey, keys);
+        return keys;
+    }
+
+    /// Returns the keys that a member stores; 400 if its `source` differs from the global key.
+    public static Map<String, String> ofMember(String locationKey, Map<String, String> config) {
+        demandAgreement(locationKey, config);
+        return Options.present(
+                Map.of(
+                        SOURCE,
+                        required(config, locationKey),
+                        INITIAL_SOURCE,
+                        config.getOrDefault(SOURCE, "")));
+    }
+
+    private static void demandAgreement(String locationKey, Map<String, String> config) {
+        var source = config.getOrDefault(SOURCE, "");
+        if (!source.isEmpty() && !source.equals(required(config, locationKey))) {
+            throw new ApiException(
+                    400,
+                    "The \"source\" and \"%s\" of the pool must not differ".formatted(locationKey));
+        }
+    }
+
+    /// Returns the value of a key; 400 if it is not set.
+    public static String required(Map<String, String> config, String key) {
+        var value = config.getOrDefault(key, "");
+        if (value.isEmpty()) {
+            throw new ApiException(400, "Missing required key \"%s\"".formatted(key));
+        }
+        return value;
+    }
+
+    /// Returns the value of a boolean key.
+    public static boolean flag(Map<String, String> config, String key, boolean initial) {
+        var value = config.getOrDefault(key, "");
+        return value.isEmpty()
+                ? initial
+                : Set.of("true", "1", "yes", "on").contains(value.toLowerCase(Locale.ROOT));
+    }
+}

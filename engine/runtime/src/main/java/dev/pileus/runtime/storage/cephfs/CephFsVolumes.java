@@ -1,0 +1,224 @@
+package dev.pileus.runtime.storage.cephfs;
+
+import dev.pileus.api.ApiException;
+import dev.pileus.api.MemberState.Usage;
+import dev.pileus.domain.storage.OpenSnapshot;
+import dev.pileus.domain.storage.PoolFeature;
+import dev.pileus.domain.storage.VolumeName;
+import dev.pileus.domain.storage.VolumeSettings;
+import dev.pileus.runtime.storage.MountedVolumes;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// The volumes of a `cephfs` pool, laid out as in Incus: `custom/PROJECT_NAME`, with snapshots in
+/// its `.snap`. CephFS has no clones, so they are copies.
+final class CephFsVolumes extends MountedVolumes {
+    static final Set<PoolFeature> FEATURES =
+            Set.of(PoolFeature.SHARED, PoolFeature.MULTI_MOUNT, PoolFeature.QUOTAS);
+
+    private static final String SNAPSHOTS = ".snap";
+    private static final String QUOTA = "ceph.quota.max_bytes";
+
+    private final PoolMount pool;
+    private final RemoteFiles files;
+
+    CephFsVolumes(PoolMount pool, RemoteFiles files) {
+        super(pool.mount().point());
+        this.pool = pool;
+        this.files = files;
+    }
+
+    @Override
+    public Set<PoolFeature> features() {
+        return FEATURES;
+    }
+
+    @Override
+    public Map<String, List<String>> list(VolumeName.Kind kind) {
+        if (kind != VolumeName.Kind.CUSTOM) {
+            return Map.of();
+        }
+        pool.connect();
+        var volumes = files.list(List.of(pool.mount().point().resolve(directory(kind))));
+        var snapshots = snapshotsIn(volumes);
+        return volumes.stream()
+                .collect(
+                        Collectors.toMap(
+                                CephFsVolumes::name,
+                                volume ->
+                                        snapshots.stream()
+                                                .filter(snapshot -> snapshot.startsWith(volume))
+                                                .map(CephFsVolumes::snapshotName)
+                                                .toList()));
+    }
+
+    @Override
+    public boolean exists(VolumeName volume) {
+        return files.exists(mount(volume));
+    }
+
+    @Override
+    public List<String> snapshots(VolumeName volume) {
+        return snapshotsIn(List.of(mount(volume))).stream()
+                .map(CephFsVolumes::snapshotName)
+                .toList();
+    }
+
+    /// Leaves out the snapshots of parent directories, whose names start with an underscore.
+    private List<Path> snapshotsIn(List<Path> folders) {
+        return files
+                .list(folders.stream().map(folder -> folder.resolve(SNAPSHOTS)).toList())
+                .stream()
+                .filter(snapshot -> !name(snapshot).startsWith("_"))
+                .toList();
+    }
+
+    @Override
+    public void create(VolumeName volume, VolumeSettings settings) {
+        if (volume.kind() != VolumeName.Kind.CUSTOM) {
+            throw new ApiException(400, "Storage driver \"cephfs\" holds only custom volumes");
+        }
+        files.run("mkdir", "--mode=711", mount(volume));
+        resize(volume, settings.size());
+    }
+
+    @Override
+    public void clone(VolumeName from, String snapshot, VolumeName to) {
+        files.runLong("cp", "--archive", "--no-target-directory", path(from, snapshot), mount(to));
+        files.flush(path(to));
+        resize(to, quota(from));
+    }
+
+    @Override
+    public void rename(VolumeName from, VolumeName to) {
+        files.run("mv", "--no-target-directory", mount(from), path(to));
+        flushEntry(to);
+    }
+
+    @Override
+    public void delete(VolumeName volume) {
+        if (!exists(volume)) {
+            return;
+        }
+        // containers can take snapshots of any directory, and each keeps its directory from being
+        // removed
+        snapshotsIn(files.directories(path(volume)))
+                .forEach(snapshot -> files.run("rmdir", snapshot));
+        files.runLong("rm", "--recursive", "--force", "--one-file-system", path(volume));
+        flushEntry(volume);
+    }
+
+    @Override
+    public void snapshot(VolumeName volume, String name) {
+        deleteSnapshot(volume, name);
+        files.run("mkdir", path(volume, name));
+    }
+
+    @Override
+    public void renameSnapshot(VolumeName volume, String from, String to) {
+        pool.connect();
+        files.run("mv", "--no-target-directory", path(volume, from), path(volume, to));
+    }
+
+    @Override
+    public void deleteSnapshot(VolumeName volume, String name) {
+        if (snapshots(volume).contains(name)) {
+            files.run("rmdir", path(volume, name));
+        }
+    }
+
+    @Override
+    public OpenSnapshot openSnapshot(VolumeName volume, String name) {
+        pool.connect();
+        return () -> path(volume, name);
+    }
+
+    @Override
+    public boolean isMounted(VolumeName volume) {
+        return pool.isConnected();
+    }
+
+    @Override
+    public Path mount(VolumeName volume) {
+        pool.connect();
+        return path(volume);
+    }
+
+    @Override
+    public void unmount(VolumeName volume) {
+        // the pool's mount shows all volumes, and CephFS keeps the members' views coherent
+    }
+
+    @Override
+    public void fence(VolumeName volume, String member) {
+        pool.clients().fence(member);
+    }
+
+    @Override
+    public void resize(VolumeName volume, long bytes) {
+        files.setAttribute(mount(volume), QUOTA, bytes);
+        flushEntry(volume);
+    }
+
+    @Override
+    public Usage usage(VolumeName volume, String snapshot) {
+        pool.connect();
+        // the recursive size of a snapshot is that of the volume
+        var used =
+                snapshot.isEmpty()
+                        ? files.attribute(path(volume), "ceph.dir.rbytes")
+                        : files.runLong(
+                                "find", path(volume, snapshot), "-type", "f", "-printf", "%s\\n");
+        return new Usage(used.lines().mapToLong(Long::parseLong).sum(), quota(volume));
+    }
+
+    @Override
+    public InputStream send(VolumeName volume, String snapshot) {
+        pool.connect();
+        return super.send(volume, snapshot);
+    }
+
+    @Override
+    public void receive(VolumeName volume, String snapshot, InputStream stream) {
+        pool.connect();
+        super.receive(volume, CURRENT, stream);
+        files.flush(path(volume));
+        if (!snapshot.isEmpty()) {
+            snapshot(volume, snapshot);
+        }
+    }
+
+    @Override
+    public void tidy() {
+        // deletions are complete when they return
+    }
+
+    private long quota(VolumeName volume) {
+        var quota = files.attribute(path(volume), QUOTA);
+        return quota.isEmpty() ? 0 : Long.parseLong(quota);
+    }
+
+    /// Waits until the metadata server has journaled the changes to a volume's directory entry.
+    private void flushEntry(VolumeName volume) {
+        files.run("sync", pool.mount().point().resolve(directory(volume.kind())));
+    }
+
+    /// CephFS refuses snapshots whose names start with an underscore.
+    private Path path(VolumeName volume, String snapshot) {
+        return snapshot.isEmpty()
+                ? path(volume)
+                : path(volume).resolve(SNAPSHOTS).resolve(snapshot.replaceFirst("^[_%]", "%$0"));
+    }
+
+    private static String snapshotName(Path snapshot) {
+        return name(snapshot).replaceFirst("^%([_%])", "$1");
+    }
+
+    private static String name(Path path) {
+        return String.valueOf(path.getFileName());
+    }
+}

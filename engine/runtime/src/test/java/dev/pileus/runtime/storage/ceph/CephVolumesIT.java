@@ -1,0 +1,93 @@
+package dev.pileus.runtime.storage.ceph;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.pileus.domain.storage.VolumeDriver;
+import dev.pileus.domain.storage.VolumeName;
+import dev.pileus.domain.storage.VolumeSettings;
+import dev.pileus.runtime.storage.VolumeDriverContract;
+import dev.pileus.testkit.CephCluster;
+import dev.pileus.testkit.RealCeph;
+import java.io.IOException;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+
+@RealCeph
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class CephVolumesIT extends VolumeDriverContract {
+    private final CephCluster ceph;
+    private final CephMember member;
+
+    CephVolumesIT(CephCluster ceph) {
+        this.ceph = ceph;
+        this.member =
+                CephMember.first(
+                                ceph,
+                                CephDriver::new,
+                                Map.of("source", "volumes", "ceph.osd.pg_num", "4"))
+                        .create();
+    }
+
+    @Override
+    protected VolumeDriver driver() {
+        return member.volumes();
+    }
+
+    @AfterAll
+    void leavesNothingBehind() throws IOException {
+        assertThat(member.traces()).isEmpty();
+        assertThat(ceph.run("rbd", "ls", "volumes")).isEqualTo("incus_volumes");
+        assertThat(ceph.run("rbd", "trash", "ls", "--all", "volumes")).isEmpty();
+        member.delete();
+        assertThat(ceph.run("rados", "lspools").lines()).doesNotContain("volumes");
+    }
+
+    @Test
+    void clonesAnImageAndShrinksTheClone() throws Exception {
+        var image = new VolumeName(VolumeName.Kind.IMAGE, "abc");
+        driver().create(image, VolumeSettings.DEFAULT);
+        write(image, "one");
+        driver().unmount(image);
+
+        driver().clone(image, VolumeDriver.CURRENT, volume("a"));
+        assertThat(ceph.run("rbd", "info", "volumes/container_a"))
+                .contains("parent: volumes/image_abc_ext4@readonly");
+        assertThatThrownBy(() -> driver().resize(volume("a"), 8 * MIB))
+                .hasMessageContaining("does not fit");
+        driver().resize(volume("a"), 512 * MIB);
+
+        assertThat(driver().usage(volume("a"), VolumeDriver.CURRENT).total()).isEqualTo(512 * MIB);
+        assertThat(read(volume("a"))).isEqualTo("one");
+    }
+
+    @Test
+    void growsXfsBesideItsOrigin() throws Exception {
+        driver().create(volume("a"), new VolumeSettings(320 * MIB, "xfs"));
+        write(volume("a"), "one");
+        driver().clone(volume("a"), VolumeDriver.CURRENT, volume("b"));
+        var files = driver().mount(volume("b")).toFile();
+
+        driver().resize(volume("b"), 640 * MIB);
+
+        assertThat(files.getTotalSpace()).isGreaterThan(500 * MIB);
+        assertThat(read(volume("b"))).isEqualTo("one");
+        assertThatThrownBy(() -> driver().resize(volume("b"), 320 * MIB))
+                .hasMessageContaining("cannot be shrunk");
+    }
+
+    @Test
+    void keepsAVolumeMountedThatWasMountedDuringATransfer() throws IOException {
+        var volume = filled("a", "one");
+        driver().unmount(volume);
+
+        try (var stream = driver().send(volume, VolumeDriver.CURRENT)) {
+            stream.readAllBytes();
+            driver().mount(volume);
+        }
+
+        assertThat(driver().isMounted(volume)).isTrue();
+    }
+}

@@ -1,0 +1,115 @@
+package dev.pileus.runtime.storage.cephfs;
+
+import static dev.pileus.runtime.storage.ceph.CephMember.store;
+import static dev.pileus.runtime.storage.ceph.CephMember.together;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.pileus.domain.storage.VolumeDriver;
+import dev.pileus.runtime.storage.VolumeDriverContract;
+import dev.pileus.runtime.storage.ceph.CephMember;
+import dev.pileus.testkit.CephCluster;
+import dev.pileus.testkit.RealCeph;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+
+@RealCeph
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class CephFsVolumesIT extends VolumeDriverContract {
+    private final CephCluster ceph;
+    private final CephMember member;
+
+    CephFsVolumesIT(CephCluster ceph) {
+        this.ceph = ceph;
+        ceph.startMetadataServer();
+        this.member =
+                CephMember.first(
+                        ceph,
+                        CephFsDriver::new,
+                        Map.of(
+                                "source",
+                                "files/pools/one",
+                                "cephfs.create_missing",
+                                "true",
+                                "cephfs.meta_pool",
+                                "files_meta",
+                                "cephfs.data_pool",
+                                "files_data",
+                                "cephfs.osd_pg_num",
+                                "4"));
+        together(CephMember::create, member, another());
+    }
+
+    @Override
+    protected VolumeDriver driver() {
+        return member.volumes();
+    }
+
+    @AfterAll
+    void leavesNothingBehind() {
+        together(CephMember::delete, member, another());
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(member.traces()).isEmpty());
+        assertThat(ceph.run("ceph", "config-key", "ls")).doesNotContain("pileus");
+        first("files/pools").create().delete();
+    }
+
+    @Test
+    void refusesPathsThatAreTakenOrMissing() {
+        assertThatThrownBy(first("files/pools/one")::create)
+                .hasMessageContaining("Only empty CephFS paths");
+        assertThatThrownBy(first("files/pools")::create)
+                .hasMessageContaining("Only empty CephFS paths");
+        assertThatThrownBy(first("files/pools/one")::join)
+                .hasMessageContaining("not the one that the other members use");
+        assertThatThrownBy(first("absent")::create).hasMessageContaining("CephFS doesn't exist");
+        assertThat(member.usage().space().total()).isPositive();
+    }
+
+    @Test
+    void deletesSnapshotsOfAnyNameAndDirectory() throws Exception {
+        var volume = filled("a", "one");
+        driver().snapshot(volume, "_s");
+        driver().snapshot(volume, "%_s");
+        var inner = Files.createDirectory(driver().path(volume).resolve("inner"));
+        Files.createDirectory(inner.resolve(".snap/mine"));
+
+        assertThat(driver().snapshots(volume)).containsExactlyInAnyOrder("_s", "%_s");
+        assertThat(driver().usage(volume, "_s").used()).isEqualTo(3);
+        driver().delete(volume);
+        assertThat(driver().exists(volume)).isFalse();
+    }
+
+    @Test
+    void fencesOneMemberWhichThenMountsAfreshAndLeaves() throws IOException {
+        var volume = filled("a", "one");
+        var other = another().join();
+        var file = other.volumes().mount(volume).resolve("f");
+        store(file, "two");
+
+        driver().fence(volume, other.id());
+
+        assertThatIOException().isThrownBy(() -> store(file, "too late"));
+        assertThat(read(volume)).isEqualTo("two");
+        store(other.volumes().mount(volume).resolve("f"), "three");
+        other.leave();
+        assertThat(read(volume)).isEqualTo("three");
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(other.traces()).isEmpty());
+    }
+
+    private CephMember first(String source) {
+        return CephMember.first(ceph, CephFsDriver::new, Map.of("source", source));
+    }
+
+    private CephMember another() {
+        return CephMember.of(ceph, CephFsDriver::new, member.config(), Duration.ofMinutes(1));
+    }
+}
