@@ -26,7 +26,8 @@ public final class Schema {
                     "V016__removals.sql",
                     "V017__image_origins.sql",
                     "V018__member_starts.sql",
-                    "V019__shared_pools.sql");
+                    "V019__shared_pools.sql",
+                    "V020__backups.sql");
 
     private Schema() {}
 

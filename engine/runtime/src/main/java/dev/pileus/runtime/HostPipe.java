@@ -73,6 +73,20 @@ public final class HostPipe implements AutoCloseable {
         return start(command, Redirect.PIPE, Redirect.to(NOTHING.toFile()));
     }
 
+    /// Starts a command like [#into(List)], for [#demandSuccess(int, int)].
+    ///
+    /// @param harmless tests a line of standard error
+    public static HostPipe into(List<String> command, Predicate<String> harmless) {
+        return start(command, Redirect.PIPE, Redirect.to(NOTHING.toFile()), harmless);
+    }
+
+    /// Starts a filter; write to [#input] and read from [#output] on different threads.
+    ///
+    /// @throws ApiException 500 if the command cannot be started
+    public static HostPipe through(List<String> command) {
+        return start(command, Redirect.PIPE, Redirect.PIPE);
+    }
+
     /// Runs a command to completion without input, and writes its standard output to a file.
     ///
     /// @throws ApiException 500 if it cannot be started, or with its standard error if it fails
@@ -138,7 +152,9 @@ public final class HostPipe implements AutoCloseable {
         demandSuccess(status, 0);
     }
 
-    private void demandSuccess(int status, int tolerated) {
+    /// Waits like [#demandSuccess(int)], but accepts one more exit code if the command has
+    /// complained, and only of harmless things.
+    public void demandSuccess(int status, int tolerated) {
         try {
             var code = process.waitFor();
             // bounded wait: a child of the process may keep standard error open

@@ -158,6 +158,7 @@ public final class Daemon implements AutoCloseable {
                                 peers,
                                 storage));
         var moves = new MoveWiring(base, definitions, instances, peers);
+        var backups = new BackupWiring(base, directory.path(), instances, storage, moves.moves());
         started(base.operations);
         started(EventAppender.attach(base.events));
         var mesh = started(clusterWiring.follow());
@@ -178,6 +179,7 @@ public final class Daemon implements AutoCloseable {
                                 clusterWiring,
                                 instances,
                                 moves,
+                                backups,
                                 mesh,
                                 trust));
         started(base.http)
@@ -192,6 +194,7 @@ public final class Daemon implements AutoCloseable {
         started(clusterWiring.start(gate, moves.chores()));
         // whatever reads other tables than those of membership starts behind the gate
         gate.whenOpen(() -> started(instances.start(moves, storage.recovery)));
+        gate.whenOpen(() -> started(backups.start()));
         endInstances =
                 () -> {
                     gate.close(); // so that nothing starts them again
@@ -210,6 +213,7 @@ public final class Daemon implements AutoCloseable {
             ClusterWiring clusterWiring,
             InstanceWiring instances,
             MoveWiring moves,
+            BackupWiring backups,
             EventMesh mesh,
             TrustStore trust) {
         var forwarder = clusterWiring.forwarder();
@@ -241,8 +245,11 @@ public final class Daemon implements AutoCloseable {
         purge.answer(handlers);
         routes.addAll(definitions.routes(forwarding, purge));
         routes.add(new MetricsWiring(base, definitions, instances).routes(trust, forwarding));
-        routes.addAll(storage.routes(forwarding, forwarder, instances));
-        routes.addAll(instances.routes(forwarder, moves.moves(), moves.shared.offlineMoves));
+        var uploads = backups.uploads(forwarding);
+        routes.add(backups.routes(forwarder));
+        routes.addAll(storage.routes(forwarding, forwarder, instances, uploads));
+        routes.addAll(
+                instances.routes(forwarder, moves.moves(), moves.shared.offlineMoves, uploads));
         routes.addAll(
                 clusterWiring.routes(
                         moves.evacuations(),

@@ -1,6 +1,7 @@
 package dev.pileus.server;
 
 import dev.pileus.domain.KeyedLocks;
+import dev.pileus.domain.backups.BackupMemberHooks;
 import dev.pileus.domain.images.ImageAliasesService;
 import dev.pileus.domain.images.ImageCache;
 import dev.pileus.domain.images.ImageCopies;
@@ -30,6 +31,7 @@ import dev.pileus.server.http.ApiResponse;
 import dev.pileus.server.http.Forwarder;
 import dev.pileus.server.http.Routes;
 import dev.pileus.server.http.TargetForwarding;
+import dev.pileus.server.http.routes.BackupUploads;
 import dev.pileus.server.http.routes.ImageAliasRoutes;
 import dev.pileus.server.http.routes.ImageRoutes;
 import dev.pileus.server.http.routes.ImageRoutes.PublishedInstances;
@@ -57,7 +59,7 @@ final class ImageAndVolumeWiring {
     final VolumesService volumes;
     final CustomVolumes places;
     final KeyedLocks work = new KeyedLocks();
-    private final VolumeCreation creation;
+    final VolumeCreation creation;
     private final VolumeSnapshotsService snapshots;
     private final VolumeSender sender;
     final VolumeRecovery recovery;
@@ -96,6 +98,7 @@ final class ImageAndVolumeWiring {
         places = new CustomVolumes(pools);
 
         volumes = new VolumesService(base.global, base.here, places, work, base.events);
+
         sender = new VolumeSender(base.global, base.here, places, work);
         creation =
                 new VolumeCreation(
@@ -127,7 +130,8 @@ final class ImageAndVolumeWiring {
 
     /// Returns the hooks that run when a member joins or is removed.
     List<MemberHooks> memberHooks() {
-        return List.of(new ImageMemberHooks(copies), new VolumeMemberHooks());
+        return List.of(
+                new ImageMemberHooks(copies), new VolumeMemberHooks(), new BackupMemberHooks());
     }
 
     /// Returns the tasks to run once at startup.
@@ -142,7 +146,10 @@ final class ImageAndVolumeWiring {
 
     /// @param instances provides the service that publishes instances as images
     List<Routes> routes(
-            TargetForwarding forwarding, Forwarder forwarder, InstanceWiring instances) {
+            TargetForwarding forwarding,
+            Forwarder forwarder,
+            InstanceWiring instances,
+            BackupUploads backups) {
         var homes = new VolumeForwarding(volumes, instances.custody, forwarder);
         var publishing =
                 new PublishedInstances(
@@ -167,7 +174,7 @@ final class ImageAndVolumeWiring {
                                         publishing::publish)),
                         imageUpdates),
                 new ImageAliasRoutes(aliases, images),
-                new VolumeRoutes(volumes, creation, snapshots, homes, forwarding),
+                new VolumeRoutes(volumes, creation, snapshots, homes, forwarding, backups),
                 new VolumeSnapshotRoutes(volumes, snapshots, homes));
     }
 }

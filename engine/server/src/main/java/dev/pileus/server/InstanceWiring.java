@@ -14,7 +14,9 @@ import dev.pileus.domain.instances.DeviceChecks;
 import dev.pileus.domain.instances.DiskSources;
 import dev.pileus.domain.instances.ImageSource;
 import dev.pileus.domain.instances.ImageVolumes;
+import dev.pileus.domain.instances.InstanceDelivery;
 import dev.pileus.domain.instances.InstanceDraftFactory;
+import dev.pileus.domain.instances.InstanceImport;
 import dev.pileus.domain.instances.InstanceLists;
 import dev.pileus.domain.instances.InstanceRecovery;
 import dev.pileus.domain.instances.InstanceRelocation;
@@ -44,6 +46,7 @@ import dev.pileus.runtime.lxc.LxcDevices;
 import dev.pileus.runtime.storage.DirFolders;
 import dev.pileus.server.http.Forwarder;
 import dev.pileus.server.http.Routes;
+import dev.pileus.server.http.routes.BackupUploads;
 import dev.pileus.server.http.routes.InstanceCreationRoutes;
 import dev.pileus.server.http.routes.InstanceForwarding;
 import dev.pileus.server.http.routes.InstanceRoutes;
@@ -221,17 +224,26 @@ final class InstanceWiring implements AutoCloseable {
     }
 
     /// @param moves migrates instances to other members
-    List<Routes> routes(Forwarder forwarder, MoveService moves, OfflineMoveService offlineMoves) {
+    List<Routes> routes(
+            Forwarder forwarder,
+            MoveService moves,
+            OfflineMoveService offlineMoves,
+            BackupUploads backups) {
         var homes = homes(forwarder);
         var routes = new ArrayList<>(access.routes(homes));
         routes.add(
                 new InstanceRoutes(
                         lists, instances, moves, offlineMoves, powers, snapshots, homes));
         routes.add(new NetworkLeaseRoutes(networks, instances));
-        routes.add(new InstanceCreationRoutes(creation, instances, moves, forwarder));
+        routes.add(new InstanceCreationRoutes(creation, instances, moves, forwarder, backups));
         routes.add(new RebuildRoutes(rebuilds, homes));
         routes.add(new SnapshotRoutes(snapshots, homes));
         return routes;
+    }
+
+    /// Creates the service that makes instances of files from outside the cluster.
+    InstanceImport imports(InstanceDelivery delivery) {
+        return new InstanceImport(base.global, creation, checks, volumes, delivery);
     }
 
     /// Creates the service that publishes instances as images.

@@ -12,7 +12,7 @@ final class BackupPinsCheck implements HealthCheck {
         if (!run.hasSeveralMembers()) {
             return;
         }
-        if (!run.image().capabilities().storesBackups()) {
+        if (!run.image().capabilities().backupsPreventMoves()) {
             run.doesNotApply(Phrase.of("health.exempt.noBackups"));
             return;
         }

@@ -159,7 +159,7 @@ final class Surveyor implements RollingSurvey.Source {
     @Override
     public Map<InstanceKey, Integer> backups(ClusterImage image, List<Instance> instances)
             throws InterruptedException {
-        if (image.members().size() < 2 || !image.capabilities().storesBackups()) {
+        if (image.members().size() < 2 || !image.capabilities().backupsPreventMoves()) {
             return Map.of();
         }
         if (instances.size() > MOST_INSTANCES) {

@@ -66,6 +66,11 @@ public final class Capabilities {
         return server.has("container_backup");
     }
 
+    /// Returns whether the server refuses to move an instance that has stored backups.
+    public boolean backupsPreventMoves() {
+        return storesBackups() && !isOurEngine();
+    }
+
     /// Returns whether the server can move instances off a member that stays offline.
     public boolean healsMembers() {
         return server.has("cluster_healing");

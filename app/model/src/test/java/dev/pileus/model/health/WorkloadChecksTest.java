@@ -165,6 +165,14 @@ class WorkloadChecksTest {
     }
 
     @Test
+    void backupsPinNothingOnOurEngine() {
+        var engine = new HealthScene(Software.PILEUS, "m1", "m2", "m3");
+        engine.scene.add(Guest.stopped("plain"));
+        engine.backups.put(new InstanceKey("default", "plain"), 2);
+        assertThat(engine.outcome(CheckCode.BACKUP_PINS)).isEqualTo("does not apply");
+    }
+
+    @Test
     void anInstanceWhoseSettingsAreMissingPassesNoCheck() {
         cluster.scene
                 .status("Offline", "m2")

@@ -28,6 +28,7 @@ final class ServerConfigKeys {
     private static final Map<String, ConfigKey> KEYS = new LinkedHashMap<>();
 
     static {
+        cluster("backups.compression_algorithm", "gzip", ValueRule.compression());
         cluster("cluster.max_voters", "3", voters());
         cluster("cluster.max_standby", "2", between(0, 5));
         cluster("cluster.offline_threshold", "20", offlineThreshold());

@@ -166,11 +166,50 @@ public final class CreationService {
             buildThere(instance, wanted, delivery);
             return;
         }
+        buildHere(
+                placed,
+                wanted,
+                delivery,
+                progress,
+                _ -> contents.fill(instance, wanted.source(), progress));
+    }
+
+    /// Places an instance and builds it on this member, from files that only this member has.
+    void createFromLocalFiles(
+            String project,
+            NewInstance wanted,
+            String target,
+            InstanceDelivery delivery,
+            Progress progress,
+            Filling filling)
+            throws InterruptedException {
+        buildHere(
+                reservation.place(project, wanted, wanted, target, true),
+                wanted,
+                delivery,
+                progress,
+                filling);
+    }
+
+    /// Creates the volume of an incomplete instance, under the instance's lock.
+    @FunctionalInterface
+    interface Filling {
+        void fill(StoredInstance instance) throws InterruptedException;
+    }
+
+    private void buildHere(
+            PlacedInstance placed,
+            NewInstance wanted,
+            InstanceDelivery delivery,
+            Progress progress,
+            Filling filling)
+            throws InterruptedException {
+        var instance = placed.instance();
         work.alone(
                 instance.id(),
                 held -> {
                     try {
-                        contents.fill(instance, wanted.source(), progress);
+                        filling.fill(instance);
                         if (placed.destination().isEmpty()) {
                             markComplete(instance);
                         } else {

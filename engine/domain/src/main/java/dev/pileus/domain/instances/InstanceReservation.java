@@ -58,11 +58,21 @@ final class InstanceReservation {
 
     /// @param asked the request as the client sent it, before a remote image became a local one
     PlacedInstance place(String project, NewInstance asked, NewInstance wanted, String target) {
+        return place(project, asked, wanted, target, false);
+    }
+
+    /// @param filesHere whether this member has the files, and so builds the instance
+    PlacedInstance place(
+            String project,
+            NewInstance asked,
+            NewInstance wanted,
+            String target,
+            boolean filesHere) {
         if (!target.isEmpty() && !here.isClustered()) {
             throw new ApiException(400, "Target only allowed when clustered");
         }
         if (!placement.hasScriptlet() || !here.isClustered()) {
-            return store(project, wanted, target, PlacementTarget.of(target));
+            return store(project, wanted, target, PlacementTarget.of(target), filesHere);
         }
         var online = placement.online();
         var question =
@@ -73,7 +83,8 @@ final class InstanceReservation {
                 project,
                 wanted.with(question.request().instance().name(), wanted.source()),
                 target,
-                PlacementTarget.of(chosen.map(PlacementCandidate::name).orElse(target)));
+                PlacementTarget.of(chosen.map(PlacementCandidate::name).orElse(target)),
+                filesHere);
     }
 
     private ScriptedCreation question(
@@ -105,7 +116,11 @@ final class InstanceReservation {
 
     /// @param wish the target, or the member that the scriptlet chose for it
     private PlacedInstance store(
-            String project, NewInstance wanted, String target, PlacementTarget wish) {
+            String project,
+            NewInstance wanted,
+            String target,
+            PlacementTarget wish,
+            boolean filesHere) {
         var online = placement.online();
         var placed =
                 database.decide(reader -> {
@@ -121,13 +136,20 @@ final class InstanceReservation {
                         throw new ApiException(
                                 400, "No member has all storage volumes of the instance");
                     }
-                    var home = chooseMember(reader, online, owner, draft, wish, without);
+                    var wished =
+                            filesHere
+                                    ? preferHere(reader, online, owner, draft, wish, without)
+                                    : wish;
+                    var home = chooseMember(reader, online, owner, draft, wished, without);
                     demandVolumes(home, without);
                     BridgedNics.checkNew(
                             reader, project, home.id(), expansion, draft.copied().isPresent());
                     demandPool(reader, InstanceVolumes.rootPool(expansion.devices()), home);
                     // a copy is built on its source's member, which has the files
-                    var maker = draft.copied().map(StoredInstance::member).orElse(home.id());
+                    var maker =
+                            draft.copied()
+                                    .map(StoredInstance::member)
+                                    .orElse(filesHere ? here.id() : home.id());
                     if (!MembersReader.isAtWork(reader, maker)) {
                         throw new ApiException(
                                 403, "The cluster member that would make it is evacuated");
@@ -212,6 +234,28 @@ final class InstanceReservation {
                         PlacementService.allowedGroups(project),
                         wish instanceof PlacementTarget.OnMember ? Set.of() : without);
         return placement.choose(reader, online, need);
+    }
+
+    /// Turns the wish for any member into one for this member, if that can take the instance.
+    private PlacementTarget preferHere(
+            Reader reader,
+            Set<Long> online,
+            StoredProject project,
+            InstanceDraft draft,
+            PlacementTarget wish,
+            Set<Long> without) {
+        if (!(wish instanceof PlacementTarget.Anywhere)
+                || !here.isClustered()
+                || without.contains(here.id())) {
+            return wish;
+        }
+        var local = new PlacementTarget.OnMember(here.name());
+        try {
+            var _ = chooseMember(reader, online, project, draft, local, without);
+            return local;
+        } catch (ApiException ineligible) {
+            return wish;
+        }
     }
 
     private static void demandVolumes(PlacementCandidate home, Set<Long> without) {

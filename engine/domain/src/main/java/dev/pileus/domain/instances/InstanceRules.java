@@ -131,7 +131,7 @@ final class InstanceRules {
         Restrictions.of(project).check(expansion.config(), expansion.devices());
     }
 
-    private static Expansion expand(Reader reader, InstanceUpdate own, List<Long> profiles) {
+    static Expansion expand(Reader reader, InstanceUpdate own, List<Long> profiles) {
         var known = Profiles.contents(reader, profiles);
         var contents =
                 profiles.stream()

@@ -193,6 +193,17 @@ public final class Restrictions {
         }
     }
 
+    /// Refuses backups of instances and volumes where the project does not allow them.
+    ///
+    /// @throws ApiException 403
+    public void checkBackups() {
+        if (restricted && !is("backups", ALLOW)) {
+            throw new ApiException(
+                    403,
+                    "Project \"%s\" doesn't allow for backup creation".formatted(project.name()));
+        }
+    }
+
     private boolean is(String key, String value) {
         return word(key, "").equals(value);
     }

@@ -27,11 +27,11 @@ final class ProjectOptions {
                                     .toArray(String[]::new))
                     .keys(bool(), "restricted", "images.auto_update_cached")
                     .keys(count(), "images.auto_update_interval", "images.remote_cache_expiry")
+                    .keys(anything(), "images.default_architecture")
                     .keys(
-                            anything(),
+                            compression(),
                             "backups.compression_algorithm",
-                            "images.default_architecture")
-                    .keys(compression(), "images.compression_algorithm")
+                            "images.compression_algorithm")
                     .keys(
                             count(),
                             "limits.containers",

@@ -26,7 +26,8 @@ public record VolumeName(Kind kind, String name) {
         RESTORED,
         /// It is being renamed, moved or deleted.
         MOVING,
-        /// It is empty, and shows that its owner may be frozen for a snapshot.
+        /// It is empty, and shows that its owner may be frozen for a snapshot. A snapshot of this
+        /// name is being exported.
         SNAPSHOT,
         /// It holds its owner's files from before a restore. Only earlier releases create it.
         ASIDE;

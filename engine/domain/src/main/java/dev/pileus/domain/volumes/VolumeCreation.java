@@ -4,6 +4,7 @@ import dev.pileus.api.ApiException;
 import dev.pileus.api.Operation;
 import dev.pileus.api.StorageVolume.NewVolume;
 import dev.pileus.api.StorageVolume.VolumePost;
+import dev.pileus.api.VolumeSnapshot;
 import dev.pileus.database.Batch;
 import dev.pileus.database.Database;
 import dev.pileus.database.Decision;
@@ -14,6 +15,7 @@ import dev.pileus.domain.ThisMember;
 import dev.pileus.domain.caller.Caller;
 import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.events.LifecycleEvent;
+import dev.pileus.domain.instances.Restrictions;
 import dev.pileus.domain.members.MembersReader;
 import dev.pileus.domain.operations.BackgroundTask;
 import dev.pileus.domain.operations.OperationsService;
@@ -24,6 +26,7 @@ import dev.pileus.domain.projects.Projects;
 import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.PoolVolume;
 import dev.pileus.domain.storage.VolumeDriver;
+import dev.pileus.domain.storage.VolumeFiller;
 import dev.pileus.domain.storage.VolumeMoves;
 import dev.pileus.domain.volumes.StoredVolume.StoredVolumeSnapshot;
 import java.time.InstantSource;
@@ -80,6 +83,49 @@ public final class VolumeCreation {
                         reader -> demandRoom(reader, draft(reader, pool, project, wanted)));
         fill(volume, _ -> places.of(volume).create(places.settings(volume)));
         return volume;
+    }
+
+    /// Creates a volume with its snapshots on this member, from files from outside the cluster.
+    ///
+    /// @param snapshots the oldest first
+    /// @throws ApiException 403 if the project forbids snapshots, 409 if the name is taken
+    public void create(
+            String pool,
+            String project,
+            NewVolume wanted,
+            List<VolumeSnapshot> snapshots,
+            VolumeFiller files) {
+        VolumeRules.check(wanted);
+        var rows = snapshots.stream().map(VolumeCreation::imported).toList();
+        var volume =
+                insertIncomplete(reader -> {
+                    if (!rows.isEmpty()) {
+                        Restrictions.of(Projects.known(reader, project)).checkSnapshots();
+                    }
+                    return demandRoom(reader, draft(reader, pool, project, wanted).with(rows));
+                });
+        fill(
+                volume,
+                _ -> {
+                    var staged = places.incoming(volume);
+                    staged.create(places.settings(volume));
+                    files.fill(staged);
+                    staged.moveTo(places.of(volume));
+                });
+    }
+
+    private static StoredVolumeSnapshot imported(VolumeSnapshot snapshot) {
+        VolumeRules.checkName(snapshot.name());
+        VolumeRules.check(snapshot.name(), snapshot.config());
+        return new StoredVolumeSnapshot(
+                0,
+                snapshot.name(),
+                snapshot.description(),
+                snapshot.config(),
+                snapshot.createdAt(),
+                snapshot.expiresAt(),
+                false,
+                0);
     }
 
     /// Starts an operation that copies a volume, or one of its snapshots, to a new volume on this

@@ -99,6 +99,7 @@ public final class VolumeRecovery {
     private boolean needsRecovery(StoredVolume volume, Inventory pools) {
         var found = pools.snapshots(volume.pool(), volume.handle());
         return isAbandoned(volume.whole(), volume.createdAt())
+                || found.contains(Purpose.SNAPSHOT.of(volume.id()))
                 || volume.snapshots().stream()
                         .anyMatch(snapshot ->
                                 isAbandoned(snapshot.whole(), snapshot.createdAt())
@@ -151,6 +152,7 @@ public final class VolumeRecovery {
                 database.change(reader -> VolumesRepository.delete(snapshot));
             }
         }
+        files.deleteSnapshot(Purpose.SNAPSHOT.of(volume.id()));
         places.incoming(volume).delete();
         files.replaceWith(places.restored(volume));
     }

@@ -15,12 +15,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// The compression format of an image file, detected by its magic bytes, since names are
+/// The compression format of an image or backup, detected by its magic bytes, since names are
 /// unreliable.
 ///
 /// Host programs do the decompression: `tar` needs them anyway, and they are faster than the Java
 /// implementations.
-enum Compression {
+public enum Compression {
     GZIP("1f8b", ".tar.gz", "gzip", "--gzip"),
     BZIP2("425a68", ".tar.bz2", "bzip2", "--bzip2"),
     XZ("fd377a585a00", ".tar.xz", "xz", "--xz"),
@@ -51,7 +51,7 @@ enum Compression {
     /// Detects the format of a file.
     ///
     /// @throws ApiException 400 if it is not a supported image format
-    static Compression of(Path file) {
+    public static Compression of(Path file) {
         var head = head(file);
         for (var compression : values()) {
             if (compression != NONE && compression.begins(head)) {
@@ -69,7 +69,7 @@ enum Compression {
     }
 
     /// Parses a value of `images.compression_algorithm`. [#packer] reads its arguments.
-    static Compression named(String algorithm) {
+    public static Compression named(String algorithm) {
         return switch (algorithm.strip().split(" ", 2)[0]) {
             case "gzip" -> GZIP;
             case "bzip2" -> BZIP2;
@@ -87,7 +87,7 @@ enum Compression {
     /// @param algorithm the value that this format was [#named] by
     /// @throws ApiException 400 for an argument that is not a level, `--rsyncable` or a number of
     ///   threads; clients choose the arguments, and tar passes them to a shell
-    Optional<String> packer(String algorithm) {
+    public Optional<String> packer(String algorithm) {
         var words = List.of(algorithm.strip().split(" +", -1));
         for (var argument : words.subList(1, words.size())) {
             if (this == NONE || !ARGUMENT.matcher(argument).matches()) {
@@ -110,17 +110,24 @@ enum Compression {
     }
 
     /// Returns the command that decompresses to standard output; empty for an uncompressed file.
-    List<String> unpacker() {
+    public List<String> unpacker() {
         return program.isEmpty() ? List.of() : List.of(program, "-dcq");
     }
 
     /// Fails with 400 if the host lacks the program for this format.
     void demandProgram() {
+        demandProgram("image");
+    }
+
+    /// Fails with 400 if the host lacks the program for this format.
+    ///
+    /// @param noun what the message calls the file
+    public void demandProgram(String noun) {
         if (!program.isEmpty() && HostProgram.find(program).isEmpty()) {
             throw new ApiException(
                     400,
-                    "The image needs the program \"%s\", which is missing on this host (apt-get install %s)"
-                            .formatted(program, debianPackage()));
+                    "The %s needs the program \"%s\", which is missing on this host (apt-get install %s)"
+                            .formatted(noun, program, debianPackage()));
         }
     }
 

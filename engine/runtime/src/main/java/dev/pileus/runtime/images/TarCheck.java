@@ -32,12 +32,15 @@ import org.jspecify.annotations.Nullable;
 /// whose target is outside or below a symbolic link, and truncated archives. Absolute names are
 /// allowed, since tar removes the leading slash, and so are symbolic links with absolute targets,
 /// which resolve inside the container. Not thread-safe.
-final class TarCheck {
+public final class TarCheck {
     private static final int BUFFER = 1 << 16;
     private static final String SPARSE_NAME = "GNU.sparse.name";
 
     /// Maximum number of entries; a whole distribution has about 100,000.
     private static final int MOST = 5_000_000;
+
+    /// The bytes that an entry takes at least in a compressed tarball of real files.
+    private static final int SMALLEST_ENTRY = 64;
 
     /// Maximum directory depth; paths on the host are limited to 4,096 bytes.
     private static final int DEEPEST = 255;
@@ -59,12 +62,47 @@ final class TarCheck {
     private final Set<String> top = new HashSet<>();
     private byte[] manifest = {};
     private final long largest;
-    private int count;
+    private final long most;
+    private final String noun;
+    private final Visitor visitor;
+    private long count;
     private long size;
 
     /// @param file the archive, whose size determines the limit on the unpacked size
-    private TarCheck(Path file) throws IOException {
-        largest = Math.max(LARGEST, STRETCH * Files.size(file));
+    private TarCheck(Path file, String noun, long most, Visitor visitor) throws IOException {
+        this.largest = Math.max(LARGEST, STRETCH * Files.size(file));
+        this.most = most;
+        this.noun = noun;
+        this.visitor = visitor;
+    }
+
+    /// Receives the entries that have passed the check, and may reject them.
+    public interface Visitor {
+        /// Does nothing.
+        Visitor NONE = new Visitor() {};
+
+        /// Receives the next entry.
+        ///
+        /// @param offset the position of its first header in the uncompressed tarball
+        /// @param content its bytes; must not be closed
+        default void visit(TarArchiveEntry entry, long offset, InputStream content)
+                throws IOException {}
+
+        /// Receives the position of the end-of-archive marker.
+        default void end(long offset) {}
+    }
+
+    /// Checks a backup in the current JVM. It holds a whole file system for each snapshot, so the
+    /// limit on its entries grows with its size.
+    ///
+    /// @throws ApiException 400 with the reason for the rejection
+    public static void backup(Path file, Compression compression, Visitor visitor) {
+        try {
+            new TarCheck(file, "backup", MOST + Files.size(file) / SMALLEST_ENTRY, visitor)
+                    .read(file, compression);
+        } catch (IOException | IllegalArgumentException e) {
+            throw new ApiException(400, "The backup is damaged or cut off: " + e.getMessage());
+        }
     }
 
     /// A summary of a tarball's content.
@@ -135,24 +173,28 @@ final class TarCheck {
     /// Checks a file in the current JVM.
     static Content here(Path file, Compression compression) {
         try {
-            var check = new TarCheck(file);
-            if (compression == Compression.SQUASHFS) {
-                check.readList(file);
-            } else if (compression == Compression.NONE) {
-                try (var stream = Files.newInputStream(file)) {
-                    check.read(stream);
-                }
-            } else {
-                try (var tool = HostPipe.from(file, compression.unpacker())) {
-                    check.read(tool.output());
-                    tool.demandSuccess(400);
-                }
-            }
+            var check = new TarCheck(file, "image", MOST, Visitor.NONE);
+            check.read(file, compression);
             return new Content(
                     Set.copyOf(check.top),
                     check.manifest.length == 0 ? Optional.empty() : Optional.of(check.manifest));
         } catch (IOException | IllegalArgumentException e) {
             throw new ApiException(400, "The image is damaged: " + e.getMessage());
+        }
+    }
+
+    private void read(Path file, Compression compression) throws IOException {
+        if (compression == Compression.SQUASHFS) {
+            readList(file);
+        } else if (compression == Compression.NONE) {
+            try (var stream = Files.newInputStream(file)) {
+                read(stream);
+            }
+        } else {
+            try (var tool = HostPipe.from(file, compression.unpacker())) {
+                read(tool.output());
+                tool.demandSuccess(400);
+            }
         }
     }
 
@@ -179,32 +221,37 @@ final class TarCheck {
     /// @param depth its directory depth
     private void count(long bytes, int depth) {
         size += bytes;
-        if (++count > MOST) {
-            throw new ApiException(400, "The image has too many files");
+        if (++count > most) {
+            throw new ApiException(400, "The %s has too many files".formatted(noun));
         }
         if (size > largest) {
             throw new ApiException(
-                    400, "The image would unpack to more than %d MiB".formatted(largest >> 20));
+                    400, "The %s would unpack to more than %d MiB".formatted(noun, largest >> 20));
         }
         if (depth > DEEPEST) {
-            throw new ApiException(400, "The image has folders that are nested too deep");
+            throw new ApiException(
+                    400, "The %s has folders that are nested too deep".formatted(noun));
         }
     }
 
     private void read(InputStream stream) throws IOException {
-        try (var tar = new WholeTar(new BufferedInputStream(stream, BUFFER))) {
-            for (var entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+        var counted = new CountedInput(new BufferedInputStream(stream, BUFFER));
+        try (var tar = new WholeTar(counted)) {
+            for (var entry = tar.next(); entry != null; entry = tar.next()) {
                 check(entry);
+                visitor.visit(entry, tar.offset, tar);
                 if (names(entry.getName()).equals(List.of(Manifests.FILE))) {
                     manifest = manifest(entry, tar);
                 }
             }
             if (count == 0) {
-                throw new ApiException(400, "The image is empty");
+                throw new ApiException(400, "The %s is empty".formatted(noun));
             }
             if (!tar.hasEnd) {
-                throw new ApiException(400, "The image is damaged: a tarball ends early");
+                throw new ApiException(
+                        400, "The %s is damaged: a tarball ends early".formatted(noun));
             }
+            visitor.end(tar.offset);
             // drain the trailing bytes, so that the decompressor can exit
             stream.transferTo(OutputStream.nullOutputStream());
         }
@@ -215,8 +262,25 @@ final class TarCheck {
     private static final class WholeTar extends TarArchiveInputStream {
         private boolean hasEnd;
 
-        WholeTar(InputStream stream) {
-            super(stream, "UTF-8");
+        private final CountedInput source;
+
+        /// The position of the first record that [#next] has read; -1 before that.
+        private long offset;
+
+        WholeTar(CountedInput source) {
+            super(source, "UTF-8");
+            this.source = source;
+        }
+
+        @Nullable TarArchiveEntry next() throws IOException {
+            offset = -1;
+            return getNextEntry();
+        }
+
+        @Override
+        protected byte @Nullable [] readRecord() throws IOException {
+            offset = offset < 0 ? source.count() : offset;
+            return super.readRecord();
         }
 
         @Override
@@ -282,7 +346,7 @@ final class TarCheck {
     }
 
     /// Splits a path into its components; rejects `..` and NUL bytes.
-    private static List<String> names(String path) {
+    private List<String> names(String path) {
         var names = new ArrayList<String>();
         if (path.indexOf('\0') >= 0) {
             throw hostile(path);
@@ -298,15 +362,15 @@ final class TarCheck {
         return names;
     }
 
-    private static void demand(boolean fine, TarArchiveEntry entry) {
+    private void demand(boolean fine, TarArchiveEntry entry) {
         if (!fine) {
             throw hostile(entry.getName());
         }
     }
 
-    private static ApiException hostile(String path) {
+    private ApiException hostile(String path) {
         return new ApiException(
-                400, "The image has a file that must not be unpacked: \"%s\"".formatted(path));
+                400, "The %s has a file that must not be unpacked: \"%s\"".formatted(noun, path));
     }
 
     private static byte[] manifest(TarArchiveEntry entry, InputStream tar) throws IOException {

@@ -3,6 +3,7 @@ package dev.pileus.runtime.images;
 import dev.pileus.api.ApiException;
 import dev.pileus.runtime.HostPipe;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -11,13 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Unpacks the files of images.
+/// Unpacks the files of images and backups.
 ///
 /// Uses GNU tar, run as root. Unlike Java's archive libraries, it preserves everything in a root
 /// file system (numeric owners, setuid modes, device nodes, hard links, sparse files, extended
 /// attributes such as `security.capability`) and never writes through a symbolic link that it has
 /// extracted.
-final class Unpacking {
+public final class Unpacking {
     private static final String ROOTFS = "rootfs";
 
     /// Matches the complaints about device nodes, which a daemon in a user namespace may not
@@ -71,24 +72,53 @@ final class Unpacking {
         demandRootfs(folder);
     }
 
+    /// Unpacks an uncompressed tarball while it is written.
+    ///
+    /// @param transform a `sed` expression that renames the entries
+    /// @throws ApiException 500 if tar fails
+    public static void stream(Path folder, String transform, Tarball tarball)
+            throws IOException, InterruptedException {
+        var command = command("-", folder);
+        command.add("--transform=" + transform);
+        try (var tar = HostPipe.into(command, HARMLESS.asMatchPredicate())) {
+            try (var input = tar.input()) {
+                tarball.writeTo(input);
+            } catch (IOException e) {
+                // the reason why tar stopped reading says more than the broken pipe
+                tar.demandSuccess(500, INCOMPLETE);
+                throw e;
+            }
+            tar.demandSuccess(500, INCOMPLETE);
+        }
+    }
+
+    /// Writes the bytes of a tarball.
+    @FunctionalInterface
+    public interface Tarball {
+        void writeTo(OutputStream output) throws IOException, InterruptedException;
+    }
+
     private static void untar(Path file, Compression compression, Path folder) {
         compression.demandProgram();
-        var command =
-                new ArrayList<>(
-                        List.of(
-                                "tar",
-                                "--extract",
-                                "--file=" + file,
-                                "--directory=" + folder,
-                                "--warning=none",
-                                "--numeric-owner",
-                                "--same-owner",
-                                "--preserve-permissions",
-                                "--xattrs",
-                                "--xattrs-include=*",
-                                "--delay-directory-restore"));
+        var command = command(file.toString(), folder);
         compression.tarOption().ifPresent(command::add);
         run(command);
+    }
+
+    private static List<String> command(String file, Path folder) {
+        return new ArrayList<>(
+                List.of(
+                        "tar",
+                        "--extract",
+                        "--file=" + file,
+                        "--directory=" + folder,
+                        "--warning=none",
+                        "--numeric-owner",
+                        "--same-owner",
+                        "--preserve-permissions",
+                        "--xattrs",
+                        "--xattrs-include=*",
+                        "--delay-directory-restore"));
     }
 
     private static void run(List<String> command) {

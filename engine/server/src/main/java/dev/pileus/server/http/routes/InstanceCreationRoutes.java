@@ -28,16 +28,19 @@ public final class InstanceCreationRoutes implements Routes {
     private final InstancesService instances;
     private final InstanceDelivery delivery;
     private final Forwarder forwarder;
+    private final BackupUploads backups;
 
     public InstanceCreationRoutes(
             CreationService creation,
             InstancesService instances,
             InstanceDelivery delivery,
-            Forwarder forwarder) {
+            Forwarder forwarder,
+            BackupUploads backups) {
         this.creation = creation;
         this.instances = instances;
         this.delivery = delivery;
         this.forwarder = forwarder;
+        this.backups = backups;
     }
 
     @Override
@@ -47,6 +50,9 @@ public final class InstanceCreationRoutes implements Routes {
     }
 
     private ApiResponse create(Request request) {
+        if (BackupUploads.isUpload(request)) {
+            return backups.instance(request);
+        }
         var wanted = request.document(NewInstance.class);
         var origin = wanted.source().project();
         if (!origin.isEmpty() && !wanted.source().isElsewhere()) {

@@ -33,18 +33,21 @@ public final class VolumeRoutes implements Routes {
     private final VolumeSnapshotsService snapshots;
     private final VolumeForwarding homes;
     private final TargetForwarding forwarding;
+    private final BackupUploads backups;
 
     public VolumeRoutes(
             VolumesService volumes,
             VolumeCreation creation,
             VolumeSnapshotsService snapshots,
             VolumeForwarding homes,
-            TargetForwarding forwarding) {
+            TargetForwarding forwarding,
+            BackupUploads backups) {
         this.volumes = volumes;
         this.creation = creation;
         this.snapshots = snapshots;
         this.homes = homes;
         this.forwarding = forwarding;
+        this.backups = backups;
     }
 
     @Override
@@ -89,6 +92,9 @@ public final class VolumeRoutes implements Routes {
 
     private ApiResponse create(Request request) {
         demandOwn(request);
+        if (BackupUploads.isUpload(request)) {
+            return backups.volume(request);
+        }
         var wanted = request.document(NewVolume.class);
         var pool = request.parameter("pool");
         return switch (wanted.source().type()) {

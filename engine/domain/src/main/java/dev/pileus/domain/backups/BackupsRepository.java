@@ -1,0 +1,155 @@
+package dev.pileus.domain.backups;
+
+import dev.pileus.api.Backup;
+import dev.pileus.api.InstanceSnapshot;
+import dev.pileus.api.NewBackup;
+import dev.pileus.database.Batch;
+import dev.pileus.database.Reader;
+import dev.pileus.database.Row;
+import dev.pileus.domain.instances.Instances;
+import dev.pileus.domain.volumes.Volumes;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// The SQL of the table `backups`. A row without an owner marks a file that its member is to
+/// delete, so no archive is ever deleted merely because the database does not know it.
+final class BackupsRepository {
+    private static final String OWNED =
+            "(instance_id IS NOT NULL OR storage_volume_id IS NOT NULL)";
+
+    private BackupsRepository() {}
+
+    /// Returns an owner's backups, oldest first.
+    static List<StoredBackup> of(Reader reader, BackupOwner owner) {
+        return select(reader, column(owner) + " = ?", owner.id());
+    }
+
+    /// Returns the backups that a member stores and whose owner exists.
+    static List<StoredBackup> on(Reader reader, long member) {
+        return select(reader, OWNED + " AND node_id = ?", member);
+    }
+
+    /// Returns the backups whose files a member is to delete.
+    static List<StoredBackup> discarded(Reader reader, long member) {
+        return select(reader, "NOT " + OWNED + " AND node_id = ?", member);
+    }
+
+    private static List<StoredBackup> select(Reader reader, String where, long argument) {
+        return reader.select(
+                        "SELECT b.*, n.name AS location FROM backups b JOIN nodes n ON n.id = b.node_id WHERE "
+                                + where
+                                + " ORDER BY b.id",
+                        argument)
+                .list(BackupsRepository::backup);
+    }
+
+    private static StoredBackup backup(Row row) {
+        var alone = row.flag("without_snapshots");
+        return new StoredBackup(
+                row.text("file"),
+                row.number("node_id"),
+                row.text("location"),
+                new Backup(
+                        row.text("name"),
+                        Instant.parse(row.text("creation_date")),
+                        row.optionalText("expiry_date")
+                                .map(Instant::parse)
+                                .orElse(InstanceSnapshot.NEVER),
+                        alone && row.optionalNumber("instance_id").isPresent(),
+                        alone && row.optionalNumber("storage_volume_id").isPresent(),
+                        false),
+                row.flag("whole"));
+    }
+
+    /// Returns a member's backups as `OWNER/NAME`, sorted.
+    static List<String> namesOn(Reader reader, long member) {
+        return reader.select(
+                        """
+                        SELECT DISTINCT coalesce(i.name, v.name) || '/' || b.name AS name FROM backups b
+                        LEFT JOIN instances i ON i.id = b.instance_id
+                        LEFT JOIN storage_volumes v ON v.id = b.storage_volume_id
+                        WHERE b.node_id = ? AND coalesce(i.name, v.name) IS NOT NULL ORDER BY 1\
+                        """,
+                        member)
+                .list(row -> row.text("name"));
+    }
+
+    static Optional<BackupOwner> owner(Reader reader, StoredBackup backup, boolean clustered) {
+        var row =
+                reader.select(
+                                "SELECT instance_id, storage_volume_id FROM backups WHERE file = ?",
+                                backup.file())
+                        .first();
+        var instance = row.map(found -> found.optionalNumber("instance_id").orElse(0)).orElse(0L);
+        long volume =
+                row.map(found -> found.optionalNumber("storage_volume_id").orElse(0)).orElse(0L);
+        return Instances.find(reader, instance)
+                .map(BackupOwner::of)
+                .or(() ->
+                        Volumes.all(reader).stream()
+                                .filter(found -> found.id() == volume)
+                                .findFirst()
+                                .map(found -> BackupOwner.of(found, found.url(clustered))));
+    }
+
+    static Batch insert(
+            BackupOwner owner,
+            long member,
+            String file,
+            String name,
+            NewBackup wanted,
+            Instant now) {
+        return Batch.builder()
+                .one(
+                        "INSERT INTO backups (%s, node_id, file, name, creation_date, expiry_date, without_snapshots) VALUES (?, ?, ?, ?, ?, ?, ?)"
+                                .formatted(column(owner)),
+                        owner.id(),
+                        member,
+                        file,
+                        name,
+                        now.toString(),
+                        wanted.expiresAt().isAfter(Instant.EPOCH)
+                                ? wanted.expiresAt().toString()
+                                : null,
+                        wanted.withoutSnapshots())
+                .build();
+    }
+
+    static Batch complete(String file) {
+        return Batch.builder().run("UPDATE backups SET whole = 1 WHERE file = ?", file).build();
+    }
+
+    static Batch rename(StoredBackup backup, String name) {
+        return Batch.builder()
+                .one(
+                        "UPDATE backups SET name = ? WHERE file = ? AND name = ?",
+                        name,
+                        backup.file(),
+                        backup.name())
+                .build();
+    }
+
+    /// Takes a backup from its owner.
+    ///
+    /// @param whole whether it may be complete
+    static Batch discard(String file, boolean whole) {
+        return Batch.builder()
+                .run(
+                        "UPDATE backups SET instance_id = NULL, storage_volume_id = NULL WHERE file = ? AND whole <= ?",
+                        file,
+                        whole)
+                .build();
+    }
+
+    static Batch delete(String file) {
+        return Batch.builder().run("DELETE FROM backups WHERE file = ?", file).build();
+    }
+
+    private static String column(BackupOwner owner) {
+        return switch (owner.kind()) {
+            case INSTANCE -> "instance_id";
+            case VOLUME -> "storage_volume_id";
+        };
+    }
+}

@@ -1,0 +1,170 @@
+package dev.pileus.domain.backups;
+
+import dev.pileus.api.ApiException;
+import dev.pileus.api.InstanceSnapshot;
+import dev.pileus.api.yaml.YamlWriter;
+import dev.pileus.database.Database;
+import dev.pileus.domain.KeyedLocks;
+import dev.pileus.domain.backups.Archives.ArchiveWriter;
+import dev.pileus.domain.instances.Containers;
+import dev.pileus.domain.instances.InstanceVolumes;
+import dev.pileus.domain.instances.Instances;
+import dev.pileus.domain.instances.InstancesService;
+import dev.pileus.domain.instances.SnapshotsService;
+import dev.pileus.domain.storage.PoolFeature;
+import dev.pileus.domain.storage.PoolVolume;
+import dev.pileus.domain.storage.VolumeName.Purpose;
+import dev.pileus.domain.volumes.CustomVolumes;
+import dev.pileus.domain.volumes.StoredVolume.StoredVolumeSnapshot;
+import dev.pileus.domain.volumes.Volumes;
+import dev.pileus.domain.volumes.VolumesService;
+import java.time.InstantSource;
+import java.util.List;
+
+/// Writes this member's instances and custom volumes to archives. Each stays locked meanwhile, so
+/// that its files and snapshots are neither renamed nor deleted. Thread-safe.
+public final class Exporter {
+    private final Database database;
+    private final InstanceAccess instances;
+    private final VolumeAccess volumes;
+    private final InstantSource time;
+
+    /// The services that give access to this member's instances.
+    public record InstanceAccess(
+            InstancesService service,
+            SnapshotsService snapshots,
+            InstanceVolumes volumes,
+            Containers containers,
+            KeyedLocks locks) {}
+
+    /// The services that give access to this member's custom volumes.
+    public record VolumeAccess(VolumesService service, CustomVolumes volumes, KeyedLocks locks) {}
+
+    public Exporter(
+            Database database, InstanceAccess instances, VolumeAccess volumes, InstantSource time) {
+        this.database = database;
+        this.instances = instances;
+        this.volumes = volumes;
+        this.time = time;
+    }
+
+    /// Adds all entries to an archive.
+    ///
+    /// @throws ApiException 404 if the owner has been deleted, or has left this member
+    void export(BackupOwner owner, boolean withSnapshots, ArchiveWriter archive)
+            throws InterruptedException {
+        switch (owner.kind()) {
+            case INSTANCE ->
+                    instances
+                            .locks()
+                            .<RuntimeException>alone(
+                                    owner.id(), _ -> instance(owner.id(), withSnapshots, archive));
+            case VOLUME ->
+                    volumes.locks()
+                            .<RuntimeException>alone(
+                                    owner.id(), _ -> volume(owner.id(), withSnapshots, archive));
+        }
+    }
+
+    private void instance(long id, boolean withSnapshots, ArchiveWriter archive)
+            throws InterruptedException {
+        var instance =
+                database.readLatest(reader -> Instances.find(reader, id))
+                        .filter(found -> found.whole() && instances.service().isHere(found))
+                        .orElseThrow(() -> new ApiException(404, "Instance not found"));
+        var files = instances.volumes().whole(instance);
+        var snapshots =
+                withSnapshots ? instances.snapshots().list(instance) : List.<InstanceSnapshot>of();
+        var description =
+                ArchiveDescription.of(
+                        instance.withoutState(), snapshots, files.pool(), driver(files));
+        addSnapshots(description, files, archive);
+        var directory = ArchiveKind.INSTANCE.current();
+        if (instances.containers().power(instance.handle()).isUp()) {
+            addInUse(directory, files, id, archive);
+        } else {
+            addIdle(directory, files, archive);
+        }
+        archive.addText(
+                ArchiveKind.INSTANCE_CONFIG,
+                YamlWriter.write(description.config()),
+                time.instant());
+    }
+
+    private void volume(long id, boolean withSnapshots, ArchiveWriter archive)
+            throws InterruptedException {
+        var volume =
+                database.readLatest(Volumes::all).stream()
+                        .filter(found ->
+                                found.id() == id
+                                        && found.whole()
+                                        && volumes.service().isHere(found))
+                        .findFirst()
+                        .orElseThrow(() -> new ApiException(404, "Storage volume not found"));
+        var files = volumes.volumes().of(volume);
+        files.replaceWith(files.temporary(Purpose.RESTORED, id));
+        var snapshots =
+                volume.snapshots().stream()
+                        .filter(snapshot -> withSnapshots && snapshot.whole())
+                        .map(StoredVolumeSnapshot::shown)
+                        .toList();
+        addSnapshots(
+                ArchiveDescription.of(
+                        volumes.service().show(volume), snapshots, files.pool(), driver(files)),
+                files,
+                archive);
+        // an instance can start to use it at any time
+        addInUse(ArchiveKind.VOLUME.current(), files, id, archive);
+    }
+
+    /// Adds the index, which readers expect first, and the snapshots.
+    private void addSnapshots(
+            ArchiveDescription description, PoolVolume files, ArchiveWriter archive)
+            throws InterruptedException {
+        archive.addText(ArchiveKind.INDEX, description.index(), time.instant());
+        for (var name : description.snapshots()) {
+            try (var snapshot = files.openSnapshot(name)) {
+                archive.addTree(description.kind().snapshot(name), snapshot.path());
+            }
+        }
+    }
+
+    /// Adds files that may be written to, from a temporary snapshot where that is atomic. Recovery
+    /// deletes the snapshot if the daemon dies meanwhile.
+    private static void addInUse(String directory, PoolVolume files, long id, ArchiveWriter archive)
+            throws InterruptedException {
+        if (!files.has(PoolFeature.COPY_ON_WRITE)) {
+            archive.addTree(directory, files.mount());
+            return;
+        }
+        var temporary = Purpose.SNAPSHOT.of(id);
+        try {
+            files.snapshot(temporary);
+            try (var snapshot = files.openSnapshot(temporary)) {
+                archive.addTree(directory, snapshot.path());
+            }
+        } finally {
+            files.deleteSnapshot(temporary);
+        }
+    }
+
+    /// Takes no snapshot, which a full pool would refuse.
+    private static void addIdle(String directory, PoolVolume files, ArchiveWriter archive)
+            throws InterruptedException {
+        var wasMounted = files.isMounted();
+        try {
+            archive.addTree(directory, files.mount());
+        } finally {
+            if (!wasMounted) {
+                files.unmount();
+            }
+        }
+    }
+
+    private String driver(PoolVolume files) {
+        return database.read(reader ->
+                reader.select("SELECT driver FROM storage_pools WHERE name = ?", files.pool())
+                        .only()
+                        .text("driver"));
+    }
+}

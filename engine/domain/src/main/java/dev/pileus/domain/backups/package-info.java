@@ -1,0 +1,6 @@
+/// Exports and imports instances and custom volumes in the archive format of Incus, and manages
+/// then/// backups that members store.
+@NullMarked
+package dev.pileus.domain.backups;
+
+import org.jspecify.annotations.NullMarked;

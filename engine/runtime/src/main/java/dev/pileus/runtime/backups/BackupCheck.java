@@ -1,0 +1,202 @@
+package dev.pileus.runtime.backups;
+
+import dev.pileus.api.ApiException;
+import dev.pileus.api.yaml.YamlReader;
+import dev.pileus.domain.backups.ArchiveKind;
+import dev.pileus.runtime.SeparateJvm;
+import dev.pileus.runtime.images.Compression;
+import dev.pileus.runtime.images.TarCheck;
+import java.io.BufferedOutputStream;
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarConstants;
+
+/// Checks a backup with [TarCheck], copies its YAML files out, and records which bytes of the
+/// tarball belong to the volume and to each snapshot. Only those bytes are unpacked later, each
+/// directory into an empty volume, so a hard link must stay within its directory. Not thread-safe.
+final class BackupCheck implements TarCheck.Visitor {
+    private static final Duration LEAST_TIME = Duration.ofMinutes(10);
+
+    /// The compressed bytes that are checked in a second at least.
+    private static final int SLOWEST = 1 << 20;
+
+    /// Stock servers write one span for a snapshot, or two around `backup.yaml`.
+    private static final int MOST_SPANS = 20_000;
+
+    private static final int LARGEST_YAML = YamlReader.LIMIT_MIB << 20;
+
+    /// What is unpacked of an instance's directory; the rest is the other server's own.
+    private static final Set<String> OF_INSTANCE = Set.of("rootfs", "metadata.yaml", "templates");
+
+    private final Path archive;
+    private final List<Span> spans = new ArrayList<>();
+
+    /// The directory of the previous entry; empty if that is not unpacked.
+    private String directory = "";
+
+    private long start;
+
+    /// Consecutive entries of one directory, as positions in the uncompressed tarball.
+    record Span(String directory, long start, long end) {}
+
+    private BackupCheck(Path archive) {
+        this.archive = archive;
+    }
+
+    /// Checks an archive in a separate JVM, because its names and links could exhaust memory. The
+    /// YAML files are stored beside it, at [#copyOf].
+    ///
+    /// @throws ApiException 400 with the reason for the rejection
+    static List<Span> of(Path file, Compression compression) {
+        try {
+            var timeout = LEAST_TIME.plusSeconds(Files.size(file) / SLOWEST);
+            var output =
+                    SeparateJvm.run(
+                            BackupCheck.class,
+                            new byte[0],
+                            timeout,
+                            file.toString(),
+                            compression.name());
+            var input = new DataInputStream(new ByteArrayInputStream(output));
+            var found = new ArrayList<Span>();
+            for (var left = input.readInt(); left > 0; left--) {
+                found.add(new Span(input.readUTF(), input.readLong(), input.readLong()));
+            }
+            return found;
+        } catch (IOException e) {
+            var reason = String.valueOf(e.getMessage());
+            throw new ApiException(
+                    400,
+                    reason.startsWith("The ") ? reason : "The backup cannot be checked: " + reason);
+        }
+    }
+
+    /// Checks a file and writes its spans to standard output; the entry point of the child JVM.
+    ///
+    /// @param arguments the file's path and the name of its compression format
+    static void main(String... arguments) throws IOException {
+        try {
+            var found = here(Path.of(arguments[0]), Compression.valueOf(arguments[1]));
+            var output = new DataOutputStream(new BufferedOutputStream(System.out));
+            output.writeInt(found.size());
+            for (var span : found) {
+                output.writeUTF(span.directory());
+                output.writeLong(span.start());
+                output.writeLong(span.end());
+            }
+            output.flush();
+        } catch (ApiException refused) {
+            System.err.write(refused.text().getBytes(StandardCharsets.UTF_8));
+            System.exit(1);
+        }
+    }
+
+    /// Checks a file in the current JVM.
+    static List<Span> here(Path file, Compression compression) {
+        var check = new BackupCheck(file);
+        TarCheck.backup(file, compression, check);
+        return check.spans;
+    }
+
+    /// Returns where a YAML entry of an archive is copied to.
+    static Path copyOf(Path archive, String entry) {
+        return archive.resolveSibling(entry.substring(entry.lastIndexOf('/') + 1));
+    }
+
+    @Override
+    public void visit(TarArchiveEntry entry, long offset, InputStream content) throws IOException {
+        var name = plain(entry.getName());
+        if (name.equals(ArchiveKind.INDEX) || name.equals(ArchiveKind.INSTANCE_CONFIG)) {
+            if (!isRegular(entry) || entry.getRealSize() > LARGEST_YAML) {
+                throw new ApiException(
+                        400,
+                        "The backup's \"%s\" is no file, or larger than %d MiB"
+                                .formatted(name, YamlReader.LIMIT_MIB));
+            }
+            Files.write(copyOf(archive, name), content.readNBytes(LARGEST_YAML));
+        }
+        var home = directory(name);
+        if (!home.isEmpty()) {
+            var isRoot = name.equals(home) || (isOfInstance(home) && name.equals(home + "/rootfs"));
+            if ((isRoot && !entry.isDirectory())
+                    || (entry.isLink() && !directory(plain(entry.getLinkName())).equals(home))) {
+                throw new ApiException(
+                        400,
+                        "The backup has a file that must not be unpacked: \"%s\"".formatted(name));
+            }
+        }
+        if (!home.equals(directory)) {
+            end(offset);
+            directory = home;
+            start = offset;
+        }
+    }
+
+    @Override
+    public void end(long offset) {
+        if (!directory.isEmpty()) {
+            spans.add(new Span(directory, start, offset));
+        }
+        if (spans.size() > MOST_SPANS) {
+            throw new ApiException(
+                    400, "The backup has too many snapshots, or their files are mixed");
+        }
+    }
+
+    private static boolean isRegular(TarArchiveEntry entry) {
+        return entry.getLinkFlag() == TarConstants.LF_NORMAL
+                || entry.getLinkFlag() == TarConstants.LF_OLDNORM;
+    }
+
+    /// Removes a leading `./` and a trailing slash.
+    ///
+    /// @throws ApiException 400 for any other redundant part, with which the entry would be taken
+    ///   for one of another directory
+    private static String plain(String path) {
+        var name = path.substring(path.startsWith("./") ? 2 : 0);
+        name = name.endsWith("/") ? name.substring(0, name.length() - 1) : name;
+        if (name.startsWith("/")
+                || name.startsWith("./")
+                || name.contains("//")
+                || name.contains("/./")
+                || name.endsWith("/.")
+                || name.endsWith("/")) {
+            throw new ApiException(
+                    400, "The backup has a file that must not be unpacked: \"%s\"".formatted(path));
+        }
+        return name;
+    }
+
+    /// Returns the directory with which an entry is unpacked; empty if it is not unpacked.
+    private static String directory(String name) {
+        var parts = List.of(name.split("/", 5));
+        var top = String.join("/", parts.subList(0, Math.min(2, parts.size())));
+        for (var kind : ArchiveKind.values()) {
+            var depth = top.equals(kind.current()) ? 2 : top.equals(kind.snapshots()) ? 3 : 0;
+            var isUnpacked =
+                    kind == ArchiveKind.VOLUME
+                            ? parts.size() >= depth
+                            : parts.size() > depth && OF_INSTANCE.contains(parts.get(depth));
+            if (depth > 0 && isUnpacked) {
+                return String.join("/", parts.subList(0, depth));
+            }
+        }
+        return "";
+    }
+
+    static boolean isOfInstance(String directory) {
+        return directory.equals(ArchiveKind.INSTANCE.current())
+                || directory.startsWith(ArchiveKind.INSTANCE.snapshots() + "/");
+    }
+}

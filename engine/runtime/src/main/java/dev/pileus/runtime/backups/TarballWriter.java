@@ -1,0 +1,182 @@
+package dev.pileus.runtime.backups;
+
+import dev.pileus.api.ApiException;
+import dev.pileus.domain.backups.Archives.ArchiveWriter;
+import dev.pileus.runtime.HostPipe;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarConstants;
+import org.jspecify.annotations.Nullable;
+
+/// Joins the output of several runs of GNU tar into one tarball, and compresses it. Not
+/// thread-safe.
+final class TarballWriter implements ArchiveWriter {
+    /// The number of zero bytes that end a tarball.
+    static final int END_MARKER = 1024;
+
+    private static final int BUFFER = 1 << 16;
+
+    /// Accepts the exit code of a tar whose files changed or were deleted while it read them.
+    private static final List<String> TOLERANT = List.of("sh", "-c", "\"$@\" || [ $? = 1 ]", "sh");
+
+    private final OutputStream tarball;
+    private final @Nullable Compressor compressor;
+
+    /// @param command compresses its standard input; empty for no compression
+    TarballWriter(OutputStream output, List<String> command) {
+        compressor = command.isEmpty() ? null : new Compressor(command, output);
+        // buffered, so that an early failure can still replace the response
+        tarball =
+                new BufferedOutputStream(
+                        compressor == null ? output : compressor.program.input(), BUFFER);
+    }
+
+    @Override
+    public void addText(String name, String text, Instant modified) {
+        var content = text.getBytes(StandardCharsets.UTF_8);
+        var entry = new TarArchiveEntry(name);
+        entry.setSize(content.length);
+        entry.setMode(0100600);
+        entry.setUserName("root");
+        entry.setModTime(modified.toEpochMilli());
+        var header = new byte[TarConstants.DEFAULT_RCDSIZE];
+        entry.writeEntryHeader(header);
+        try {
+            tarball.write(header);
+            tarball.write(content);
+            tarball.write(new byte[Math.floorMod(-content.length, header.length)]);
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    @Override
+    public void addTree(String name, Path folder) throws InterruptedException {
+        var command = new ArrayList<>(TOLERANT);
+        command.addAll(
+                List.of(
+                        "tar",
+                        "--create",
+                        "--file=-",
+                        "--directory=" + folder,
+                        "--format=posix",
+                        "--pax-option=delete=atime,delete=ctime",
+                        // no padding follows the end marker, which can then be cut off
+                        "--blocking-factor=1",
+                        "--numeric-owner",
+                        "--xattrs",
+                        "--xattrs-include=*",
+                        "--sparse",
+                        "--transform=s,^\\.," + name.replaceAll("[\\\\&,]", "\\\\$0") + ",S"));
+        if (BackupCheck.isOfInstance(name)) {
+            // an image may have brought one, and the configuration takes its place
+            command.addAll(List.of("--anchored", "--exclude=./backup.yaml"));
+        }
+        command.add(".");
+        try (var tar = HostPipe.from(command)) {
+            copyWithoutEnd(tar.output());
+            tar.demandSuccess(500);
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    private void copyWithoutEnd(InputStream input) throws IOException, InterruptedException {
+        var buffer = new byte[END_MARKER + BUFFER];
+        var held = 0;
+        for (int count; (count = input.read(buffer, held, buffer.length - held)) >= 0; ) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            var ready = Math.max(0, held + count - END_MARKER);
+            tarball.write(buffer, 0, ready);
+            held += count - ready;
+            System.arraycopy(buffer, ready, buffer, 0, held);
+        }
+    }
+
+    @Override
+    public void finish() throws InterruptedException {
+        try {
+            tarball.write(new byte[END_MARKER]);
+            tarball.flush();
+            if (compressor != null) {
+                compressor.finish();
+            }
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    private ApiException failure(IOException problem) {
+        var cause = compressor == null || compressor.failure == null ? problem : compressor.failure;
+        return new ApiException(
+                500,
+                "Cannot write the backup: "
+                        + Objects.requireNonNullElse(cause.getMessage(), "the client has gone"));
+    }
+
+    @Override
+    public void close() {
+        if (compressor != null) {
+            compressor.stop();
+        }
+    }
+
+    /// A compression program, and the thread that passes its output on.
+    private static final class Compressor {
+        private final HostPipe program;
+        private final CompletableFuture<Void> passed;
+        private volatile @Nullable IOException failure;
+
+        Compressor(List<String> command, OutputStream output) {
+            program = HostPipe.through(command);
+            // not virtual: reading from a process blocks the carrier
+            passed =
+                    CompletableFuture.runAsync(
+                            () -> pass(output),
+                            Thread.ofPlatform().daemon().name("backup-output")::start);
+        }
+
+        private void pass(OutputStream output) {
+            var drained = false;
+            try {
+                program.output().transferTo(output);
+                drained = true;
+            } catch (IOException e) {
+                failure = e;
+            } finally {
+                if (!drained) {
+                    // fails the writer, which would block on the full pipe
+                    program.close();
+                }
+            }
+        }
+
+        void finish() throws IOException {
+            program.input().close();
+            passed.join();
+            var problem = failure;
+            if (problem != null) {
+                throw problem;
+            }
+            program.demandSuccess(500);
+        }
+
+        /// Ends the program, and waits until nothing more is written to the output.
+        void stop() {
+            program.close();
+            passed.exceptionally(_ -> null).join();
+        }
+    }
+}
