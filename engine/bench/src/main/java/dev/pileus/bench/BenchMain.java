@@ -48,6 +48,9 @@ public final class BenchMain implements Runnable {
     @Option(names = "--rates", description = "only rates in the first minute, and idle CPU use")
     private boolean rates;
 
+    @Option(names = "--btrfs", description = "only launches and snapshots of Debian on btrfs")
+    private boolean btrfs;
+
     @Option(
             names = "--seconds",
             paramLabel = "N",
@@ -76,12 +79,15 @@ public final class BenchMain implements Runnable {
     @Override
     public void run() {
         var results = new Results();
-        var everything = !starts && !rates;
+        var everything = !starts && !rates && !btrfs;
         if (everything || starts) {
             new Starts(results, out).run(only, rounds);
         }
         if (everything || rates) {
             new Rates(results, out, Duration.ofSeconds(seconds)).run(only, rounds);
+        }
+        if (everything || btrfs) {
+            new BtrfsLaunches(results, out).run(only, rounds);
         }
         if (everything) {
             race(results);
