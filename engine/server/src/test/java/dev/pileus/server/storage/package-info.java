@@ -1,0 +1,5 @@
+/// Tests.
+@NullMarked
+package dev.pileus.server.storage;
+
+import org.jspecify.annotations.NullMarked;
