@@ -1,5 +1,6 @@
 package dev.pileus.server;
 
+import dev.pileus.domain.networks.NetworkLeases;
 import dev.pileus.api.ApiException;
 import dev.pileus.domain.definitions.Definition.HostTask;
 import dev.pileus.domain.images.ImagesService.ProjectImages;
@@ -27,7 +28,7 @@ import dev.pileus.domain.volumes.VolumeReferences;
 import dev.pileus.domain.warnings.WarningsService;
 import dev.pileus.runtime.HostFiles;
 import dev.pileus.runtime.lxc.LxcSyntax;
-import dev.pileus.runtime.network.LinuxBridges;
+import dev.pileus.runtime.network.NetworkDrivers;
 import dev.pileus.runtime.network.LinuxInterfaces;
 import dev.pileus.runtime.resources.LinuxHost;
 import dev.pileus.runtime.storage.PoolDrivers;
@@ -47,7 +48,7 @@ final class DefinitionWiring {
     private final BaseWiring base;
     private final Peers peers;
     private final StoragePoolsService pools;
-    private final LinuxBridges bridges;
+    
     private final NetworksService networks;
     private final ProjectsService projects;
     private final ProfilesService profiles;
@@ -72,14 +73,13 @@ final class DefinitionWiring {
                         PoolDrivers.all(stateDir),
                         List.of(references, instances, volumes),
                         base.events);
-        bridges = new LinuxBridges(files, stateDir);
+        
         networks =
                 new NetworksService(
                         base.global,
                         base.here,
                         peers,
-                        new LinuxInterfaces(files),
-                        bridges,
+                        new LinuxInterfaces(files), NetworkDrivers.all(files, stateDir),
                         base.sources.random(),
                         List.of(references, instances),
                         base.events);
@@ -119,13 +119,10 @@ final class DefinitionWiring {
         return pools;
     }
 
-    /// Creates the service that manages the bridges on this member's host.
+    /// Creates the service that manages the networks on this member's host.
     NetworkHost networkHost() {
         return new NetworkHost(
-                networks,
-                bridges,
-                peers,
-                network -> base.global.read(reader -> BridgedNics.staticLeases(reader, network)));
+                networks, new NetworkLeases(networks, peers, network -> base.global.read(reader -> BridgedNics.staticLeases(reader, network))));
     }
 
     /// Returns the host's total memory in bytes.

@@ -234,7 +234,7 @@ final class InstanceWiring implements AutoCloseable {
         routes.add(
                 new InstanceRoutes(
                         lists, instances, moves, offlineMoves, powers, snapshots, homes));
-        routes.add(new NetworkLeaseRoutes(networks, instances));
+        routes.add(new NetworkLeaseRoutes(networks.leases(), instances));
         routes.add(new InstanceCreationRoutes(creation, instances, moves, forwarder, backups));
         routes.add(new RebuildRoutes(rebuilds, homes));
         routes.add(new SnapshotRoutes(snapshots, homes));
@@ -270,7 +270,7 @@ final class InstanceWiring implements AutoCloseable {
         creation.answer(handlers, moves);
         lists.answer(handlers);
         clusterData.answer(handlers);
-        networks.answer(handlers);
+        networks.leases().answer(handlers);
     }
 
     /// Starts the background tasks for instances.

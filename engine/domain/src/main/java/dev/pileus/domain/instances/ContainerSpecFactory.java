@@ -1,8 +1,8 @@
 package dev.pileus.domain.instances;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.api.Network;
-import dev.pileus.domain.networks.NetworkHost.Reservation;
+import dev.pileus.domain.networks.NicLink;
+import dev.pileus.domain.networks.Reservation;
 import dev.pileus.domain.profiles.Devices;
 import dev.pileus.domain.profiles.InstanceOptions;
 import java.util.List;
@@ -125,12 +125,9 @@ public final class ContainerSpecFactory {
             var found =
                     networks.connect(instance.project(), network, reservation)
                             .orElseThrow(() -> new ApiException(404, "Network not found"));
-            kind = found.type().equals("bridge") ? "bridged" : found.type();
-            parent =
-                    found.type().equals("bridge")
-                            ? network
-                            : found.config().getOrDefault("parent", "");
-            mtu = found.config().getOrDefault("bridge.mtu", "");
+            kind = found.nicType();
+ parent = found.parent();
+ mtu = Integer.toString(found.mtu());
         }
         return new ContainerSpec.Nic(
                 kind(device, kind),
@@ -169,10 +166,10 @@ public final class ContainerSpecFactory {
     /// Provides the managed networks of this member.
     @FunctionalInterface
     public interface Networks {
-        /// Ensures that a network's bridge exists for an instance's NIC.
+        /// Prepares a network for an instance's NIC.
         ///
-        /// @return the network, or empty if no managed network has that name
-        Optional<Network> connect(String project, String network, Reservation reservation);
+        /// @return empty if no managed network has that name
+        Optional<NicLink> connect(String project, String network, Reservation reservation);
     }
 
     /// Returns the sorted names of the NIC devices.

@@ -9,7 +9,7 @@ import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 
 /// Validates and generates bridge addresses in CIDR notation.
-final class BridgeAddresses {
+public final class BridgeAddresses {
     static final String AUTO = "auto";
 
     private static final int ATTEMPTS = 100;
@@ -22,7 +22,7 @@ final class BridgeAddresses {
     private BridgeAddresses() {}
 
     /// An IP address family.
-    enum Family {
+    public enum Family {
         IPV4("ipv4", BridgeAddresses.IPV4),
         IPV6("ipv6", BridgeAddresses.IPV6);
 
@@ -45,7 +45,8 @@ final class BridgeAddresses {
         }
     }
 
-    static ValueRule rule(Family family) {
+    /// Returns the rule for `ipv4.address` or `ipv6.address` of a bridge.
+    public static ValueRule rule(Family family) {
         return value ->
                 WORDS.contains(value) || family.isCidr(value)
                         ? Optional.empty()
@@ -60,14 +61,6 @@ final class BridgeAddresses {
         } catch (IllegalArgumentException e) {
             return false;
         }
-    }
-
-    /// Returns the range of a subnet that is available to instances. The bridge's address is
-    /// excluded if it is the first; otherwise the DHCP server skips it.
-    ///
-    /// @return empty if the subnet is too small
-    static Optional<Bridge.Range> hosts(String cidr) {
-        return Subnet.of(cidr).hosts();
     }
 
     /// Returns a bridge address in a random private subnet that is not in `taken`.

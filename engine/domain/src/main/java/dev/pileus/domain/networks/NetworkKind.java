@@ -20,7 +20,7 @@ import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 
-/// The network-specific part of definitions: validation, the choice of subnets, and the bridge.
+/// The network-specific part of definitions: validation, the choice of subnets, and the driver.
 final class NetworkKind implements DefinitionKind {
     static final String ENTITY = "network";
     static final String BRIDGE = "bridge";
@@ -32,11 +32,11 @@ final class NetworkKind implements DefinitionKind {
 
     private final RandomGenerator random;
     private final List<NetworkUse> uses;
-    private final BridgeCreation bridges;
+    private final NetworkSetup setup;
     private final DefinitionMessages words = new NetworkMessages();
 
-    NetworkKind(RandomGenerator random, List<NetworkUse> uses, BridgeCreation bridges) {
-        this.bridges = bridges;
+    NetworkKind(RandomGenerator random, List<NetworkUse> uses, NetworkSetup setup) {
+        this.setup = setup;
         this.random = random;
         this.uses = List.copyOf(uses);
     }
@@ -58,17 +58,13 @@ final class NetworkKind implements DefinitionKind {
 
     @Override
     public boolean isMemberSpecific(String key) {
-        return NetworkOptions.isMemberSpecific(key);
+        return NetworkKeys.isMemberSpecific(key);
     }
 
     @Override
     public void check(NewDefinition wanted) {
         checkName(wanted.name());
-        if (!wanted.type().equals(BRIDGE)) {
-            throw new ApiException(
-                    400, "Network type \"%s\" is not available".formatted(wanted.type()));
-        }
-        NetworkOptions.check(wanted.name(), wanted.config());
+        NetworkKeys.check(setup.driver(wanted.type()), new LocalNetwork(wanted.name(), wanted.config()));
     }
 
     @Override
@@ -104,9 +100,7 @@ final class NetworkKind implements DefinitionKind {
     @Override
     public Map<String, String> complete(Reader reader, NewDefinition wanted) {
         var config = new TreeMap<>(wanted.config());
-        for (var family : BridgeAddresses.Family.values()) {
-            config.putIfAbsent(family.key("address"), BridgeAddresses.AUTO);
-        }
+        setup.driver(wanted.type()).defaults(wanted.config()).forEach(config::putIfAbsent);
         return completeChange(reader, Map.of(), config);
     }
 
@@ -155,19 +149,19 @@ final class NetworkKind implements DefinitionKind {
 
     @Override
     public Map<String, String> create(Definition network, Map<String, String> config) {
-        bridges.create(network.name(), config);
+        setup.create(network.type(), new LocalNetwork(network.name(), config));
         return ofMember(config);
     }
 
     private static Map<String, String> ofMember(Map<String, String> config) {
         var own = new TreeMap<>(config);
-        own.keySet().removeIf(key -> !NetworkOptions.isMemberSpecific(key));
+        own.keySet().removeIf(key -> !NetworkKeys.isMemberSpecific(key));
         return own;
     }
 
     @Override
     public void delete(Definition network, Map<String, String> config) {
-        bridges.delete(network.name());
+        setup.delete(network.type(), network.name());
     }
 
     /// The error messages for networks.

@@ -7,7 +7,7 @@ import dev.pileus.domain.definitions.Definition;
 import dev.pileus.domain.definitions.Definition.DefinitionPart;
 import dev.pileus.domain.definitions.Definition.DefinitionStage;
 import dev.pileus.domain.definitions.Definition.Scope;
-import dev.pileus.domain.networks.NetworkHost.HostInterfaces;
+
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

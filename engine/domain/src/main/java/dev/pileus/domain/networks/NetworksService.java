@@ -21,7 +21,7 @@ import dev.pileus.domain.definitions.Definition.Scope;
 import dev.pileus.domain.definitions.DefinitionsService;
 import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.events.LifecycleEvent;
-import dev.pileus.domain.networks.NetworkHost.HostInterfaces;
+
 import dev.pileus.domain.peers.Peers;
 import dev.pileus.domain.projects.Feature;
 import dev.pileus.domain.projects.Projects;
@@ -42,7 +42,7 @@ public final class NetworksService {
     private final Database database;
     private final ThisMember self;
     private final HostInterfaces host;
-    private final BridgeCreation bridges;
+    private final NetworkSetup setup;
     private final NetworkKind kind;
     private final DefinitionsService networks;
     private final NetworkViews views;
@@ -57,7 +57,7 @@ public final class NetworksService {
             ThisMember self,
             Peers peers,
             HostInterfaces host,
-            NetworkHost.Bridges bridges,
+            List<NetworkDriver> drivers,
             RandomGenerator random,
             List<NetworkUse> uses,
             EventHub events) {
@@ -65,8 +65,8 @@ public final class NetworksService {
         this.self = self;
         this.host = host;
         this.events = events;
-        this.bridges = new BridgeCreation(database, self, host, bridges);
-        this.kind = new NetworkKind(random, uses, this.bridges);
+        this.setup = new NetworkSetup(database, self, host, drivers);
+        this.kind = new NetworkKind(random, uses, setup);
         this.networks = new DefinitionsService(database, kind, self, peers);
         this.views = new NetworkViews(self, kind);
     }
@@ -158,19 +158,17 @@ public final class NetworksService {
         return self.name();
     }
 
-    BridgeCreation bridgeCreation() {
-        return bridges;
+    NetworkSetup setup() { return setup;
     }
 
-    /// Returns the managed networks of all projects with this member's keys and status, without
-    /// their users.
-    List<Network> allHere() {
+    /// Returns the managed networks of one type in all projects, with this member's keys and status,
+    /// without their users.
+    List<Network> allHere(String type) {
         return database.read(reader -> {
             var all = new ArrayList<Network>();
             for (var scope : scopes(reader)) {
                 for (var network : networks.all(reader, scope)) {
-                    network.on(self.id())
-                            .ifPresent(part -> all.add(NetworkViews.brief(scope, network, part)));
+                    network.on(self.id()).filter(part -> network.type().equals(type)).ifPresent(part -> all.add(NetworkViews.brief(scope, network, part)));
                 }
             }
             return all;
@@ -202,11 +200,11 @@ public final class NetworksService {
                 self.isClustered() ? getOn(project, name, self.name()) : get(project, name));
     }
 
-    /// Returns the current state of an interface on this host.
+    /// Returns the current state of a managed network or an interface on this host.
     ///
     /// @throws ApiException 404 if there is no such interface
-    public NetworkState state(String name) {
-        return host.state(name)
+    public NetworkState state(String project, String name) {
+        return here(project, name).map(network -> setup.driver(network.type()).state(LocalNetwork.of(network))).orElseGet(() -> host.state(name))
                 .orElseThrow(() ->
                         new ApiException(
                                 404, "Network interface \"%s\" not found".formatted(name)));
@@ -272,7 +270,7 @@ public final class NetworksService {
         }
         var scope = scope(project);
         requireUniqueInterfaceName(scope, newName);
-        bridges.demandFree(newName);
+        here(project, name).ifPresent(network -> setup.driver(network.type()).checkName(newName));
         networks.rename(scope, name, newName);
         events.publish(event("network-renamed", scope, newName).with("old_name", name));
     }

@@ -6,9 +6,9 @@ import java.net.UnknownHostException;
 import java.util.Optional;
 
 /// The address of a bridge and the length of its prefix in bits, for IPv4 or IPv6.
-record Subnet(InetAddress own, int length) {
+public record Subnet(InetAddress own, int length) {
     /// Parses a valid address in CIDR notation.
-    static Subnet of(String cidr) {
+    public static Subnet of(String cidr) {
         var parts = cidr.split("/", 2);
         return new Subnet(InetAddress.ofLiteral(parts[0]), Integer.parseInt(parts[1]));
     }
@@ -23,11 +23,11 @@ record Subnet(InetAddress own, int length) {
 
     /// Returns the hosts' addresses, without the bridge's if that is the first; empty if none is
     /// left.
-    Optional<Bridge.Range> hosts() {
+    public Optional<AddressRange> hosts() {
         var first = first().equals(number(own)) ? first().add(BigInteger.ONE) : first();
         return first.compareTo(last()) > 0
                 ? Optional.empty()
-                : Optional.of(new Bridge.Range(text(first), text(last())));
+                : Optional.of(new AddressRange(text(first), text(last())));
     }
 
     private BigInteger first() {
@@ -65,4 +65,7 @@ record Subnet(InetAddress own, int length) {
             throw new IllegalStateException("the length is that of another address", e);
         }
     }
+
+    /// A range that includes both ends.
+    public record AddressRange(String first, String last) {}
 }

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.Network;
-import dev.pileus.api.Network.NetworkState;
+
 import dev.pileus.api.Network.NewNetwork;
 import dev.pileus.api.Project.NewProject;
 import dev.pileus.database.Batch;
@@ -17,8 +17,8 @@ import dev.pileus.database.LocalDatabase;
 import dev.pileus.domain.TestDatabase;
 import dev.pileus.domain.ThisMember;
 import dev.pileus.domain.definitions.Definition.HostTask;
-import dev.pileus.domain.networks.NetworkHost.HostInterfaces;
-import dev.pileus.domain.networks.NetworkHost.Reservation;
+
+
 import dev.pileus.domain.networks.NetworksService.NetworkUse;
 import dev.pileus.domain.peers.LocalPeers;
 import dev.pileus.domain.peers.Message.Done;
@@ -29,7 +29,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
+
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -43,22 +43,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class NetworksTest {
     private static final String HERE = "default";
-    private static final HostInterfaces HOST =
-            new HostInterfaces() {
-                @Override
-                public List<HostInterface> list() {
-                    return List.of(
-                            new HostInterface("lo", "loopback"),
-                            new HostInterface("eth0", "physical"));
-                }
 
-                @Override
-                public Optional<NetworkState> state(String name) {
-                    return Optional.empty();
-                }
-            };
-
-    private final FakeBridges bridges = new FakeBridges();
+    private final FakeDriver bridges = new FakeDriver();
 
     @TempDir Path folder;
     private @Nullable LocalDatabase database;
@@ -122,7 +108,7 @@ class NetworksTest {
                 400,
                 "Network interface \"eth0\" exists already, of type physical",
                 () -> create(networks, "eth0", Map.of()));
-        assertRefused(404, "Network interface \"br0\" not found", () -> networks.state("br0"));
+        assertRefused(404, "Network interface \"br0\" not found", () -> networks.state(HERE, "br0"));
     }
 
     @Test
@@ -237,22 +223,10 @@ class NetworksTest {
                 400, text, () -> networks.create(HERE, new NewNetwork(name, type, "", Map.of())));
     }
 
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "foo|bar|Invalid option for network \"nn\" option \"foo\"",
-                "ipv4.address|zz|Invalid value for network \"nn\" option \"ipv4.address\": invalid CIDR address: zz",
-                "ipv6.address|::::/64|Invalid value for network \"nn\" option \"ipv6.address\": invalid CIDR address: ::::/64",
-                "bridge.mtu|99999999999|Invalid value for network \"nn\" option \"bridge.mtu\": not from 1280 to 65535: 99999999999",
-                "bridge.hwaddr|01:00:00:00:00:01|Invalid value for network \"nn\" option \"bridge.hwaddr\": invalid value: 01:00:00:00:00:01",
-                "ipv4.dhcp.ranges|foo-bar|Invalid value for network \"nn\" option \"ipv4.dhcp.ranges\": invalid value: foo-bar",
-                "ipv4.dhcp.expiry|foo|Invalid value for network \"nn\" option \"ipv4.dhcp.expiry\": invalid value: foo",
-                "ipv4.nat|zz|Invalid value for network \"nn\" option \"ipv4.nat\": Invalid value for a boolean \"zz\""
-            })
-    void refusesKeysAndValues(String key, String value, String text) {
+    @Test
+    void refusesKeysThatTheDriverLacks() {
         var networks = standalone();
-        assertRefused(400, text, () -> networks.create(HERE, network(Map.of(key, value))));
+        assertRefused(400, "Invalid option for network \"nn\" option \"foo\"", () -> networks.create(HERE, network(Map.of("foo", "bar"))));
     }
 
     @Test
@@ -288,7 +262,7 @@ class NetworksTest {
         create(networks, "br0", Map.of());
         requireNonNull(database)
                 .write(Batch.builder().run("UPDATE networks SET state = 2").build());
-        bridges.lower("br0");
+        bridges.tearDown("br0");
         host(networks, List.of()).follow();
         assertThat(bridges.up).isEmpty();
     }
@@ -368,8 +342,7 @@ class NetworksTest {
             occasion.run();
             var stored = networks.get(HERE, "br0").config();
             assertThat(stored).doesNotContainValue("auto");
-            assertThat(requireNonNull(bridges.up.get("br0")).ipv4().map(Bridge.Ipv4::address))
-                    .contains(stored.get("ipv4.address"));
+            assertThat(requireNonNull(bridges.up.get("br0")).config()).isEqualTo(stored);
         }
     }
 
@@ -419,7 +392,7 @@ class NetworksTest {
     }
 
     private NetworkHost host(NetworksService networks, List<StaticLease> leases) {
-        return new NetworkHost(networks, bridges, Peers.none(), network -> leases);
+        return new NetworkHost(networks, new NetworkLeases(networks, Peers.none(), network -> leases));
     }
 
     private NetworksService standalone() {
@@ -460,6 +433,6 @@ class NetworksTest {
     private NetworksService service(
             LocalDatabase opened, ThisMember self, Peers peers, List<NetworkUse> uses) {
         return new NetworksService(
-                opened, self, peers, HOST, bridges, new Random(7), uses, TestDatabase.silence());
+                opened, self, peers, bridges.host(), List.of(bridges), new Random(7), uses, TestDatabase.silence());
     }
 }

@@ -15,7 +15,6 @@ class KeyCatalogTest {
             Map.of(
                     "profiles.InstanceOptions", List.of("instance", "kernel"),
                     "profiles.DeviceOptions", List.of("devices"),
-                    "networks.NetworkOptions", List.of("network_bridge"),
                     "volumes.VolumeRules", List.of("storage_volume_dir"),
                     "projects.ProjectOptions", List.of("project"));
 

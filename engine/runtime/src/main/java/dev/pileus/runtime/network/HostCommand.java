@@ -1,5 +1,6 @@
 package dev.pileus.runtime.network;
 
+import java.util.Optional;
 import dev.pileus.api.ApiException;
 import dev.pileus.runtime.HostProgram;
 import java.io.IOException;
@@ -12,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /// Runs host commands for a network or interface, and reports failures and missing programs.
-final class HostCommand {
+public final class HostCommand {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final String what;
@@ -22,7 +23,7 @@ final class HostCommand {
         this.what = what;
     }
 
-    static HostCommand network(String name) {
+    public static HostCommand network(String name) {
         return new HostCommand("Network \"%s\"".formatted(name));
     }
 
@@ -31,13 +32,11 @@ final class HostCommand {
     /// @param debian the Debian package that provides the program
     /// @param without a hint on how to do without the program, shown if it is missing
     /// @throws ApiException 500 if it is missing or fails
-    String run(String program, String debian, String without, String... arguments) {
+    public String run(String program, String debian, String without, String... arguments) {
         var found =
                 HostProgram.find(program)
                         .orElseThrow(() ->
-                                problem(
-                                        "the program %s is missing on this member (apt-get install %s)%s"
-                                                .formatted(program, debian, without)));
+                                problem(missing(program, debian) + without));
         var words = new ArrayList<>(List.of(found.toString()));
         words.addAll(List.of(arguments));
         // not interruptible, since a daemon that stops would leave a half-made bridge behind
@@ -64,12 +63,21 @@ final class HostCommand {
         }
     }
 
-    String ip(String... arguments) {
+    /// Returns the message for a host without `ip`; empty if it is installed.
+    public static Optional<String> missingIp() {
+        return HostProgram.find("ip").isPresent() ? Optional.empty() : Optional.of(missing("ip", "iproute2"));
+    }
+
+    private static String missing(String program, String debian) {
+        return "the program %s is missing on this member (apt-get install %s)".formatted(program, debian);
+    }
+
+    public String ip(String... arguments) {
         return run("ip", "iproute2", "", arguments);
     }
 
     /// Sets a sysctl below `/proc/sys/net`; does nothing if the kernel lacks it.
-    void sysctl(String path, String value) {
+    public void sysctl(String path, String value) {
         var file = Path.of("/proc/sys/net", path);
         if (!Files.exists(file)) {
             return;
@@ -84,7 +92,7 @@ final class HostCommand {
     }
 
     /// Returns whether IPv6 is available and enabled on the host.
-    static boolean hasIpv6() {
+    public static boolean hasIpv6() {
         var off = Path.of("/proc/sys/net/ipv6/conf/all/disable_ipv6");
         try {
             return Files.exists(off) && Files.readString(off).strip().equals("0");
@@ -93,7 +101,7 @@ final class HostCommand {
         }
     }
 
-    ApiException problem(String why) {
+    public ApiException problem(String why) {
         return new ApiException(500, what + ": " + why);
     }
 }

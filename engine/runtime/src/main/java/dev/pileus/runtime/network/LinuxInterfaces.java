@@ -1,7 +1,9 @@
 package dev.pileus.runtime.network;
 
+import dev.pileus.api.ApiException;
+import java.util.Set;
 import dev.pileus.api.Network.NetworkState;
-import dev.pileus.domain.networks.NetworkHost.HostInterfaces;
+import dev.pileus.domain.networks.HostInterfaces;
 import dev.pileus.runtime.HostFiles;
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -12,13 +14,18 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+
+
 
 /// Reports the network interfaces of a Linux host and their state.
 public final class LinuxInterfaces implements HostInterfaces {
-    private static final Logger LOG = LoggerFactory.getLogger(LinuxInterfaces.class);
-    private static final String NET = "sys/class/net/";
+    /// The directory of the interfaces, relative to the root directory.
+    public static final String NET = "sys/class/net/";
+
+    private static final long IFF_LOOPBACK = 0x8;
+private static final long IFF_POINTOPOINT = 0x10;
+private static final Set<String> RUNNING = Set.of("up", "unknown");
+    private static final long CAP_NET_ADMIN = 1L << 12;
 
     /// Two or more groups of an IPv6 address that are zero, with the colons around them.
     private static final Pattern ZEROS = Pattern.compile("(?:^|:)0(?::0)+(?:$|:)");
@@ -37,11 +44,25 @@ public final class LinuxInterfaces implements HostInterfaces {
                 .sorted(
                         Comparator.comparingLong(
                                 name -> files.number(NET + name + "/ifindex").orElse(0)))
-                .map(name -> new HostInterface(name, type(name)))
+                .map(name -> new HostInterface(name, typeOfExisting(name)))
                 .toList();
     }
 
-    private String type(String name) {
+    @Override
+    public boolean isConfigurable() {
+        return files.lines("proc/self/status").stream()
+                .filter(line -> line.startsWith("CapEff:"))
+                .map(line ->
+                        Long.parseUnsignedLong(line.substring(line.indexOf(':') + 1).strip(), 16))
+                .anyMatch(capabilities -> (capabilities & CAP_NET_ADMIN) != 0);
+    }
+
+    /// Returns the type of an interface, as [#list] does; empty if there is none of that name.
+    public Optional<String> type(String name) {
+        return files.exists(NET + name + "/ifindex") ? Optional.of(typeOfExisting(name)) : Optional.empty();
+    }
+
+    private String typeOfExisting(String name) {
         var folder = NET + name;
         if (name.equals("lo")) {
             return "loopback";
@@ -60,30 +81,37 @@ public final class LinuxInterfaces implements HostInterfaces {
 
     @Override
     public Optional<NetworkState> state(String name) {
-        try {
-            var found = NetworkInterface.getByName(name);
-            return found == null ? Optional.empty() : Optional.of(state(found));
-        } catch (SocketException e) {
-            LOG.warn("Cannot look at interface {}: {}", name, e.getMessage());
-            return Optional.empty();
-        }
+        // the listing excludes names that are paths
+        return files.names(NET).contains(name) ? type(name).map(_ -> stateOfExisting(name)) : Optional.empty();
     }
 
-    private NetworkState state(NetworkInterface found) throws SocketException {
-        var folder = NET + found.getName();
+    private NetworkState stateOfExisting(String name) {
+        var folder = NET + name;
+        long flags = files.text(folder + "/flags").map(Long::decode).orElse(0L);
+        var isLoopback = (flags & IFF_LOOPBACK) != 0;
+        // the kernel's IFF_RUNNING, which sysfs leaves out of the flags
+        var isRunning = files.text(folder + "/operstate").filter(RUNNING::contains).isPresent();
         return new NetworkState(
-                found.getInterfaceAddresses().stream().map(LinuxInterfaces::address).toList(),
+                addresses(name),
                 new NetworkState.Counters(
                         counter(folder, "rx_bytes"),
                         counter(folder, "tx_bytes"),
                         counter(folder, "rx_packets"),
                         counter(folder, "tx_packets")),
-                found.isLoopback() ? "" : files.text(folder + "/address").orElse(""),
-                found.getMTU(),
-                found.isUp() ? "up" : "down",
-                found.isLoopback()
-                        ? "loopback"
-                        : found.isPointToPoint() ? "point-to-point" : "broadcast");
+                isLoopback ? "" : files.text(folder + "/address").orElse(""),
+                (int) files.number(folder + "/mtu").orElse(0),
+                isRunning ? "up" : "down",
+                isLoopback ? "loopback" : (flags & IFF_POINTOPOINT) != 0 ? "point-to-point" : "broadcast");
+    }
+
+    /// Returns the addresses of an interface; Java does not find one that has none.
+    private static List<NetworkState.Address> addresses(String name) {
+        try {
+            var found = NetworkInterface.getByName(name);
+            return found == null ? List.of() : found.getInterfaceAddresses().stream().map(LinuxInterfaces::address).toList();
+        } catch (SocketException e) {
+            throw new ApiException(500, "Cannot read the addresses of \"%s\": %s".formatted(name, e.getMessage()));
+        }
     }
 
     private long counter(String folder, String name) {

@@ -1,4 +1,4 @@
-/// Host networking: interfaces, managed bridges with dnsmasq and nftables, and NIC hotplug.
+/// Host networking: interfaces, NIC hotplug, and the network drivers, each in a package below.
 @NullMarked
 package dev.pileus.runtime.network;
 

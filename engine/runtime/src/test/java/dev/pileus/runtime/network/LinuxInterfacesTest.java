@@ -2,7 +2,7 @@ package dev.pileus.runtime.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.domain.networks.NetworkHost.HostInterfaces.HostInterface;
+import dev.pileus.domain.networks.HostInterfaces.HostInterface;
 import dev.pileus.runtime.FakeHost;
 import dev.pileus.runtime.HostFiles;
 import java.nio.file.Path;

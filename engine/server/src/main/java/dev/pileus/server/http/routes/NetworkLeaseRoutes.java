@@ -2,7 +2,7 @@ package dev.pileus.server.http.routes;
 
 import dev.pileus.api.Network.NetworkLease;
 import dev.pileus.domain.instances.InstancesService;
-import dev.pileus.domain.networks.NetworkHost;
+import dev.pileus.domain.networks.NetworkLeases;
 import dev.pileus.server.http.Access;
 import dev.pileus.server.http.ApiResponse;
 import dev.pileus.server.http.Request;
@@ -14,11 +14,11 @@ import java.util.Comparator;
 /// `/1.0/networks/NAME/leases`: the DHCP leases of all members. Restricted clients see only those
 /// of the project's instances.
 public final class NetworkLeaseRoutes implements Routes {
-    private final NetworkHost networks;
+    private final NetworkLeases leases;
     private final InstancesService instances;
 
-    public NetworkLeaseRoutes(NetworkHost networks, InstancesService instances) {
-        this.networks = networks;
+    public NetworkLeaseRoutes(NetworkLeases leases, InstancesService instances) {
+        this.leases = leases;
         this.instances = instances;
     }
 
@@ -28,7 +28,7 @@ public final class NetworkLeaseRoutes implements Routes {
     }
 
     private ApiResponse leases(Request request) {
-        var all = new ArrayList<>(networks.leases(request.project(), request.parameter("name")));
+        var all = new ArrayList<>(leases.list(request.project(), request.parameter("name")));
         if (!request.caller().isUnrestricted()) {
             var own = instances.hardwareAddresses(request.project());
             all.removeIf(lease -> !own.contains(lease.hwaddr()));

@@ -104,7 +104,7 @@ public final class NetworkRoutes implements Routes {
                 && !networks.get(request.project(), name).managed()) {
             throw new ApiException(404, "Network not found");
         }
-        return ApiResponse.of(networks.state(name));
+        return ApiResponse.of(networks.state(request.project(), name));
     }
 
     private static String url(Request request, String name) {

@@ -1,8 +1,10 @@
-package dev.pileus.domain.networks;
+package dev.pileus.runtime.network.bridge;
 
+import dev.pileus.domain.networks.Subnet;
+import dev.pileus.domain.networks.LocalNetwork;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Flags;
-import dev.pileus.api.Network;
+
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -42,13 +44,9 @@ final class BridgeSettings {
     /// Returns the bridge settings of a network.
     ///
     /// @throws ApiException 400 for an unsupported key or an unusable value
-    static Bridge of(Network network) {
-        return of(network.name(), network.config());
-    }
-
-    static Bridge of(String name, Map<String, String> config) {
-        return new BridgeSettings(name, config).bridge();
-    }
+    static Bridge of(LocalNetwork network) {
+ return new BridgeSettings(network.name(), network.config()).bridge();
+}
 
     private Bridge bridge() {
         new TreeMap<>(config)
@@ -128,7 +126,7 @@ final class BridgeSettings {
     }
 
     private Bridge.Range all(String address) {
-        return BridgeAddresses.hosts(address)
+        return Subnet.of(address).hosts().map(hosts -> new Bridge.Range(hosts.first(), hosts.last()))
                 .orElseThrow(() -> refused("%s has no room for instances", address));
     }
 

@@ -1,10 +1,11 @@
-package dev.pileus.domain.networks;
+package dev.pileus.runtime.network.bridge;
 
+import dev.pileus.domain.networks.Subnet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.api.Network;
+import dev.pileus.domain.networks.LocalNetwork;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -144,7 +145,7 @@ class BridgeSettingsTest {
         "200.1.2.1/30, 200.1.2.2, 200.1.2.2",
     })
     void givesOutTheAddressesOfItsNetwork(String own, String first, String last) {
-        assertThat(BridgeAddresses.hosts(own)).contains(new Bridge.Range(first, last));
+        assertThat(Subnet.of(own).hosts()).contains(new Subnet.AddressRange(first, last));
     }
 
     @Test
@@ -168,7 +169,6 @@ class BridgeSettingsTest {
 
     private static Bridge bridge(Map<String, String> config) {
         return BridgeSettings.of(
-                new Network(
-                        config, "", "br1", "bridge", List.of(), true, "Created", List.of(), ""));
+                new LocalNetwork("br1", config));
     }
 }

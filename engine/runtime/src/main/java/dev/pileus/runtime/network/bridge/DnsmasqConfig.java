@@ -1,6 +1,5 @@
-package dev.pileus.runtime.network;
+package dev.pileus.runtime.network.bridge;
 
-import dev.pileus.domain.networks.Bridge;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

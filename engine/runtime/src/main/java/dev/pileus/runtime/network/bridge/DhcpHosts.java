@@ -1,6 +1,6 @@
-package dev.pileus.runtime.network;
+package dev.pileus.runtime.network.bridge;
 
-import dev.pileus.domain.networks.NetworkHost.Reservation;
+import dev.pileus.domain.networks.Reservation;
 import dev.pileus.domain.networks.StaticLease;
 import java.io.IOException;
 import java.nio.file.Files;

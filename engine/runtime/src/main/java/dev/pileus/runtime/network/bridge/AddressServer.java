@@ -1,8 +1,8 @@
-package dev.pileus.runtime.network;
+package dev.pileus.runtime.network.bridge;
 
-import dev.pileus.domain.networks.Bridge;
-import dev.pileus.domain.networks.NetworkHost.Bridges;
-import dev.pileus.domain.networks.NetworkHost.Reservation;
+import dev.pileus.runtime.network.HostCommand;
+import dev.pileus.domain.networks.NetworkDriver.Lease;
+import dev.pileus.domain.networks.Reservation;
 import dev.pileus.domain.networks.NicAddresses;
 import dev.pileus.domain.networks.StaticLease;
 import dev.pileus.runtime.posix.HostProcess;
@@ -161,7 +161,7 @@ final class AddressServer {
 
     /// Returns the IPv4 leases. Their lines hold expiry, MAC address, IP address, host name and
     /// client ID; other lines are skipped.
-    List<Bridges.Lease> leases() {
+    List<Lease> leases() {
         var file = leaseFile();
         try {
             return Files.exists(file)
@@ -169,7 +169,7 @@ final class AddressServer {
                             .map(line -> line.split(" ", -1))
                             .filter(words -> words.length == 5 && words[2].contains("."))
                             .map(words ->
-                                    new Bridges.Lease(
+                                    new Lease(
                                             words[3].equals("*") ? "" : words[3],
                                             words[1],
                                             words[2]))

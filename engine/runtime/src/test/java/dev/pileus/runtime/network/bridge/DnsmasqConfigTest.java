@@ -1,9 +1,8 @@
-package dev.pileus.runtime.network;
+package dev.pileus.runtime.network.bridge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.domain.networks.Bridge;
-import dev.pileus.domain.networks.NetworkHost.Reservation;
+import dev.pileus.domain.networks.Reservation;
 import dev.pileus.domain.networks.StaticLease;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package dev.pileus.domain.networks;
+package dev.pileus.runtime.network.bridge;
 
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +10,7 @@ import java.util.Optional;
 /// @param ports the host interfaces attached to the bridge
 /// @param names the DNS settings; empty if DNS is disabled
 /// @param raw the unparsed lines of `raw.dnsmasq`
-public record Bridge(
+record Bridge(
         String name,
         int mtu,
         String hardwareAddress,
@@ -19,7 +19,7 @@ public record Bridge(
         Optional<Ipv6> ipv6,
         Optional<Names> names,
         String raw) {
-    public Bridge {
+    Bridge {
         ports = List.copyOf(ports);
     }
 
@@ -29,7 +29,7 @@ public record Bridge(
     /// @param nat whether outgoing traffic is translated to the host's address
     /// @param routing whether the host forwards the instances' traffic
     /// @param leases the DHCP settings; empty if DHCP is disabled
-    public record Ipv4(String address, boolean nat, boolean routing, Optional<Leases> leases) {}
+    record Ipv4(String address, boolean nat, boolean routing, Optional<Leases> leases) {}
 
     /// The IPv6 settings of a bridge.
     ///
@@ -39,48 +39,48 @@ public record Bridge(
     /// @param dhcp whether DHCPv6 is answered; the prefix is advertised in any case
     /// @param leases the addresses that DHCPv6 assigns; empty if instances derive their addresses
     ///   from the prefix (SLAAC)
-    public record Ipv6(
+    record Ipv6(
             String address, boolean nat, boolean routing, boolean dhcp, Optional<Leases> leases) {}
 
     /// The DHCP settings of a bridge.
     ///
     /// @param time the lease time, such as `1h`
     /// @param gateway empty for the bridge itself
-    public record Leases(List<Range> ranges, String time, String gateway) {
-        public Leases {
+    record Leases(List<Range> ranges, String time, String gateway) {
+        Leases {
             ranges = List.copyOf(ranges);
         }
     }
 
     /// An address range that includes both ends.
-    public record Range(String first, String last) {}
+    record Range(String first, String last) {}
 
     /// The DNS settings of a bridge.
     ///
     /// @param domain the DNS domain of its instances
     /// @param reserved whether the cluster assigns the host names; otherwise instances choose their
     ///   own
-    public record Names(String domain, boolean reserved) {}
+    record Names(String domain, boolean reserved) {}
 
     /// Returns a copy without IPv6 settings, for a host that lacks IPv6.
-    public Bridge withoutIpv6() {
+    Bridge withoutIpv6() {
         return new Bridge(name, mtu, hardwareAddress, ports, ipv4, Optional.empty(), names, raw);
     }
 
     /// Returns whether the bridge needs dnsmasq: for DHCP, router advertisements or DNS.
-    public boolean serves() {
+    boolean serves() {
         return ipv6.isPresent()
                 || ipv4.filter(one -> one.leases().isPresent() || names.isPresent()).isPresent();
     }
 
     /// Returns whether routing is disabled for IPv4 or IPv6.
-    public boolean isolates() {
+    boolean isolates() {
         return ipv4.filter(one -> !one.routing()).isPresent()
                 || ipv6.filter(one -> !one.routing()).isPresent();
     }
 
     /// Returns whether NAT is enabled for IPv4 or IPv6.
-    public boolean hides() {
+    boolean hides() {
         return ipv4.filter(Ipv4::nat).isPresent() || ipv6.filter(Ipv6::nat).isPresent();
     }
 }

@@ -1,33 +1,26 @@
-package dev.pileus.domain.networks;
+package dev.pileus.runtime.network.bridge;
 
+import dev.pileus.domain.networks.BridgeAddresses;
+import dev.pileus.domain.networks.NetworkKeys;
 import static dev.pileus.domain.options.ValueRule.anything;
 import static dev.pileus.domain.options.ValueRule.bool;
 import static dev.pileus.domain.options.ValueRule.oneOf;
 
-import dev.pileus.api.ApiException;
+
 import dev.pileus.domain.options.Options;
 import dev.pileus.domain.options.ValueRule;
-import java.util.Map;
+
 import java.util.Optional;
-import java.util.TreeMap;
+
 import java.util.regex.Pattern;
 
 /// The keys of bridges (contract 14).
-final class NetworkOptions {
-    private static final Pattern MEMBER_SPECIFIC =
-            Pattern.compile(
-                    "bgp\\.ipv[46]\\.nexthop|bridge\\.external_interfaces|parent|tunnel\\.[^.]+\\.(interface|local)");
-
+final class BridgeKeys {
     private static final String ADDRESS =
             "((25[0-5]|2[0-4]\\d|1?\\d?\\d)\\.){3}(25[0-5]|2[0-4]\\d|1?\\d?\\d)";
     private static final String RANGE = ADDRESS + "\\s*-\\s*" + ADDRESS;
 
-    /// The minimum MTU of IPv6, in bytes.
-    private static final int LEAST_MTU = 1280;
-
-    private static final int LARGEST_MTU = 65_535;
-
-    private static final Options BRIDGE =
+    static final Options ALL =
             Options.builder()
                     .keys(
                             anything(),
@@ -52,7 +45,7 @@ final class NetworkOptions {
                             "raw.dnsmasq",
                             "security.acls")
                     .keys(oneOf("native", "openvswitch"), "bridge.driver")
-                    .keys(NetworkOptions::mtu, "bridge.mtu")
+                    .keys(NetworkKeys.mtu(), "bridge.mtu")
                     .keys(
                             like("(?!00(:00){5})[0-9a-fA-F][02468aceACE](:[0-9a-fA-F]{2}){5}"),
                             "bridge.hwaddr")
@@ -89,7 +82,7 @@ final class NetworkOptions {
                     .userKeys()
                     .build();
 
-    private NetworkOptions() {}
+    private BridgeKeys() {}
 
     private static ValueRule like(String pattern) {
         var shape = Pattern.compile(pattern);
@@ -99,39 +92,4 @@ final class NetworkOptions {
                         : Optional.of("invalid value: " + value);
     }
 
-    private static Optional<String> mtu(String value) {
-        var isFine =
-                value.matches("\\d{1,5}")
-                        && Integer.parseInt(value) >= LEAST_MTU
-                        && Integer.parseInt(value) <= LARGEST_MTU;
-        return isFine
-                ? Optional.empty()
-                : Optional.of("not from %d to %d: %s".formatted(LEAST_MTU, LARGEST_MTU, value));
-    }
-
-    static boolean isMemberSpecific(String key) {
-        return MEMBER_SPECIFIC.matcher(key).matches();
-    }
-
-    static void check(String network, Map<String, String> config) {
-        new TreeMap<>(config)
-                .forEach((key, value) ->
-                        rule(network, key)
-                                .complaint(value)
-                                .ifPresent(complaint -> {
-                                    throw new ApiException(
-                                            400,
-                                            "Invalid value for network \"%s\" option \"%s\": %s"
-                                                    .formatted(network, key, complaint));
-                                }));
-    }
-
-    private static ValueRule rule(String network, String key) {
-        return BRIDGE.rule(key)
-                .orElseThrow(() ->
-                        new ApiException(
-                                400,
-                                "Invalid option for network \"%s\" option \"%s\""
-                                        .formatted(network, key)));
-    }
 }

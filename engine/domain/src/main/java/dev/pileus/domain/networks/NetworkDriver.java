@@ -1,0 +1,89 @@
+package dev.pileus.domain.networks;
+
+import dev.pileus.api.Network.NetworkState;
+import dev.pileus.domain.options.Options;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Provides the managed networks of one type on this member's host. Each method may be repeated
+/// after a failure, and may be called by many threads. Failures are thrown as
+/// [dev.pileus.api.ApiException].
+public interface NetworkDriver {
+    /// Returns the network type in the API, such as `bridge`.
+    String type();
+
+    /// Returns why the driver cannot work on this host, with the remedy; empty if it can.
+    Optional<String> obstacle();
+
+    /// Returns the keys that the driver's networks accept.
+    Options keys();
+
+    /// Returns the values for keys that a new network does not set. An `ipv4.address` or
+    /// `ipv6.address` of `auto` is replaced by a free subnet.
+    default Map<String, String> defaults(Map<String, String> config) {
+        return Map.of();
+    }
+
+    /// Rejects keys that contradict each other, without accessing the host. In a cluster, either the
+    /// global or the member-specific keys may be missing.
+    default void validate(LocalNetwork network) {}
+
+    /// Rejects with 400 a network that this host cannot carry, and changes nothing. Called before a
+    /// network is created here, and before this member's keys change.
+    void checkHost(LocalNetwork network);
+
+    /// Rejects with 400 a new name that is taken on this host, before a network is renamed.
+    default void checkName(String name) {}
+
+    /// Sets the network up on the host, or applies its changed keys. Fails with 400, before anything
+    /// has changed, for a key that is accepted but not implemented.
+    void bringUp(LocalNetwork network);
+
+    /// Removes what [#bringUp] made, and nothing else.
+    default void tearDown(String name) {}
+
+    /// Returns the networks for which [#tearDown] has something to remove.
+    default Set<String> active() {
+        return Set.of();
+    }
+
+    /// Waits a few seconds for stopping instances to detach from an active network.
+    ///
+    /// @return false if an instance is still attached
+    default boolean awaitUnused(String name) {
+        return true;
+    }
+
+    /// Returns how NICs are attached to the network. Changes nothing, and does not fail if the
+    /// network is down.
+    NicLink link(LocalNetwork network);
+
+    /// Prepares a network that is up for a NIC, which is then attached as [#link] says.
+    default void plug(LocalNetwork network, Reservation nic) {}
+
+    /// Returns the MAC addresses, in lower case, for which [#unplug] has something to release.
+    default Set<String> plugged(String name) {
+        return Set.of();
+    }
+
+    /// Releases the host names and DHCP leases of NICs that were removed or have left this member.
+    default void unplug(String name, Set<String> hardwareAddresses) {}
+
+    /// Replaces the static leases of a network that is up.
+    default void assign(String name, List<StaticLease> leases) {}
+
+    /// Returns the DHCP leases that this member has issued.
+    default List<Lease> leases(String name) {
+        return List.of();
+    }
+
+    /// Returns the state of the host interface that carries the network; empty if it is missing.
+    Optional<NetworkState> state(LocalNetwork network);
+
+    /// A DHCP lease.
+    ///
+    /// @param hostName the name that the client announced; may be empty
+    record Lease(String hostName, String hardwareAddress, String address) {}
+}

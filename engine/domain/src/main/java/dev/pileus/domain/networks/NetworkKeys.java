@@ -1,0 +1,73 @@
+package dev.pileus.domain.networks;
+
+import dev.pileus.api.ApiException;
+import dev.pileus.domain.options.Options;
+import dev.pileus.domain.options.ValueRule;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/// The rules for keys that all types of networks share (contract 14).
+public final class NetworkKeys {
+    private static final Pattern MEMBER_SPECIFIC =
+            Pattern.compile(
+                    "bgp\\.ipv[46]\\.nexthop|bridge\\.external_interfaces|parent|tunnel\\.[^.]+\\.(interface|local)");
+
+    /// Excludes the names that the kernel refuses, and those that `ip` would read as options.
+    private static final Pattern INTERFACE = Pattern.compile("\\w[\\w.@+-]{0,14}");
+
+    /// The minimum MTU of IPv6, in bytes.
+    private static final int LEAST_MTU = 1280;
+
+    private static final int LARGEST_MTU = 65_535;
+
+    private NetworkKeys() {}
+
+    /// Returns the rule for an MTU in bytes.
+    public static ValueRule mtu() {
+        return value ->
+                value.matches("\\d{1,5}")
+                                && Integer.parseInt(value) >= LEAST_MTU
+                                && Integer.parseInt(value) <= LARGEST_MTU
+                        ? Optional.empty()
+                        : Optional.of(
+                                "not from %d to %d: %s".formatted(LEAST_MTU, LARGEST_MTU, value));
+    }
+
+    /// Returns the rule for the name of a host interface.
+    public static ValueRule interfaceName() {
+        return value ->
+                INTERFACE.matcher(value).matches()
+                        ? Optional.empty()
+                        : Optional.of("invalid interface name: " + value);
+    }
+
+    static boolean isMemberSpecific(String key) {
+        return MEMBER_SPECIFIC.matcher(key).matches();
+    }
+
+    /// Rejects the first unknown key or invalid value, and what the driver's own rules refuse.
+    ///
+    /// @throws ApiException 400
+    public static void check(NetworkDriver driver, LocalNetwork network) {
+        new TreeMap<>(network.config())
+                .forEach((key, value) ->
+                        rule(driver.keys(), network.name(), key)
+                                .complaint(value)
+                                .ifPresent(complaint -> {
+                                    throw new ApiException(
+                                            400,
+                                            "Invalid value for network \"%s\" option \"%s\": %s"
+                                                    .formatted(network.name(), key, complaint));
+                                }));
+        driver.validate(network);
+    }
+
+    private static ValueRule rule(Options keys, String network, String key) {
+        var text =
+                keys.lacks(key)
+                        ? "Network \"%s\": option \"%s\" is not supported by this server"
+                        : "Invalid option for network \"%s\" option \"%s\"";
+        return keys.rule(key).orElseThrow(() -> new ApiException(400, text.formatted(network, key)));
+    }
+}

@@ -1,0 +1,110 @@
+package dev.pileus.domain.networks;
+
+import dev.pileus.domain.networks.NetworkHost.ToldLeases;
+import dev.pileus.domain.networks.NetworkHost.AskLeases;
+import dev.pileus.api.Network.NetworkLease;
+
+import dev.pileus.domain.peers.MessageHandlers;
+import dev.pileus.domain.peers.Peers;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// Keeps the DHCP leases of this member in line with the NICs of its instances, and lists those of
+/// the cluster. Safe for use by many threads.
+public final class NetworkLeases {
+    private final NetworksService networks;
+    private final Peers peers;
+    private final Function<String, List<StaticLease>> staticLeases;
+
+    /// Creates the service.
+    ///
+    /// @param staticLeases returns the static leases on a network, those of running instances first
+    public NetworkLeases(
+            NetworksService networks,
+            Peers peers,
+            Function<String, List<StaticLease>> staticLeases) {
+        this.networks = networks;
+        this.peers = peers;
+        this.staticLeases = staticLeases;
+    }
+
+    /// Reserves the addresses and the name of a NIC that is about to be attached.
+    synchronized void plug(NetworkDriver driver, LocalNetwork network, Reservation nic) {
+        assign(driver, network.name(), nic.hardwareAddress());
+        driver.plug(network, nic);
+    }
+
+    /// Applies the static leases to a network that is up.
+    synchronized void follow(NetworkDriver driver, String network) {
+        assign(driver, network, "");
+    }
+
+    /// Gives the network its static leases. A copy of an instance has the addresses of the original,
+    /// so each address goes to the first interface that claims it.
+    ///
+    /// @param starting the MAC address that comes first
+    private void assign(NetworkDriver driver, String network, String starting) {
+        var servesAll = networks.setup().sharesHost();
+        var claimed = new HashSet<String>();
+        var leases = new ArrayList<>(staticLeases.apply(network));
+        leases.removeIf(lease -> !servesAll && !lease.location().equals(networks.memberName()));
+        leases.sort(
+                Comparator.comparing(lease -> !lease.hardwareAddress().equalsIgnoreCase(starting)));
+        leases.removeIf(lease -> !claimed.add(lease.address()));
+        driver.assign(network, leases);
+    }
+
+    /// Returns the static leases of a network, and the dynamic ones from all reachable members.
+    public List<NetworkLease> list(String project, String name) {
+        var own = ownLeases(project, name);
+        var fixed = staticLeases.apply(name);
+        var others = peers.askAll(peers.online(), new AskLeases(project, name)).values();
+        var dynamic =
+                Stream.concat(own.stream(), others.stream().flatMap(told -> told.leases().stream()))
+                        .filter(lease -> fixed.stream().noneMatch(one -> isSame(one, lease)));
+        return Stream.concat(fixed.stream().map(NetworkLeases::shown), dynamic).toList();
+    }
+
+    private static boolean isSame(StaticLease fixed, NetworkLease lease) {
+        return fixed.hardwareAddress().equals(lease.hwaddr())
+                && fixed.address().equals(lease.address());
+    }
+
+    private static NetworkLease shown(StaticLease lease) {
+        return new NetworkLease(
+                lease.hostName(),
+                lease.hardwareAddress(),
+                lease.address(),
+                "static",
+                lease.location());
+    }
+
+    /// Registers the handler for other members' lease requests.
+    public void answer(MessageHandlers handlers) {
+        handlers.on(
+                AskLeases.class,
+                (ask, stream) -> new ToldLeases(ownLeases(ask.project(), ask.network())));
+    }
+
+    private List<NetworkLease> ownLeases(String project, String name) {
+        var network = networks.get(project, name);
+        if (!network.managed()) {
+            return List.of();
+        }
+        return networks.setup().driver(network.type()).leases(name).stream()
+                .map(lease ->
+                        new NetworkLease(
+                                lease.hostName(),
+                                lease.hardwareAddress(),
+                                lease.address(),
+                                NetworkLease.DYNAMIC,
+                                networks.memberName()))
+                .toList();
+    }
+
+}

@@ -1,0 +1,95 @@
+package dev.pileus.domain.networks;
+
+import dev.pileus.api.ApiException;
+import dev.pileus.database.Database;
+import dev.pileus.domain.ThisMember;
+import dev.pileus.domain.members.MembersReader;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Sets a network up on this member's host when it is created, and removes it when it is deleted
+/// (decision 0016).
+final class NetworkSetup {
+    private static final Logger LOG = LoggerFactory.getLogger(NetworkSetup.class);
+    private static final Pattern LOOPBACK =
+            Pattern.compile("(127\\.[\\d.]+|\\[[0:]+1]|localhost):\\d+");
+
+    private final Database database;
+    private final ThisMember self;
+    private final HostInterfaces host;
+    private final List<NetworkDriver> drivers;
+
+    NetworkSetup(
+            Database database, ThisMember self, HostInterfaces host, List<NetworkDriver> drivers) {
+        this.database = database;
+        this.self = self;
+        this.host = host;
+        this.drivers = List.copyOf(drivers);
+    }
+
+    List<NetworkDriver> drivers() {
+        return drivers;
+    }
+
+    /// Returns the driver of a network type.
+    ///
+    /// @throws ApiException 400 if there is none
+    NetworkDriver driver(String type) {
+        return drivers.stream()
+                .filter(driver -> driver.type().equals(type))
+                .findFirst()
+                .orElseThrow(() ->
+                        new ApiException(
+                                400, "Network type \"%s\" is not available".formatted(type)));
+    }
+
+    /// Returns whether this member's cluster address is on loopback, so that all members share its
+    /// host.
+    boolean sharesHost() {
+        return self.isClustered()
+                && database.read(MembersReader::all).stream()
+                        .anyMatch(member ->
+                                member.id() == self.id()
+                                        && LOOPBACK.matcher(member.address()).matches());
+    }
+
+    /// Returns whether networks come up without waiting for an instance.
+    boolean isImmediate() {
+        return host.isConfigurable() && !sharesHost();
+    }
+
+    /// Brings the network up, and leaves nothing of it if the host refuses.
+    void create(String type, LocalNetwork network) {
+        var driver = driver(type);
+        driver.checkHost(network);
+        if (!isImmediate()) {
+            return;
+        }
+        driver.obstacle()
+                .ifPresent(obstacle -> {
+                    throw new ApiException(
+                            500, "Network \"%s\": %s".formatted(network.name(), obstacle));
+                });
+        try {
+            driver.bringUp(network);
+        } catch (ApiException e) {
+            if (e.status() != 400) {
+                driver.tearDown(network.name());
+                throw e;
+            }
+            // such keys are accepted; the start of an instance reports them
+            LOG.warn("The network stays down: {}", e.text());
+        }
+    }
+
+    /// Runs a reconciliation while no network is deleted, since it would bring that one up again.
+    synchronized void exclusively(Runnable reconciliation) {
+        reconciliation.run();
+    }
+
+    synchronized void delete(String type, String name) {
+        driver(type).tearDown(name);
+    }
+}

@@ -1,0 +1,189 @@
+package dev.pileus.runtime.network.bridge;
+
+import dev.pileus.api.ApiException;
+import dev.pileus.api.Network.NetworkState;
+import dev.pileus.domain.networks.LocalNetwork;
+import dev.pileus.domain.networks.NetworkDriver;
+import dev.pileus.domain.networks.NicLink;
+import dev.pileus.domain.networks.Reservation;
+import dev.pileus.domain.networks.StaticLease;
+import dev.pileus.domain.options.Options;
+import dev.pileus.runtime.HostFiles;
+import dev.pileus.runtime.network.HostCommand;
+import dev.pileus.runtime.network.LinuxInterfaces;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// Provides networks of type `bridge`. A bridge created by an administrator, or by another member on
+/// the same host, is used but never changed or removed. Thread-safe.
+public final class BridgeDriver implements NetworkDriver {
+    private static final String TYPE = "bridge";
+
+    private final HostFiles files;
+    private final LinuxInterfaces interfaces;
+    private final Path stateDir;
+
+    /// Creates the driver of one member.
+    ///
+    /// @param stateDir the member's state directory
+    public BridgeDriver(HostFiles files, Path stateDir) {
+        this.files = files;
+        this.interfaces = new LinuxInterfaces(files);
+        this.stateDir = stateDir.toAbsolutePath().normalize();
+    }
+
+    @Override
+    public String type() {
+        return TYPE;
+    }
+
+    @Override
+    public Optional<String> obstacle() {
+        return HostCommand.missingIp();
+    }
+
+    @Override
+    public Options keys() {
+        return BridgeKeys.ALL;
+    }
+
+    @Override
+    public Map<String, String> defaults(Map<String, String> config) {
+        return Map.of("ipv4.address", "auto", "ipv6.address", "auto");
+    }
+
+    @Override
+    public void checkHost(LocalNetwork network) {
+        checkName(network.name());
+    }
+
+    @Override
+    public void checkName(String name) { interfaces.type(name)
+                .filter(type -> !type.equals(TYPE))
+                .ifPresent(type -> {
+                    throw new ApiException(
+                            400,
+                            "Network interface \"%s\" exists already, of type %s"
+                                    .formatted(name, type));
+                });
+    }
+
+    @Override
+    public synchronized void bringUp(LocalNetwork network) {
+        var asked = BridgeSettings.of(network);
+        var wanted = HostCommand.hasIpv6() ? asked : asked.withoutIpv6();
+        var name = wanted.name();
+        var link = bridgeLink(name);
+        if (!link.exists()) {
+            if (!link.create()) {
+                // another member on this host created it first
+                return;
+            }
+            folder(name).forgetApplied();
+        }
+        if (!link.isOwn()) {
+            link.demandBridge();
+            return;
+        }
+        var applied = folder(name).applied();
+        if (!applied.equals(wanted.toString())) {
+            apply(wanted, applied);
+        }
+        server(name).serve(wanted);
+    }
+
+    private void apply(Bridge wanted, String applied) {
+        var name = wanted.name();
+        var server = server(name);
+        var folder = folder(name);
+        server.check(wanted);
+        ports(name).demandUsable(wanted.ports());
+        folder.forgetApplied();
+        server.stop();
+        // leases survive unless the IPv4 configuration has changed
+        if (!applied.contains("ipv4=" + wanted.ipv4())) {
+            server.forgetLeases();
+        }
+        bridgeLink(name).configure(wanted);
+        ports(name).set(wanted.ports());
+        IpForwarding.enable(wanted);
+        new BridgeFirewall(name).set(wanted);
+        folder.saveApplied(wanted.toString());
+    }
+
+    @Override
+    public synchronized void tearDown(String name) {
+        if (!isOwn(name)) {
+            return;
+        }
+        server(name).stop();
+        new BridgeFirewall(name).clear();
+        bridgeLink(name).delete();
+        folder(name).delete();
+    }
+
+    @Override
+    public synchronized Set<String> active() {
+        return files.names(LinuxInterfaces.NET).stream()
+                .filter(this::isOwn)
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public boolean awaitUnused(String name) {
+        return ports(name).awaitUnused();
+    }
+
+    @Override
+    public NicLink link(LocalNetwork network) {
+        return new NicLink("bridged", network.name(), network.number("bridge.mtu"));
+    }
+
+    @Override
+    public synchronized void plug(LocalNetwork network, Reservation nic) {
+        if (isOwn(network.name())) {
+            server(network.name()).reserve(nic);
+        }
+    }
+
+    @Override
+    public synchronized void assign(String name, List<StaticLease> leases) {
+        if (isOwn(name)) {
+            server(name).assign(leases);
+        }
+    }
+
+    @Override
+    public List<Lease> leases(String name) {
+        return isOwn(name) ? server(name).leases() : List.of();
+    }
+
+    @Override
+    public Optional<NetworkState> state(LocalNetwork network) {
+        return interfaces.state(network.name());
+    }
+
+    private boolean isOwn(String name) {
+        return bridgeLink(name).isOwn();
+    }
+
+    private BridgeLink bridgeLink(String name) {
+        return new BridgeLink(files, name, "pileus:" + stateDir);
+    }
+
+    private BridgeFolder folder(String name) {
+        return new BridgeFolder(stateDir, name);
+    }
+
+    private BridgePorts ports(String name) {
+        return new BridgePorts(files, name, folder(name));
+    }
+
+    private AddressServer server(String name) {
+        return new AddressServer(HostCommand.network(name), folder(name).path(), name);
+    }
+}
