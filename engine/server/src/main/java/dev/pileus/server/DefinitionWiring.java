@@ -1,15 +1,15 @@
 package dev.pileus.server;
 
-import dev.pileus.domain.networks.NetworkLeases;
 import dev.pileus.api.ApiException;
 import dev.pileus.domain.definitions.Definition.HostTask;
 import dev.pileus.domain.images.ImagesService.ProjectImages;
-import dev.pileus.domain.instances.BridgedNics;
 import dev.pileus.domain.instances.InstanceMemberHooks;
 import dev.pileus.domain.instances.InstanceReferences;
 import dev.pileus.domain.instances.InstancesService;
+import dev.pileus.domain.instances.StoredNics;
 import dev.pileus.domain.members.MemberHooks;
 import dev.pileus.domain.networks.NetworkHost;
+import dev.pileus.domain.networks.NetworkLeases;
 import dev.pileus.domain.networks.NetworkMemberHooks;
 import dev.pileus.domain.networks.NetworksService;
 import dev.pileus.domain.networks.ProjectNetworks;
@@ -28,8 +28,8 @@ import dev.pileus.domain.volumes.VolumeReferences;
 import dev.pileus.domain.warnings.WarningsService;
 import dev.pileus.runtime.HostFiles;
 import dev.pileus.runtime.lxc.LxcSyntax;
-import dev.pileus.runtime.network.NetworkDrivers;
 import dev.pileus.runtime.network.LinuxInterfaces;
+import dev.pileus.runtime.network.NetworkDrivers;
 import dev.pileus.runtime.resources.LinuxHost;
 import dev.pileus.runtime.storage.PoolDrivers;
 import dev.pileus.server.http.Routes;
@@ -48,7 +48,7 @@ final class DefinitionWiring {
     private final BaseWiring base;
     private final Peers peers;
     private final StoragePoolsService pools;
-    
+
     private final NetworksService networks;
     private final ProjectsService projects;
     private final ProfilesService profiles;
@@ -73,13 +73,14 @@ final class DefinitionWiring {
                         PoolDrivers.all(stateDir),
                         List.of(references, instances, volumes),
                         base.events);
-        
+
         networks =
                 new NetworksService(
                         base.global,
                         base.here,
                         peers,
-                        new LinuxInterfaces(files), NetworkDrivers.all(files, stateDir),
+                        new LinuxInterfaces(files),
+                        NetworkDrivers.all(files, stateDir),
                         base.sources.random(),
                         List.of(references, instances),
                         base.events);
@@ -122,7 +123,8 @@ final class DefinitionWiring {
     /// Creates the service that manages the networks on this member's host.
     NetworkHost networkHost() {
         return new NetworkHost(
-                networks, new NetworkLeases(networks, peers, network -> base.global.read(reader -> BridgedNics.staticLeases(reader, network))));
+                networks,
+                new NetworkLeases(networks, peers, new StoredNics(base.global, base.here)));
     }
 
     /// Returns the host's total memory in bytes.
@@ -136,6 +138,7 @@ final class DefinitionWiring {
 
     /// Registers the handlers of messages from other members.
     void answer(MessageHandlers handlers) {
+        networks.answer(handlers);
         handlers.on(
                 HostTask.class,
                 (task, stream) -> {

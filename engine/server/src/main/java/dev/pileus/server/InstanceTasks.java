@@ -83,6 +83,7 @@ final class InstanceTasks implements AutoCloseable {
 
     void start(MoveWiring moves, VolumeRecovery volumes) {
         changes.add(follow(NetworkHost.TABLES, networks::follow));
+        changes.add(follow(Set.of("instances"), networks::followInstances));
         changes.add(follow(InstanceSupervisor.TABLES, keeper::follow));
         changes.add(follow(ImageVolumes.TABLES, images::follow));
         var steps = new ArrayList<>(moves.recovery());

@@ -193,8 +193,7 @@ final class InstanceWiring implements AutoCloseable {
     }
 
     private ContainerSpecFactory launches(DefinitionWiring definitions) {
-        return new ContainerSpecFactory(
-                volumes, disks(), networks::connect, definitions::hostMemory);
+        return new ContainerSpecFactory(volumes, disks(), networks, definitions::hostMemory);
     }
 
     private DiskSources disks() {

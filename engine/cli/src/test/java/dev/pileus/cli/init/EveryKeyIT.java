@@ -151,7 +151,17 @@ class EveryKeyIT {
                                                                 round,
                                                                 BRIDGE,
                                                                 "network_bridge",
-                                                                Map.of())),
+                                                                Map.of()),
+                                                        seed(
+                                                                round,
+                                                                "mv" + name,
+                                                                "network_macvlan",
+                                                                Map.of("type", "macvlan")),
+                                                        seed(
+                                                                round,
+                                                                "ph" + name,
+                                                                "network_physical",
+                                                                Map.of("type", "physical"))),
                                         "profiles",
                                                 List.of(Map.of("name", name, "config", settings)),
                                         "cluster", Map.of("enabled", true, "server_name", "m1")));

@@ -10,7 +10,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Keeps the MAC and IP addresses of the NICs on one bridge distinct. Each member has its own
@@ -54,6 +56,15 @@ public final class BridgedNics {
             }
         }
         return leases;
+    }
+
+    /// Returns the MAC addresses that instances have on a network.
+    static Set<String> hardwareAddresses(List<StoredInstance> instances, String network) {
+        return instances.stream()
+                .flatMap(instance -> nics(expansion(instance)).stream())
+                .filter(nic -> nic.bridge.equals(network))
+                .map(Nic::hardwareAddress)
+                .collect(Collectors.toSet());
     }
 
     /// Checks the NICs of a new instance, also those from its profiles.

@@ -2,6 +2,7 @@ package dev.pileus.domain.instances;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.domain.networks.NicLink;
+import dev.pileus.domain.networks.NicNetworks;
 import dev.pileus.domain.networks.Reservation;
 import dev.pileus.domain.profiles.Devices;
 import dev.pileus.domain.profiles.InstanceOptions;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
@@ -17,7 +19,7 @@ public final class ContainerSpecFactory {
 
     private final InstanceVolumes volumes;
     private final DiskSources disks;
-    private final Networks networks;
+    private final NicNetworks networks;
     private final LongSupplier hostMemory;
 
     /// Creates the factory for this member.
@@ -27,7 +29,7 @@ public final class ContainerSpecFactory {
     public ContainerSpecFactory(
             InstanceVolumes volumes,
             DiskSources disks,
-            Networks networks,
+            NicNetworks networks,
             LongSupplier hostMemory) {
         this.volumes = volumes;
         this.disks = disks;
@@ -85,8 +87,18 @@ public final class ContainerSpecFactory {
         return disks.mount(instance, disk, device(instance, disk));
     }
 
+    /// Returns a NIC that is about to be attached, and prepares its network.
     ContainerSpec.Nic nic(StoredInstance instance, String nic) {
-        return nic(instance, nic, device(instance, nic));
+        return nic(
+                instance,
+                nic,
+                (network, reservation) ->
+                        networks.connect(instance.project(), network, reservation));
+    }
+
+    /// Returns a NIC that the running container has.
+    ContainerSpec.Nic attachedNic(StoredInstance instance, String nic) {
+        return nic(instance, nic, (network, _) -> networks.link(instance.project(), network));
     }
 
     private static Map<String, String> device(StoredInstance instance, String name) {
@@ -109,7 +121,10 @@ public final class ContainerSpecFactory {
     }
 
     private ContainerSpec.Nic nic(
-            StoredInstance instance, String device, Map<String, String> keys) {
+            StoredInstance instance,
+            String device,
+            BiFunction<String, Reservation, Optional<NicLink>> links) {
+        var keys = device(instance, device);
         var network = keys.getOrDefault("network", "");
         var kind = keys.getOrDefault("nictype", "");
         var parent = keys.getOrDefault("parent", "");
@@ -119,15 +134,19 @@ public final class ContainerSpecFactory {
         var mtu = "";
         if (network.isEmpty() && kind.equals("bridged")) {
             // the parent may be a managed network even though `network` is not set
-            var _ = networks.connect(instance.project(), parent, reservation);
+            var _ = links.apply(parent, reservation);
         }
         if (!network.isEmpty()) {
             var found =
-                    networks.connect(instance.project(), network, reservation)
+                    links.apply(network, reservation)
                             .orElseThrow(() -> new ApiException(404, "Network not found"));
             kind = found.nicType();
- parent = found.parent();
- mtu = Integer.toString(found.mtu());
+            parent = found.parent();
+            mtu = Integer.toString(found.mtu());
+            if (kind.equals("physical")) {
+                // a network card keeps its own address
+                hardwareAddress = keys.getOrDefault("hwaddr", "");
+            }
         }
         return new ContainerSpec.Nic(
                 kind(device, kind),
@@ -161,15 +180,6 @@ public final class ContainerSpecFactory {
         } catch (NumberFormatException e) {
             throw new ApiException(400, "Device \"%s\": invalid mtu".formatted(device));
         }
-    }
-
-    /// Provides the managed networks of this member.
-    @FunctionalInterface
-    public interface Networks {
-        /// Prepares a network for an instance's NIC.
-        ///
-        /// @return empty if no managed network has that name
-        Optional<NicLink> connect(String project, String network, Reservation reservation);
     }
 
     /// Returns the sorted names of the NIC devices.

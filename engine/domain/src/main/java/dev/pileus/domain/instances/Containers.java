@@ -71,6 +71,12 @@ public interface Containers extends Pids {
         /// Removes a network interface from the container.
         void disconnect(String handle, ContainerSpec.Nic nic);
 
+        /// Tracks a physical NIC that the container has, so that it can be returned to the host.
+        void trackPhysical(String handle, ContainerSpec.Nic nic);
+
+        /// Returns the physical NICs of a stopped container to the host.
+        void releasePhysical(String handle);
+
         /// Starts listening for a proxy device.
         void openProxy(String handle, ProxyDevice proxy);
 

@@ -39,6 +39,20 @@ final class HotPlug {
             throw e;
         }
         inStep.put(instance.handle(), instance);
+        trackNics(instance);
+    }
+
+    private void trackNics(StoredInstance instance) {
+        for (var name : ContainerSpecFactory.nics(instance.expandedDevices())) {
+            try {
+                var nic = launches.attachedNic(instance, name);
+                if (nic.kind() == ContainerSpec.Nic.Kind.PHYSICAL) {
+                    live.trackPhysical(instance.handle(), nic);
+                }
+            } catch (ApiException e) {
+                LOG.warn("Cannot track {} of {}: {}", name, instance.url(), e.text());
+            }
+        }
     }
 
     /// Tracks an instance that this daemon did not start, and opens its proxies, which ended with
@@ -47,6 +61,7 @@ final class HotPlug {
         if (inStep.putIfAbsent(instance.handle(), instance) != null) {
             return;
         }
+        trackNics(instance);
         for (var proxy : proxies(instance)) {
             try {
                 openProxy(instance, proxy);
@@ -59,10 +74,12 @@ final class HotPlug {
         }
     }
 
-    /// Closes the proxies of an instance that has stopped, and stops tracking it.
+    /// Closes the proxies of an instance that has stopped, returns its physical NICs to the host,
+    /// and stops tracking it.
     void forget(String handle) {
         inStep.remove(handle);
         live.closeProxies(handle);
+        live.releasePhysical(handle);
     }
 
     private static List<String> proxies(StoredInstance instance) {
@@ -120,7 +137,7 @@ final class HotPlug {
         }
         for (var nic : ContainerSpecFactory.nics(before.expandedDevices())) {
             if (!isSame(before, after, nic)) {
-                var interfaceBefore = launches.nic(before, nic);
+                var interfaceBefore = launches.attachedNic(before, nic);
                 live.disconnect(handle, interfaceBefore);
                 undo.push(() -> live.connect(handle, interfaceBefore));
             }

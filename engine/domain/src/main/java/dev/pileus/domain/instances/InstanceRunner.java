@@ -110,6 +110,9 @@ public final class InstanceRunner {
     }
 
     private void launch(StoredInstance instance) {
+        // a container that rebooted from inside may still hold physical NICs
+        plugs.forget(instance.handle());
+
         demandAccess(instance);
         demandAllowed(instance);
         ImageRequirements.check(instance.expandedConfig(), containers::hasCgroupV1);

@@ -1,5 +1,6 @@
 package dev.pileus.domain.instances;
 
+import dev.pileus.domain.networks.NicAddresses;
 import dev.pileus.domain.options.Options;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,9 +16,6 @@ import java.util.regex.Pattern;
 /// addresses are stable, while host-side names change at every start. The keys are stored with the
 /// instance as long as it has the NIC.
 final class NicNames {
-    /// The prefix (OUI) of generated MAC addresses.
-    private static final String HARDWARE = "10:66:6a";
-
     private static final Pattern KEPT =
             Pattern.compile("volatile\\.(.+)\\.(hwaddr|host_name|name)");
 
@@ -39,7 +37,11 @@ final class NicNames {
             var key = key(nic, "hwaddr");
             if (!devices.getOrDefault(nic, Map.of()).containsKey("hwaddr")
                     && !config.containsKey(key)) {
-                addresses.put(key, HARDWARE + ":" + HexFormat.ofDelimiter(":").formatHex(bytes(3)));
+                addresses.put(
+                        key,
+                        NicAddresses.GENERATED_PREFIX
+                                + ":"
+                                + HexFormat.ofDelimiter(":").formatHex(bytes(3)));
             }
         }
         return addresses;

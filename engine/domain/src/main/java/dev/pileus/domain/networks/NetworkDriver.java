@@ -26,8 +26,8 @@ public interface NetworkDriver {
         return Map.of();
     }
 
-    /// Rejects keys that contradict each other, without accessing the host. In a cluster, either the
-    /// global or the member-specific keys may be missing.
+    /// Rejects keys that contradict each other, without accessing the host. In a cluster, either
+    /// the global or the member-specific keys may be missing.
     default void validate(LocalNetwork network) {}
 
     /// Rejects with 400 a network that this host cannot carry, and changes nothing. Called before a
@@ -37,8 +37,8 @@ public interface NetworkDriver {
     /// Rejects with 400 a new name that is taken on this host, before a network is renamed.
     default void checkName(String name) {}
 
-    /// Sets the network up on the host, or applies its changed keys. Fails with 400, before anything
-    /// has changed, for a key that is accepted but not implemented.
+    /// Sets the network up on the host, or applies its changed keys. Fails with 400, before
+    /// anything has changed, for a key that is accepted but not implemented.
     void bringUp(LocalNetwork network);
 
     /// Removes what [#bringUp] made, and nothing else.

@@ -1,11 +1,11 @@
 package dev.pileus.domain.networks;
 
-import dev.pileus.api.Network.NetworkLease;
-import dev.pileus.domain.peers.Message;
-import java.time.Duration;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Network;
+import dev.pileus.api.Network.NetworkLease;
 import dev.pileus.domain.definitions.Definition.DefinitionStage;
+import dev.pileus.domain.peers.Message;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /// Keeps this member's host in line with the managed networks: a network is updated when its keys
 /// change, and removed when it is deleted. Safe for use by many threads.
-public final class NetworkHost {
+public final class NetworkHost implements NicNetworks {
     /// The tables after whose changes the networks must be reconciled.
     public static final Set<String> TABLES =
             Set.of(
@@ -47,11 +47,13 @@ public final class NetworkHost {
         return leases;
     }
 
-    /// Prepares a managed network for connecting an instance: brings it up, reserves the static
-    /// addresses and, if the network belongs to the instance's project, the instance's host name.
-    ///
-    /// @return empty if there is no managed network of that name
-    /// @throws ApiException if the network cannot be brought up
+    @Override
+    public Optional<NicLink> link(String project, String name) {
+        return networks.here(project, name)
+                .map(network -> setup.driver(network.type()).link(LocalNetwork.of(network)));
+    }
+
+    @Override
     public Optional<NicLink> connect(String project, String name, Reservation nic) {
         return networks.here(project, name)
                 .map(network -> {
@@ -85,6 +87,14 @@ public final class NetworkHost {
     public synchronized void follow() {
         if (!released) {
             setup.exclusively(this::reconcile);
+        }
+    }
+
+    /// Reconciles the host if an instance was deleted or has left, so that its leases are released.
+    /// Cheap enough for every change of the table `instances`.
+    public void followInstances() {
+        if (leases.hasInstanceLeft()) {
+            follow();
         }
     }
 
@@ -148,5 +158,4 @@ public final class NetworkHost {
             leases = List.copyOf(leases);
         }
     }
-
 }

@@ -68,6 +68,7 @@ public final class NetworkKeys {
                 keys.lacks(key)
                         ? "Network \"%s\": option \"%s\" is not supported by this server"
                         : "Invalid option for network \"%s\" option \"%s\"";
-        return keys.rule(key).orElseThrow(() -> new ApiException(400, text.formatted(network, key)));
+        return keys.rule(key)
+                .orElseThrow(() -> new ApiException(400, text.formatted(network, key)));
     }
 }

@@ -64,7 +64,8 @@ final class NetworkKind implements DefinitionKind {
     @Override
     public void check(NewDefinition wanted) {
         checkName(wanted.name());
-        NetworkKeys.check(setup.driver(wanted.type()), new LocalNetwork(wanted.name(), wanted.config()));
+        NetworkKeys.check(
+                setup.driver(wanted.type()), new LocalNetwork(wanted.name(), wanted.config()));
     }
 
     @Override

@@ -1,36 +1,32 @@
 package dev.pileus.domain.networks;
 
-import dev.pileus.domain.networks.NetworkHost.ToldLeases;
-import dev.pileus.domain.networks.NetworkHost.AskLeases;
 import dev.pileus.api.Network.NetworkLease;
-
+import dev.pileus.domain.networks.NetworkHost.AskLeases;
+import dev.pileus.domain.networks.NetworkHost.ToldLeases;
 import dev.pileus.domain.peers.MessageHandlers;
 import dev.pileus.domain.peers.Peers;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Keeps the DHCP leases of this member in line with the NICs of its instances, and lists those of
 /// the cluster. Safe for use by many threads.
 public final class NetworkLeases {
     private final NetworksService networks;
     private final Peers peers;
-    private final Function<String, List<StaticLease>> staticLeases;
+    private final InstanceNics nics;
 
-    /// Creates the service.
-    ///
-    /// @param staticLeases returns the static leases on a network, those of running instances first
-    public NetworkLeases(
-            NetworksService networks,
-            Peers peers,
-            Function<String, List<StaticLease>> staticLeases) {
+    /// The instances that this member served when it last looked; null before the first look.
+    private @Nullable Set<Long> instances;
+
+    public NetworkLeases(NetworksService networks, Peers peers, InstanceNics nics) {
         this.networks = networks;
         this.peers = peers;
-        this.staticLeases = staticLeases;
+        this.nics = nics;
     }
 
     /// Reserves the addresses and the name of a NIC that is about to be attached.
@@ -39,19 +35,48 @@ public final class NetworkLeases {
         driver.plug(network, nic);
     }
 
-    /// Applies the static leases to a network that is up.
+    /// Applies the static leases to a network that is up, and releases those of NICs that are gone.
     synchronized void follow(NetworkDriver driver, String network) {
         assign(driver, network, "");
+        releaseUnused(driver, network);
     }
 
-    /// Gives the network its static leases. A copy of an instance has the addresses of the original,
-    /// so each address goes to the first interface that claims it.
+    /// Releases only NICs of instances: other clients may reach a bridge through its external
+    /// interfaces.
+    private synchronized void releaseUnused(NetworkDriver driver, String network) {
+        var servesAll = networks.setup().sharesHost();
+        var gone = new HashSet<>(driver.plugged(network));
+        if (servesAll) {
+            // the other members cannot tell this member's bridge about their NICs
+            driver.leases(network).stream()
+                    .map(NetworkDriver.Lease::hardwareAddress)
+                    .filter(address -> address.startsWith(NicAddresses.GENERATED_PREFIX))
+                    .forEach(gone::add);
+        }
+        if (!gone.isEmpty()) {
+            gone.removeAll(nics.hardwareAddresses(network, servesAll));
+        }
+        if (!gone.isEmpty()) {
+            driver.unplug(network, gone);
+        }
+    }
+
+    /// Returns whether an instance that this member served at the previous call is gone.
+    synchronized boolean hasInstanceLeft() {
+        var before = instances;
+        var now = nics.instanceIds(networks.setup().sharesHost());
+        instances = now;
+        return before == null || !now.containsAll(before);
+    }
+
+    /// Gives the network its static leases. A copy of an instance has the addresses of the
+    /// original, so each address goes to the first interface that claims it.
     ///
     /// @param starting the MAC address that comes first
     private void assign(NetworkDriver driver, String network, String starting) {
         var servesAll = networks.setup().sharesHost();
         var claimed = new HashSet<String>();
-        var leases = new ArrayList<>(staticLeases.apply(network));
+        var leases = new ArrayList<>(nics.staticLeases(network));
         leases.removeIf(lease -> !servesAll && !lease.location().equals(networks.memberName()));
         leases.sort(
                 Comparator.comparing(lease -> !lease.hardwareAddress().equalsIgnoreCase(starting)));
@@ -62,7 +87,7 @@ public final class NetworkLeases {
     /// Returns the static leases of a network, and the dynamic ones from all reachable members.
     public List<NetworkLease> list(String project, String name) {
         var own = ownLeases(project, name);
-        var fixed = staticLeases.apply(name);
+        var fixed = nics.staticLeases(name);
         var others = peers.askAll(peers.online(), new AskLeases(project, name)).values();
         var dynamic =
                 Stream.concat(own.stream(), others.stream().flatMap(told -> told.leases().stream()))
@@ -96,7 +121,9 @@ public final class NetworkLeases {
         if (!network.managed()) {
             return List.of();
         }
-        return networks.setup().driver(network.type()).leases(name).stream()
+        var driver = networks.setup().driver(network.type());
+        releaseUnused(driver, name);
+        return driver.leases(name).stream()
                 .map(lease ->
                         new NetworkLease(
                                 lease.hostName(),
@@ -106,5 +133,4 @@ public final class NetworkLeases {
                                 networks.memberName()))
                 .toList();
     }
-
 }

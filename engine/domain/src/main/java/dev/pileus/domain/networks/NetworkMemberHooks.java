@@ -1,13 +1,21 @@
 package dev.pileus.domain.networks;
 
+import dev.pileus.api.ApiException;
 import dev.pileus.api.MemberConfigKey;
+import dev.pileus.api.Network;
 import dev.pileus.database.Batch;
 import dev.pileus.database.Reader;
+import dev.pileus.domain.definitions.Definition.DefinitionStage;
 import dev.pileus.domain.definitions.DefinitionKind.MemberValues;
 import dev.pileus.domain.members.MemberHooks;
+import dev.pileus.domain.options.Options;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 
-/// Lists the network keys that a joining member must supply, and records its parts of the networks.
+/// Lists the network keys that a joining member must supply, checks them on its host, and records
+/// its parts of the networks.
 public final class NetworkMemberHooks implements MemberHooks {
     private final NetworksService networks;
 
@@ -18,6 +26,37 @@ public final class NetworkMemberHooks implements MemberHooks {
     @Override
     public List<MemberConfigKey> keys(Reader reader) {
         return networks.memberConfig(reader);
+    }
+
+    /// Only checks the host; [NetworkHost] brings the networks up once the server is a member.
+    @Override
+    public List<MemberConfigKey> prepare(List<MemberConfigKey> values, Consumer<Runnable> undo) {
+        var own = MemberValues.of(NetworkKind.ENTITY, values);
+        for (var network : networks.listAll()) {
+            if (network.status().equals(DefinitionStage.CREATED.status())) {
+                check(network, own.getOrDefault(network.name(), Map.of()));
+            }
+        }
+        return values.stream().filter(value -> value.entity().equals(NetworkKind.ENTITY)).toList();
+    }
+
+    private void check(Network network, Map<String, String> own) {
+        var config = new TreeMap<>(network.config());
+        config.keySet().removeIf(NetworkKeys::isMemberSpecific);
+        Options.present(own)
+                .forEach((key, value) -> {
+                    if (NetworkKeys.isMemberSpecific(key)) {
+                        config.put(key, value);
+                    }
+                });
+        try {
+            networks.setup().check(network.type(), new LocalNetwork(network.name(), config));
+        } catch (ApiException e) {
+            throw new ApiException(
+                    e.status(),
+                    "Failed to initialize member: Failed to initialize storage pools and networks: "
+                            + e.text());
+        }
     }
 
     @Override

@@ -60,6 +60,14 @@ final class NetworkSetup {
         return host.isConfigurable() && !sharesHost();
     }
 
+    /// Rejects invalid keys, and a network that this host cannot carry.
+    ///
+    /// @throws ApiException 400
+    void check(String type, LocalNetwork network) {
+        NetworkKeys.check(driver(type), network);
+        driver(type).checkHost(network);
+    }
+
     /// Brings the network up, and leaves nothing of it if the host refuses.
     void create(String type, LocalNetwork network) {
         var driver = driver(type);

@@ -7,7 +7,6 @@ import dev.pileus.domain.definitions.Definition;
 import dev.pileus.domain.definitions.Definition.DefinitionPart;
 import dev.pileus.domain.definitions.Definition.DefinitionStage;
 import dev.pileus.domain.definitions.Definition.Scope;
-
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -14,6 +14,7 @@ import dev.pileus.domain.ThisMember;
 import dev.pileus.domain.Urls;
 import dev.pileus.domain.caller.Caller;
 import dev.pileus.domain.definitions.Definition;
+import dev.pileus.domain.definitions.Definition.DefinitionPart;
 import dev.pileus.domain.definitions.Definition.DefinitionStage;
 import dev.pileus.domain.definitions.Definition.HostTask;
 import dev.pileus.domain.definitions.Definition.NewDefinition;
@@ -21,7 +22,7 @@ import dev.pileus.domain.definitions.Definition.Scope;
 import dev.pileus.domain.definitions.DefinitionsService;
 import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.events.LifecycleEvent;
-
+import dev.pileus.domain.peers.MessageHandlers;
 import dev.pileus.domain.peers.Peers;
 import dev.pileus.domain.projects.Feature;
 import dev.pileus.domain.projects.Projects;
@@ -43,6 +44,7 @@ public final class NetworksService {
     private final ThisMember self;
     private final HostInterfaces host;
     private final NetworkSetup setup;
+    private final NetworkChanges changes;
     private final NetworkKind kind;
     private final DefinitionsService networks;
     private final NetworkViews views;
@@ -66,6 +68,7 @@ public final class NetworksService {
         this.host = host;
         this.events = events;
         this.setup = new NetworkSetup(database, self, host, drivers);
+        this.changes = new NetworkChanges(self, peers, setup);
         this.kind = new NetworkKind(random, uses, setup);
         this.networks = new DefinitionsService(database, kind, self, peers);
         this.views = new NetworkViews(self, kind);
@@ -158,17 +161,20 @@ public final class NetworksService {
         return self.name();
     }
 
-    NetworkSetup setup() { return setup;
+    NetworkSetup setup() {
+        return setup;
     }
 
-    /// Returns the managed networks of one type in all projects, with this member's keys and status,
-    /// without their users.
+    /// Returns the managed networks of one type in all projects, with this member's keys and
+    /// status, without their users.
     List<Network> allHere(String type) {
         return database.read(reader -> {
             var all = new ArrayList<Network>();
             for (var scope : scopes(reader)) {
                 for (var network : networks.all(reader, scope)) {
-                    network.on(self.id()).filter(part -> network.type().equals(type)).ifPresent(part -> all.add(NetworkViews.brief(scope, network, part)));
+                    network.on(self.id())
+                            .filter(part -> network.type().equals(type))
+                            .ifPresent(part -> all.add(NetworkViews.brief(scope, network, part)));
                 }
             }
             return all;
@@ -204,7 +210,9 @@ public final class NetworksService {
     ///
     /// @throws ApiException 404 if there is no such interface
     public NetworkState state(String project, String name) {
-        return here(project, name).map(network -> setup.driver(network.type()).state(LocalNetwork.of(network))).orElseGet(() -> host.state(name))
+        return here(project, name)
+                .map(network -> setup.driver(network.type()).state(LocalNetwork.of(network)))
+                .orElseGet(() -> host.state(name))
                 .orElseThrow(() ->
                         new ApiException(
                                 404, "Network interface \"%s\" not found".formatted(name)));
@@ -246,6 +254,10 @@ public final class NetworksService {
     /// @param edit may throw to refuse; called again after a concurrent change
     public void update(String project, String name, UnaryOperator<ConfigUpdate> edit) {
         var scope = scope(project);
+        var present = known(scope, name);
+        if (!self.isClustered()) {
+            present.on(self.id()).ifPresent(part -> checkOn(present, part, edit));
+        }
         networks.update(scope, name, edit);
         publish("network-updated", scope, name);
     }
@@ -256,8 +268,25 @@ public final class NetworksService {
     public void updateOn(
             String project, String name, String member, UnaryOperator<ConfigUpdate> edit) {
         var scope = scope(project);
+        var present = known(scope, name);
+        present.on(member).ifPresent(part -> checkOn(present, part, edit));
         networks.updateOn(scope, name, member, edit);
         publish("network-updated", scope, name);
+    }
+
+    private Definition known(Scope scope, String name) {
+        return database.readLatest(reader -> networks.known(reader, scope, name));
+    }
+
+    private void checkOn(
+            Definition network, DefinitionPart part, UnaryOperator<ConfigUpdate> edit) {
+        var wanted = edit.apply(new ConfigUpdate(network.description(), network.config(part)));
+        changes.checkOn(network, part, wanted.config());
+    }
+
+    /// Registers the handler for other members' questions about this host.
+    public void answer(MessageHandlers handlers) {
+        changes.answer(handlers);
     }
 
     /// Renames a network of a standalone server.

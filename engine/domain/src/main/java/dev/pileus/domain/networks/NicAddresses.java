@@ -19,6 +19,9 @@ import java.util.regex.Pattern;
 /// Validates a NIC against its managed network: the network is created, and it can lease the NIC's
 /// `ipv4.address` and `ipv6.address`.
 public final class NicAddresses {
+    /// The prefix (OUI) of generated MAC addresses.
+    public static final String GENERATED_PREFIX = "10:66:6a";
+
     /// Excludes the short forms, leading zeros and zones that Java would also read.
     private static final Pattern LITERAL =
             Pattern.compile(
@@ -26,7 +29,7 @@ public final class NicAddresses {
 
     private NicAddresses() {}
 
-    /// Returns the name of the bridge that a NIC is attached to; empty for other kinds of NICs.
+    /// Returns the managed network or the bridge that a NIC is attached to; empty for other NICs.
     public static String bridge(Map<String, String> nic) {
         var parent = "bridged".equals(nic.get("nictype")) ? nic.getOrDefault("parent", "") : "";
         return nic.getOrDefault("network", parent);
@@ -79,6 +82,11 @@ public final class NicAddresses {
             Definition network, Family family, String value, InetAddress address) {
         var config = network.config();
         var key = family.key("address");
+        if (!network.type().equals(NetworkKind.BRIDGE)) {
+            throw refused(
+                    "Cannot specify \"%s\" on network \"%s\" of type %s, which assigns no addresses"
+                            .formatted(key, network.name(), network.type()));
+        }
         var cidr = config.getOrDefault(key, "");
         if (!family.isCidr(cidr) || !Flags.isOn(config.getOrDefault(family.key("dhcp"), "true"))) {
             throw refused(

@@ -63,4 +63,10 @@ final class FakeDevices implements LiveDevices {
             throw new ApiException(500, "no " + what);
         }
     }
+
+    @Override
+    public void trackPhysical(String handle, ContainerSpec.Nic nic) {}
+
+    @Override
+    public void releasePhysical(String handle) {}
 }

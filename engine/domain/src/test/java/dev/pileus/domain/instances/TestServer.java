@@ -101,12 +101,7 @@ final class TestServer implements AutoCloseable {
                         new Devices(
                                 (reader, project, network) -> false, config -> Optional.empty()),
                         disks);
-        launches =
-                new ContainerSpecFactory(
-                        volumes,
-                        disks,
-                        (project, network, nic) -> Optional.empty(),
-                        () -> 1L << 30);
+        launches = new ContainerSpecFactory(volumes, disks, new NoNetworks(), () -> 1L << 30);
         var powerSwitch =
                 new InstanceRunner(
                         database,

@@ -15,6 +15,7 @@ final class FakeDriver implements NetworkDriver {
     final Map<String, LocalNetwork> up = new ConcurrentHashMap<>();
     List<StaticLease> assigned = List.of();
     boolean permitted = true;
+    private final Set<String> plugged = ConcurrentHashMap.newKeySet();
 
     /// Whether a bridge fails after its interface is created.
     boolean broken;
@@ -61,6 +62,9 @@ final class FakeDriver implements NetworkDriver {
 
     @Override
     public void checkHost(LocalNetwork network) {
+        if (network.setting("bridge.external_interfaces").equals("eth0")) {
+            throw new ApiException(400, "eth0 has addresses");
+        }
         if (network.name().equals("eth0")) {
             throw new ApiException(
                     400, "Network interface \"eth0\" exists already, of type physical");
@@ -88,6 +92,21 @@ final class FakeDriver implements NetworkDriver {
     @Override
     public NicLink link(LocalNetwork network) {
         return new NicLink("bridged", network.name(), 0);
+    }
+
+    @Override
+    public void plug(LocalNetwork network, Reservation nic) {
+        plugged.add(nic.hardwareAddress());
+    }
+
+    @Override
+    public Set<String> plugged(String name) {
+        return Set.copyOf(plugged);
+    }
+
+    @Override
+    public void unplug(String name, Set<String> hardwareAddresses) {
+        plugged.removeAll(hardwareAddresses);
     }
 
     @Override

@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.entry;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.pileus.api.ConfigUpdate;
+import dev.pileus.api.MemberConfigKey;
 import dev.pileus.api.Network;
-
 import dev.pileus.api.Network.NewNetwork;
 import dev.pileus.api.Project.NewProject;
 import dev.pileus.database.Batch;
@@ -17,8 +17,6 @@ import dev.pileus.database.LocalDatabase;
 import dev.pileus.domain.TestDatabase;
 import dev.pileus.domain.ThisMember;
 import dev.pileus.domain.definitions.Definition.HostTask;
-
-
 import dev.pileus.domain.networks.NetworksService.NetworkUse;
 import dev.pileus.domain.peers.LocalPeers;
 import dev.pileus.domain.peers.Message.Done;
@@ -29,7 +27,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -108,7 +105,8 @@ class NetworksTest {
                 400,
                 "Network interface \"eth0\" exists already, of type physical",
                 () -> create(networks, "eth0", Map.of()));
-        assertRefused(404, "Network interface \"br0\" not found", () -> networks.state(HERE, "br0"));
+        assertRefused(
+                404, "Network interface \"br0\" not found", () -> networks.state(HERE, "br0"));
     }
 
     @Test
@@ -175,6 +173,59 @@ class NetworksTest {
     }
 
     @Test
+    void aKeyThatTheMembersHostRefusesIsNotStored() {
+        var networks = cluster();
+        networks.define(HERE, "m1", network(Map.of()));
+        networks.define(HERE, "m2", network(Map.of()));
+        networks.create(HERE, network(Map.of()));
+        for (var member : List.of("m1", "m2")) {
+            assertRefused(
+                    400,
+                    "eth0 has addresses",
+                    () ->
+                            networks.updateOn(
+                                    HERE,
+                                    "nn",
+                                    member,
+                                    present ->
+                                            new ConfigUpdate(
+                                                    "",
+                                                    Map.of("bridge.external_interfaces", "eth0"))));
+            assertThat(networks.getOn(HERE, "nn", member).config())
+                    .doesNotContainKey("bridge.external_interfaces");
+        }
+    }
+
+    @Test
+    void aJoiningServerChecksItsKeysOnItsHost() {
+        var networks = standalone();
+        create(networks, "br0", Map.of());
+        var hooks = new NetworkMemberHooks(networks);
+        var taken = new MemberConfigKey("network", "br0", "bridge.external_interfaces", "eth0", "");
+        var free = new MemberConfigKey("network", "br0", "bridge.external_interfaces", "eth1", "");
+        assertThatThrownBy(() -> hooks.prepare(List.of(taken), undo -> {}))
+                .hasMessageContaining("eth0 has addresses");
+        assertThat(hooks.prepare(List.of(free), undo -> {})).containsExactly(free);
+    }
+
+    @Test
+    void releasesTheLeasesOfAnInstanceThatHasLeft() {
+        var networks = standalone();
+        create(networks, "br0", Map.of());
+        var nics = new FakeNics(List.of());
+        var host = new NetworkHost(networks, new NetworkLeases(networks, Peers.none(), nics));
+        nics.byInstance.putAll(Map.of(1L, "02:00:00:00:00:01", 2L, "02:00:00:00:00:02"));
+        nics.byInstance
+                .values()
+                .forEach(address -> host.connect(HERE, "br0", new Reservation(address, "c")));
+        host.followInstances();
+        assertThat(bridges.plugged("br0")).hasSize(2);
+        nics.byInstance.remove(1L);
+        host.followInstances();
+        assertThat(bridges.plugged("br0")).containsExactly("02:00:00:00:00:02");
+    }
+
+    @Test
     void renamesOnAServerOfItsOwn() {
         var networks = standalone();
         create(networks, "br0", Map.of());
@@ -226,7 +277,10 @@ class NetworksTest {
     @Test
     void refusesKeysThatTheDriverLacks() {
         var networks = standalone();
-        assertRefused(400, "Invalid option for network \"nn\" option \"foo\"", () -> networks.create(HERE, network(Map.of("foo", "bar"))));
+        assertRefused(
+                400,
+                "Invalid option for network \"nn\" option \"foo\"",
+                () -> networks.create(HERE, network(Map.of("foo", "bar"))));
     }
 
     @Test
@@ -392,7 +446,8 @@ class NetworksTest {
     }
 
     private NetworkHost host(NetworksService networks, List<StaticLease> leases) {
-        return new NetworkHost(networks, new NetworkLeases(networks, Peers.none(), network -> leases));
+        return new NetworkHost(
+                networks, new NetworkLeases(networks, Peers.none(), new FakeNics(leases)));
     }
 
     private NetworksService standalone() {
@@ -419,20 +474,28 @@ class NetworksTest {
     /// The other member does what it is asked to.
     private Peers others(LocalDatabase opened, ThisMember self) {
         var peers = new LocalPeers(opened, Set.of());
+        var other = service(opened, TestDatabase.member(2, "m2"), Peers.none(), List.of());
         peers.handlers("m2")
                 .on(
                         HostTask.class,
                         (task, stream) -> {
-                            service(opened, TestDatabase.member(2, "m2"), Peers.none(), List.of())
-                                    .perform(task);
+                            other.perform(task);
                             return new Done();
                         });
+        other.answer(peers.handlers("m2"));
         return peers.seenBy(self);
     }
 
     private NetworksService service(
             LocalDatabase opened, ThisMember self, Peers peers, List<NetworkUse> uses) {
         return new NetworksService(
-                opened, self, peers, bridges.host(), List.of(bridges), new Random(7), uses, TestDatabase.silence());
+                opened,
+                self,
+                peers,
+                bridges.host(),
+                List.of(bridges),
+                new Random(7),
+                uses,
+                TestDatabase.silence());
     }
 }

@@ -47,7 +47,17 @@ class ConfigurationPageTest {
                             "`incus config device add INSTANCE DEVICE TYPE KEY=VALUE`. The type"
                                     + " `none` has no keys, and hides a profile’s device of the same name."),
                     new Section(
-                            "network_bridge", "Networks", "`incus network set NETWORK KEY=VALUE`"),
+                            "network_bridge",
+                            "Networks",
+                            "`incus network set NETWORK KEY=VALUE`, for the type `bridge`."),
+                    new Section(
+                            "network_macvlan",
+                            "Macvlan networks",
+                            "`incus network create NETWORK --type=macvlan KEY=VALUE`"),
+                    new Section(
+                            "network_physical",
+                            "Physical networks",
+                            "`incus network create NETWORK --type=physical KEY=VALUE`"),
                     new Section(
                             "storage_dir", "Storage pools", "`incus storage set POOL KEY=VALUE`"),
                     new Section(

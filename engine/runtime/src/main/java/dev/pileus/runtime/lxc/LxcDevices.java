@@ -80,12 +80,22 @@ public final class LxcDevices implements LiveDevices {
 
     @Override
     public void connect(String handle, ContainerSpec.Nic nic) {
-        interfaces.connect(pid(handle), nic);
+        interfaces.connect(handle, pid(handle), nic);
     }
 
     @Override
     public void disconnect(String handle, ContainerSpec.Nic nic) {
-        interfaces.disconnect(pid(handle), nic);
+        interfaces.disconnect(handle, pid(handle), nic);
+    }
+
+    @Override
+    public void trackPhysical(String handle, ContainerSpec.Nic nic) {
+        interfaces.trackPhysical(handle, pid(handle), nic);
+    }
+
+    @Override
+    public void releasePhysical(String handle) {
+        interfaces.releasePhysical(handle);
     }
 
     @Override

@@ -15,16 +15,28 @@ import org.slf4j.LoggerFactory;
 public final class ContainerInterfaces {
     private static final Logger LOG = LoggerFactory.getLogger(ContainerInterfaces.class);
 
+    private final PhysicalNics physical = new PhysicalNics();
+
     /// Creates a NIC in a process's network namespace, attaches it to its parent and brings it up.
     ///
-    /// @throws ApiException 500 if `ip` fails, or for a physical NIC, which cannot be hotplugged
-    public void connect(long process, ContainerSpec.Nic nic) {
+    /// @throws ApiException 500 if `ip` fails
+    public void connect(String handle, long process, ContainerSpec.Nic nic) {
         var host = host(nic);
         switch (nic.kind()) {
             case BRIDGED, POINT_TO_POINT -> pair(process, nic, host);
             case MACVLAN -> macvlan(process, nic, host);
-            case PHYSICAL -> throw whileStoppedOnly(host);
+            case PHYSICAL -> physical.add(handle, process, nic, properties(process, nic));
         }
+    }
+
+    /// Tracks a physical NIC that the container has already.
+    public void trackPhysical(String handle, long process, ContainerSpec.Nic nic) {
+        physical.track(handle, process, nic);
+    }
+
+    /// Returns the physical NICs of a stopped container to the host.
+    public void releasePhysical(String handle) {
+        physical.release(handle);
     }
 
     private static void pair(long process, ContainerSpec.Nic nic, HostCommand host) {
@@ -77,10 +89,13 @@ public final class ContainerInterfaces {
         return nic.mtu() == 0 ? List.of() : List.of("mtu", Integer.toString(nic.mtu()));
     }
 
-    /// Deletes a NIC; does nothing if it is already gone.
+    /// Deletes a NIC, or returns a physical one to the host; does nothing if it is already gone.
     ///
-    /// @throws ApiException 500 if `ip` fails, or for a physical NIC, which cannot be hotplugged
-    public void disconnect(long process, ContainerSpec.Nic nic) {
+    /// @throws ApiException 500 if `ip` fails
+    public void disconnect(String handle, long process, ContainerSpec.Nic nic) {
+        if (physical.remove(handle, nic.name())) {
+            return;
+        }
         var host = host(nic);
         switch (nic.kind()) {
             case BRIDGED, POINT_TO_POINT -> {
@@ -91,7 +106,7 @@ public final class ContainerInterfaces {
             }
             case MACVLAN ->
                     unlessGone(() -> inside(process, host, "link", "delete", "dev", nic.name()));
-            case PHYSICAL -> throw whileStoppedOnly(host);
+            case PHYSICAL -> {}
         }
     }
 
@@ -107,9 +122,7 @@ public final class ContainerInterfaces {
 
     /// Runs the host's `ip` in the network namespace of a process.
     private static String inside(long process, HostCommand host, String... arguments) {
-        var words = new ArrayList<>(List.of("--net=/proc/" + process + "/ns/net", "ip"));
-        Collections.addAll(words, arguments);
-        return host.run("nsenter", "util-linux", "", words.toArray(String[]::new));
+        return host.ipIn(Path.of("/proc", Long.toString(process), "ns", "net"), arguments);
     }
 
     private static void attempt(Runnable undo) {
@@ -122,10 +135,5 @@ public final class ContainerInterfaces {
 
     private static HostCommand host(ContainerSpec.Nic nic) {
         return new HostCommand("Interface \"%s\"".formatted(nic.name()));
-    }
-
-    private static ApiException whileStoppedOnly(HostCommand host) {
-        return host.problem(
-                "interfaces of the host itself can only be given and taken while the instance is stopped");
     }
 }

@@ -1,6 +1,5 @@
 package dev.pileus.runtime.network;
 
-import java.util.Optional;
 import dev.pileus.api.ApiException;
 import dev.pileus.runtime.HostProgram;
 import java.io.IOException;
@@ -9,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
@@ -35,8 +35,7 @@ public final class HostCommand {
     public String run(String program, String debian, String without, String... arguments) {
         var found =
                 HostProgram.find(program)
-                        .orElseThrow(() ->
-                                problem(missing(program, debian) + without));
+                        .orElseThrow(() -> problem(missing(program, debian) + without));
         var words = new ArrayList<>(List.of(found.toString()));
         words.addAll(List.of(arguments));
         // not interruptible, since a daemon that stops would leave a half-made bridge behind
@@ -65,15 +64,25 @@ public final class HostCommand {
 
     /// Returns the message for a host without `ip`; empty if it is installed.
     public static Optional<String> missingIp() {
-        return HostProgram.find("ip").isPresent() ? Optional.empty() : Optional.of(missing("ip", "iproute2"));
+        return HostProgram.find("ip").isPresent()
+                ? Optional.empty()
+                : Optional.of(missing("ip", "iproute2"));
     }
 
     private static String missing(String program, String debian) {
-        return "the program %s is missing on this member (apt-get install %s)".formatted(program, debian);
+        return "the program %s is missing on this member (apt-get install %s)"
+                .formatted(program, debian);
     }
 
     public String ip(String... arguments) {
         return run("ip", "iproute2", "", arguments);
+    }
+
+    /// Runs the host's `ip` in a network namespace.
+    String ipIn(Path namespace, String... arguments) {
+        var words = new ArrayList<>(List.of("--net=" + namespace, "ip"));
+        words.addAll(List.of(arguments));
+        return run("nsenter", "util-linux", "", words.toArray(String[]::new));
     }
 
     /// Sets a sysctl below `/proc/sys/net`; does nothing if the kernel lacks it.

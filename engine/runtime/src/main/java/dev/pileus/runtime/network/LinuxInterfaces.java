@@ -1,7 +1,6 @@
 package dev.pileus.runtime.network;
 
 import dev.pileus.api.ApiException;
-import java.util.Set;
 import dev.pileus.api.Network.NetworkState;
 import dev.pileus.domain.networks.HostInterfaces;
 import dev.pileus.runtime.HostFiles;
@@ -13,9 +12,8 @@ import java.net.SocketException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
-
-
 
 /// Reports the network interfaces of a Linux host and their state.
 public final class LinuxInterfaces implements HostInterfaces {
@@ -23,8 +21,8 @@ public final class LinuxInterfaces implements HostInterfaces {
     public static final String NET = "sys/class/net/";
 
     private static final long IFF_LOOPBACK = 0x8;
-private static final long IFF_POINTOPOINT = 0x10;
-private static final Set<String> RUNNING = Set.of("up", "unknown");
+    private static final long IFF_POINTOPOINT = 0x10;
+    private static final Set<String> RUNNING = Set.of("up", "unknown");
     private static final long CAP_NET_ADMIN = 1L << 12;
 
     /// Two or more groups of an IPv6 address that are zero, with the colons around them.
@@ -59,7 +57,9 @@ private static final Set<String> RUNNING = Set.of("up", "unknown");
 
     /// Returns the type of an interface, as [#list] does; empty if there is none of that name.
     public Optional<String> type(String name) {
-        return files.exists(NET + name + "/ifindex") ? Optional.of(typeOfExisting(name)) : Optional.empty();
+        return files.exists(NET + name + "/ifindex")
+                ? Optional.of(typeOfExisting(name))
+                : Optional.empty();
     }
 
     private String typeOfExisting(String name) {
@@ -82,7 +82,9 @@ private static final Set<String> RUNNING = Set.of("up", "unknown");
     @Override
     public Optional<NetworkState> state(String name) {
         // the listing excludes names that are paths
-        return files.names(NET).contains(name) ? type(name).map(_ -> stateOfExisting(name)) : Optional.empty();
+        return files.names(NET).contains(name)
+                ? type(name).map(_ -> stateOfExisting(name))
+                : Optional.empty();
     }
 
     private NetworkState stateOfExisting(String name) {
@@ -101,16 +103,21 @@ private static final Set<String> RUNNING = Set.of("up", "unknown");
                 isLoopback ? "" : files.text(folder + "/address").orElse(""),
                 (int) files.number(folder + "/mtu").orElse(0),
                 isRunning ? "up" : "down",
-                isLoopback ? "loopback" : (flags & IFF_POINTOPOINT) != 0 ? "point-to-point" : "broadcast");
+                isLoopback
+                        ? "loopback"
+                        : (flags & IFF_POINTOPOINT) != 0 ? "point-to-point" : "broadcast");
     }
 
     /// Returns the addresses of an interface; Java does not find one that has none.
     private static List<NetworkState.Address> addresses(String name) {
         try {
             var found = NetworkInterface.getByName(name);
-            return found == null ? List.of() : found.getInterfaceAddresses().stream().map(LinuxInterfaces::address).toList();
+            return found == null
+                    ? List.of()
+                    : found.getInterfaceAddresses().stream().map(LinuxInterfaces::address).toList();
         } catch (SocketException e) {
-            throw new ApiException(500, "Cannot read the addresses of \"%s\": %s".formatted(name, e.getMessage()));
+            throw new ApiException(
+                    500, "Cannot read the addresses of \"%s\": %s".formatted(name, e.getMessage()));
         }
     }
 

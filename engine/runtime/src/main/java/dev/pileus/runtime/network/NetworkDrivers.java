@@ -3,6 +3,8 @@ package dev.pileus.runtime.network;
 import dev.pileus.domain.networks.NetworkDriver;
 import dev.pileus.runtime.HostFiles;
 import dev.pileus.runtime.network.bridge.BridgeDriver;
+import dev.pileus.runtime.network.macvlan.MacvlanDriver;
+import dev.pileus.runtime.network.physical.PhysicalDriver;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -14,6 +16,9 @@ public final class NetworkDrivers {
     ///
     /// @param stateDir the member's state directory
     public static List<NetworkDriver> all(HostFiles files, Path stateDir) {
-        return List.of(new BridgeDriver(files, stateDir));
+        return List.of(
+                new BridgeDriver(files, stateDir),
+                new MacvlanDriver(files),
+                new PhysicalDriver(files));
     }
 }

@@ -19,6 +19,12 @@ public final class NetworkNamespace implements AutoCloseable {
                 MountView.open(Path.of("/proc", Long.toString(process), "ns", "net")));
     }
 
+    /// Returns the path by which other processes reach the namespace while it is open.
+    public Path path() {
+        return Path.of(
+                "/proc/%d/fd/%d".formatted(ProcessHandle.current().pid(), namespace.number()));
+    }
+
     /// Moves the current thread into the namespace. It must be a platform thread that starts no
     /// other thread and ends after its work.
     public void enter() throws IOException {

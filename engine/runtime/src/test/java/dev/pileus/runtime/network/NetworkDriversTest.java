@@ -42,7 +42,10 @@ class NetworkDriversTest {
         for (var driver : drivers()) {
             for (var key : KeyCatalog.of("network_" + driver.type())) {
                 if (key.initialText().startsWith("`")) {
-                    assertThat(driver.keys().rule(key.name()).flatMap(rule -> rule.complaint(key.initial())))
+                    assertThat(
+                                    driver.keys()
+                                            .rule(key.name())
+                                            .flatMap(rule -> rule.complaint(key.initial())))
                             .as(key.name())
                             .isEmpty();
                 }

@@ -47,7 +47,11 @@ class NetworkDriverContractIT {
                             "ipv4.address", "10.211.31.1/24",
                             "ipv4.routing", "false",
                             "bridge.mtu", "1400",
-                            "bridge.external_interfaces", CARD));
+                            "bridge.external_interfaces", CARD),
+                    "macvlan",
+                    Map.of("parent", CARD, "mtu", "1400"),
+                    "physical",
+                    Map.of("parent", CARD, "mtu", "1400"));
 
     private final String type;
     private final LocalNetwork network;
@@ -78,7 +82,8 @@ class NetworkDriverContractIT {
         // dnsmasq reads its files as another user
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx--x--x"));
         driver = driver(folder);
-        Command.of("ip", "link", "add", "name", CARD, "type", "veth", "peer", "name", NAME + "b").output();
+        Command.of("ip", "link", "add", "name", CARD, "type", "veth", "peer", "name", NAME + "b")
+                .output();
     }
 
     @AfterEach
@@ -102,7 +107,24 @@ class NetworkDriverContractIT {
     @Test
     void acceptsUserKeysAndRefusesUnknownOnes() {
         NetworkKeys.check(driver, with("user.note", "x"));
-        assertThatThrownBy(() -> NetworkKeys.check(driver, with("colour", "x"))).hasMessageContaining("\"colour\"");
+        assertThatThrownBy(() -> NetworkKeys.check(driver, with("colour", "x")))
+                .hasMessageContaining("\"colour\"");
+    }
+
+    @Test
+    void refusesAMissingHostInterface() {
+        var config = new HashMap<>(network.config());
+        config.replaceAll((key, value) -> value.replace(CARD, NAME + "c"));
+        var orphan = new LocalNetwork(NAME, config);
+        assertThatThrownBy(() -> driver.checkHost(orphan))
+                .hasMessageContaining("no interface \"%sc\"", NAME);
+        assertThatThrownBy(
+                        () -> {
+                            driver.bringUp(orphan);
+                            driver.plug(orphan, new Reservation(MAC, "c1"));
+                        })
+                .hasMessageContaining(NAME + "c");
+        assertNothingIsLeft();
     }
 
     @Test
@@ -115,7 +137,8 @@ class NetworkDriverContractIT {
         driver.checkHost(network);
 
         assertThat(index).isPresent().isEqualTo(new HostFiles(parent).number("ifindex"));
-        assertThat(driver.state(network).orElseThrow().hwaddr()).isEqualTo(new HostFiles(parent).text("address").orElseThrow());
+        assertThat(driver.state(network).orElseThrow().hwaddr())
+                .isEqualTo(new HostFiles(parent).text("address").orElseThrow());
         assertThat(driver.leases(NAME)).isEmpty();
     }
 
@@ -158,7 +181,9 @@ class NetworkDriverContractIT {
 
     private void assertNothingIsLeft() {
         assertThat(driver.active()).isEmpty();
-        assertThat(HostFiles.ofThisHost().names("sys/class/net")).filteredOn(name -> name.contains(NAME)).containsOnly(CARD, NAME + "b");
+        assertThat(HostFiles.ofThisHost().names("sys/class/net"))
+                .filteredOn(name -> name.contains(NAME))
+                .containsOnly(CARD, NAME + "b");
         assertThat(Path.of("/sys/class/net", CARD, "master")).doesNotExist();
         assertThat(Command.of("nft", "list", "tables").output()).doesNotContain(NAME);
         assertThat(folder.resolve("networks").resolve(NAME)).doesNotExist();

@@ -118,9 +118,10 @@ class NetworksOfInstancesIT {
                     .isInstanceOf(CommandFailedException.class);
 
             var port = "bridge.external_interfaces=nope";
-            cluster.client("network", "set", "pltbr3", port, "--target", "m1");
+            assertThatThrownBy(() ->
+                            cluster.client("network", "set", "pltbr3", port, "--target", "m1"))
+                    .hasMessageContaining("no interface \"nope\"");
             cluster.takeAddress("n5");
-            cluster.client("network", "unset", "pltbr3", port.split("=", 2)[0], "--target", "m1");
 
             cluster.client("network", "set", "pltbr3", "ipv4.routing=true");
             await().atMost(TIMEOUT)

@@ -1,20 +1,26 @@
 package dev.pileus.runtime.network.bridge;
 
-import dev.pileus.runtime.network.HostCommand;
 import dev.pileus.domain.networks.NetworkDriver.Lease;
-import dev.pileus.domain.networks.Reservation;
 import dev.pileus.domain.networks.NicAddresses;
+import dev.pileus.domain.networks.Reservation;
 import dev.pileus.domain.networks.StaticLease;
+import dev.pileus.runtime.network.HostCommand;
 import dev.pileus.runtime.posix.HostProcess;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,11 +31,14 @@ final class AddressServer {
     private static final String WITHOUT =
             "; or set ipv4.dhcp=false, ipv6.address=none and dns.mode=none";
     private static final int TIMEOUT_SECONDS = 5;
+    private static final int RELEASE_POLLS = 100;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
     private final HostCommand host;
     private final Path folder;
     private final String network;
     private final DhcpHosts hosts;
+    private final LeaseFile leaseFile;
 
     /// @param folder the directory for dnsmasq's configuration, leases and PID file
     AddressServer(HostCommand host, Path folder, String network) {
@@ -37,6 +46,7 @@ final class AddressServer {
         this.folder = folder;
         this.network = network;
         this.hosts = new DhcpHosts(folder);
+        this.leaseFile = new LeaseFile(folder.resolve(DnsmasqConfig.LEASES));
     }
 
     /// Validates a configuration with `dnsmasq --test`, before the running server is stopped.
@@ -117,39 +127,76 @@ final class AddressServer {
     /// interface, such as that of a deleted instance, so it is restarted without those leases.
     void assign(List<StaticLease> leases) {
         try {
-            if (!hosts.assign(leases)) {
-                return;
+            if (hosts.assign(leases)) {
+                reloadWithout(lease -> isInTheWay(lease, leases));
             }
-            if (process().isEmpty()
-                    || leaseLines().stream().noneMatch(line -> isInTheWay(line, leases))) {
-                reload();
-                return;
-            }
-            stop();
-            Files.write(
-                    leaseFile(),
-                    leaseLines().stream().filter(line -> !isInTheWay(line, leases)).toList());
-            start();
         } catch (IOException e) {
             throw host.problem("cannot reserve addresses: " + e.getMessage());
         }
     }
 
-    private List<String> leaseLines() throws IOException {
-        return Files.exists(leaseFile()) ? Files.readAllLines(leaseFile()) : List.of();
-    }
-
-    /// Lines of IPv6 leases name no MAC address, so all that have a static address count.
-    private static boolean isInTheWay(String line, List<StaticLease> leases) {
-        var words = line.split(" ", -1);
-        if (words.length != 5) {
-            return false;
-        }
-        var address = NicAddresses.address(Map.of("address", words[2]), "address");
+    /// IPv6 leases name no MAC address, so all that have a static address count.
+    private static boolean isInTheWay(LeaseFile.Entry held, List<StaticLease> leases) {
+        var address = NicAddresses.address(Map.of("address", held.address()), "address");
         return leases.stream()
                 .anyMatch(lease ->
                         lease.address().equals(address)
-                                && !lease.hardwareAddress().equals(words[1]));
+                                && !lease.hardwareAddress().equals(held.client()));
+    }
+
+    /// Returns the MAC addresses of the NICs that were reserved and not yet released.
+    Set<String> reserved() {
+        try {
+            return hosts.reserved();
+        } catch (IOException e) {
+            throw host.problem("cannot read the state directory: " + e.getMessage());
+        }
+    }
+
+    /// Ends the leases and reservations of NICs. IPv6 leases are recognised by their host name.
+    ///
+    /// @param server the IPv4 address of the bridge
+    void release(Set<String> hardwareAddresses, Optional<InetAddress> server) {
+        try {
+            var names = hosts.names();
+            var gone = new HashSet<String>();
+            hardwareAddresses.forEach(
+                    address -> Optional.ofNullable(names.remove(address)).ifPresent(gone::add));
+            gone.removeAll(names.values());
+            Predicate<LeaseFile.Entry> isIpv4 =
+                    lease -> lease.isIpv4() && hardwareAddresses.contains(lease.client());
+            if (server.isPresent() && process().isPresent()) {
+                for (var lease : leaseFile.find(isIpv4)) {
+                    DhcpRelease.send(server.get(), lease);
+                }
+                for (var i = 0; i < RELEASE_POLLS && !leaseFile.find(isIpv4).isEmpty(); i++) {
+                    LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+                }
+            }
+            reloadWithout(isIpv4.or(lease -> !lease.isIpv4() && gone.contains(lease.hostName())));
+            // last, so that a release that fails half-way is repeated
+            hosts.release(hardwareAddresses);
+            reload();
+        } catch (IOException e) {
+            throw host.problem("cannot release addresses: " + e.getMessage());
+        }
+    }
+
+    /// Makes dnsmasq read its hosts again; restarts it if there are leases to remove.
+    private void reloadWithout(Predicate<LeaseFile.Entry> unwanted) throws IOException {
+        if (leaseFile.find(unwanted).isEmpty()) {
+            reload();
+            return;
+        }
+        var wasRunning = process().isPresent();
+        stop();
+        try {
+            leaseFile.remove(unwanted);
+        } finally {
+            if (wasRunning) {
+                start();
+            }
+        }
     }
 
     private void reload() throws IOException {
@@ -159,34 +206,20 @@ final class AddressServer {
         }
     }
 
-    /// Returns the IPv4 leases. Their lines hold expiry, MAC address, IP address, host name and
-    /// client ID; other lines are skipped.
+    /// Returns the IPv4 leases.
     List<Lease> leases() {
-        var file = leaseFile();
         try {
-            return Files.exists(file)
-                    ? Files.readAllLines(file).stream()
-                            .map(line -> line.split(" ", -1))
-                            .filter(words -> words.length == 5 && words[2].contains("."))
-                            .map(words ->
-                                    new Lease(
-                                            words[3].equals("*") ? "" : words[3],
-                                            words[1],
-                                            words[2]))
-                            .toList()
-                    : List.of();
+            return leaseFile.find(LeaseFile.Entry::isIpv4).stream()
+                    .map(lease -> new Lease(lease.hostName(), lease.client(), lease.address()))
+                    .toList();
         } catch (IOException e) {
-            throw host.problem("cannot read %s: %s".formatted(file, e.getMessage()));
+            throw host.problem("cannot read %s: %s".formatted(leaseFile.path(), e.getMessage()));
         }
     }
 
     /// Deletes the lease file. Clients request their address again and may get a different one.
     void forgetLeases() {
-        discard(leaseFile());
-    }
-
-    private Path leaseFile() {
-        return folder.resolve(DnsmasqConfig.LEASES);
+        discard(leaseFile.path());
     }
 
     void stop() {

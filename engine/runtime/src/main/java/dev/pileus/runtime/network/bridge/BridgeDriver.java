@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Provides networks of type `bridge`. A bridge created by an administrator, or by another member on
-/// the same host, is used but never changed or removed. Thread-safe.
+/// Provides networks of type `bridge`. A bridge created by an administrator, or by another member
+/// on the same host, is used but never changed or removed. Thread-safe.
 public final class BridgeDriver implements NetworkDriver {
     private static final String TYPE = "bridge";
 
@@ -59,10 +59,16 @@ public final class BridgeDriver implements NetworkDriver {
     @Override
     public void checkHost(LocalNetwork network) {
         checkName(network.name());
+        ports(network.name())
+                .demandUsable(
+                        BridgeSettings.list(network.setting("bridge.external_interfaces"))
+                                .toList());
     }
 
     @Override
-    public void checkName(String name) { interfaces.type(name)
+    public void checkName(String name) {
+        interfaces
+                .type(name)
                 .filter(type -> !type.equals(TYPE))
                 .ifPresent(type -> {
                     throw new ApiException(
@@ -79,6 +85,7 @@ public final class BridgeDriver implements NetworkDriver {
         var name = wanted.name();
         var link = bridgeLink(name);
         if (!link.exists()) {
+            ports(name).demandUsable(wanted.ports());
             if (!link.create()) {
                 // another member on this host created it first
                 return;
@@ -147,6 +154,18 @@ public final class BridgeDriver implements NetworkDriver {
     public synchronized void plug(LocalNetwork network, Reservation nic) {
         if (isOwn(network.name())) {
             server(network.name()).reserve(nic);
+        }
+    }
+
+    @Override
+    public synchronized Set<String> plugged(String name) {
+        return isOwn(name) ? server(name).reserved() : Set.of();
+    }
+
+    @Override
+    public synchronized void unplug(String name, Set<String> hardwareAddresses) {
+        if (isOwn(name)) {
+            server(name).release(hardwareAddresses, bridgeLink(name).ipv4Address());
         }
     }
 

@@ -1,17 +1,14 @@
 package dev.pileus.runtime.network.bridge;
 
-import dev.pileus.domain.networks.BridgeAddresses;
-import dev.pileus.domain.networks.NetworkKeys;
 import static dev.pileus.domain.options.ValueRule.anything;
 import static dev.pileus.domain.options.ValueRule.bool;
 import static dev.pileus.domain.options.ValueRule.oneOf;
 
-
+import dev.pileus.domain.networks.BridgeAddresses;
+import dev.pileus.domain.networks.NetworkKeys;
 import dev.pileus.domain.options.Options;
 import dev.pileus.domain.options.ValueRule;
-
 import java.util.Optional;
-
 import java.util.regex.Pattern;
 
 /// The keys of bridges (contract 14).
@@ -26,7 +23,6 @@ final class BridgeKeys {
                             anything(),
                             "bgp.ipv4.nexthop",
                             "bgp.ipv6.nexthop",
-                            "bridge.external_interfaces",
                             "dns.domain",
                             "dns.nameservers",
                             "dns.search",
@@ -45,6 +41,7 @@ final class BridgeKeys {
                             "raw.dnsmasq",
                             "security.acls")
                     .keys(oneOf("native", "openvswitch"), "bridge.driver")
+                    .keys(BridgeKeys::interfaces, "bridge.external_interfaces")
                     .keys(NetworkKeys.mtu(), "bridge.mtu")
                     .keys(
                             like("(?!00(:00){5})[0-9a-fA-F][02468aceACE](:[0-9a-fA-F]{2}){5}"),
@@ -92,4 +89,9 @@ final class BridgeKeys {
                         : Optional.of("invalid value: " + value);
     }
 
+    private static Optional<String> interfaces(String value) {
+        return BridgeSettings.list(value)
+                .flatMap(name -> NetworkKeys.interfaceName().complaint(name).stream())
+                .findFirst();
+    }
 }

@@ -5,6 +5,8 @@ import static dev.pileus.runtime.network.LinuxInterfaces.NET;
 import dev.pileus.api.ApiException;
 import dev.pileus.runtime.HostFiles;
 import dev.pileus.runtime.network.HostCommand;
+import dev.pileus.runtime.network.LinuxInterfaces;
+import java.net.InetAddress;
 import java.util.Optional;
 
 /// The host interface of a bridge, with its addresses.
@@ -28,6 +30,15 @@ final class BridgeLink {
 
     boolean isOwn() {
         return files.text(NET + name + "/ifalias").equals(Optional.of(mark));
+    }
+
+    Optional<InetAddress> ipv4Address() {
+        return new LinuxInterfaces(files)
+                .state(name).stream()
+                        .flatMap(state -> state.addresses().stream())
+                        .filter(address -> address.family().equals("inet"))
+                        .findFirst()
+                        .map(address -> InetAddress.ofLiteral(address.address()));
     }
 
     void demandBridge() {

@@ -4,6 +4,7 @@ import static dev.pileus.runtime.network.LinuxInterfaces.NET;
 
 import dev.pileus.runtime.HostFiles;
 import dev.pileus.runtime.network.HostCommand;
+import dev.pileus.runtime.network.ParentInterface;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
@@ -28,11 +29,15 @@ final class BridgePorts {
         this.host = HostCommand.network(bridge);
     }
 
-    /// Checks that the external interfaces exist; called before anything is stopped.
+    /// Rejects with 400 an external interface that is missing, or that the host uses otherwise.
     void demandUsable(List<String> wanted) {
-        for (var port : wanted) {
-            if (!files.exists(NET + port)) {
-                throw host.problem("the host has no interface \"%s\"".formatted(port));
+        for (var name : wanted) {
+            var port = new ParentInterface(files, bridge, name);
+            if (name.equals(bridge) || port.isBridge()) {
+                throw port.refused("bridge \"%s\" cannot be an external interface".formatted(name));
+            }
+            if (!attached().contains(name)) {
+                port.demandUnused();
             }
         }
     }
@@ -46,7 +51,7 @@ final class BridgePorts {
             }
         }
         folder.write(RECORD, String.join("\n", wanted));
-        wanted.forEach(port -> host.ip("link", "set", "dev", port, "master", bridge));
+        wanted.forEach(port -> host.ip("link", "set", "dev", port, "master", bridge, "up"));
     }
 
     private List<String> external() {
@@ -57,16 +62,22 @@ final class BridgePorts {
         return files.names(NET + bridge + "/brif");
     }
 
+    /// Returns the ports that are not external interfaces.
+    List<String> ofInstances() {
+        var external = external();
+        return attached().stream().filter(port -> !external.contains(port)).toList();
+    }
+
     /// Waits up to 10 seconds for veth ports to disappear. The kernel removes them some time after
     /// a container exits, and other members on this host may still be stopping containers.
     ///
-    /// @return whether no port is left
+    /// @return whether only external interfaces are left
     boolean awaitUnused() {
         long deadline = System.nanoTime() + UNPLUGGING.toNanos();
-        while (attached().stream().anyMatch(port -> port.startsWith("veth"))
+        while (ofInstances().stream().anyMatch(port -> port.startsWith("veth"))
                 && System.nanoTime() < deadline) {
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
-        return attached().isEmpty();
+        return ofInstances().isEmpty();
     }
 }

@@ -1,10 +1,9 @@
 package dev.pileus.runtime.network.bridge;
 
-import dev.pileus.domain.networks.Subnet;
-import dev.pileus.domain.networks.LocalNetwork;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Flags;
-
+import dev.pileus.domain.networks.LocalNetwork;
+import dev.pileus.domain.networks.Subnet;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -45,8 +44,8 @@ final class BridgeSettings {
     ///
     /// @throws ApiException 400 for an unsupported key or an unusable value
     static Bridge of(LocalNetwork network) {
- return new BridgeSettings(network.name(), network.config()).bridge();
-}
+        return new BridgeSettings(network.name(), network.config()).bridge();
+    }
 
     private Bridge bridge() {
         new TreeMap<>(config)
@@ -63,7 +62,7 @@ final class BridgeSettings {
                 name,
                 number("bridge.mtu"),
                 text("bridge.hwaddr"),
-                list("bridge.external_interfaces").toList(),
+                list(text("bridge.external_interfaces")).toList(),
                 address("ipv4").map(this::ipv4),
                 address("ipv6").map(this::ipv6),
                 text("dns.mode").equals(NONE)
@@ -102,7 +101,7 @@ final class BridgeSettings {
         if (Subnet.of(address).length() < SHORTEST_PREFIX) {
             throw refused("stateful DHCPv6 needs a prefix of 64 bits or more, unlike %s", address);
         }
-        var chosen = list("ipv6.dhcp.ranges").map(this::range).toList();
+        var chosen = list(text("ipv6.dhcp.ranges")).map(this::range).toList();
         return new Bridge.Leases(
                 chosen.isEmpty() ? List.of(all(address)) : chosen,
                 config.getOrDefault("ipv6.dhcp.expiry", "1h"),
@@ -110,7 +109,7 @@ final class BridgeSettings {
     }
 
     private Bridge.Leases leases(String address) {
-        var chosen = list("ipv4.dhcp.ranges").map(this::range).toList();
+        var chosen = list(text("ipv4.dhcp.ranges")).map(this::range).toList();
         return new Bridge.Leases(
                 chosen.isEmpty() ? List.of(all(address)) : chosen,
                 config.getOrDefault("ipv4.dhcp.expiry", "1h"),
@@ -126,7 +125,9 @@ final class BridgeSettings {
     }
 
     private Bridge.Range all(String address) {
-        return Subnet.of(address).hosts().map(hosts -> new Bridge.Range(hosts.first(), hosts.last()))
+        return Subnet.of(address)
+                .hosts()
+                .map(hosts -> new Bridge.Range(hosts.first(), hosts.last()))
                 .orElseThrow(() -> refused("%s has no room for instances", address));
     }
 
@@ -135,8 +136,9 @@ final class BridgeSettings {
                 .filter(address -> !address.isEmpty() && !address.equals(NONE));
     }
 
-    private Stream<String> list(String key) {
-        return Arrays.stream(text(key).split(",", -1))
+    /// Splits a value at its commas.
+    static Stream<String> list(String value) {
+        return Arrays.stream(value.split(",", -1))
                 .map(String::strip)
                 .filter(word -> !word.isEmpty());
     }

@@ -10,7 +10,9 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -24,6 +26,9 @@ final class DhcpHosts {
 
     /// Lines of `MAC,hostname`, oldest first.
     private static final String NAMES = "dnsmasq.hosts";
+
+    /// The MAC addresses of the instances' NICs, also of those without a reserved name.
+    private static final String NICS = "nics";
 
     /// Matches `MAC,hostname`, except for names that dnsmasq would parse as a keyword or lease
     /// time.
@@ -45,8 +50,39 @@ final class DhcpHosts {
         this.folder = folder;
     }
 
-    /// Records a host name, and returns whether the files have changed.
+    /// Returns the MAC addresses of the recorded NICs.
+    Set<String> reserved() throws IOException {
+        var all = new TreeSet<>(read(NICS));
+        all.addAll(names().keySet());
+        return all;
+    }
+
+    /// Returns the reserved host names by MAC address.
+    Map<String, String> names() throws IOException {
+        return byMac(read(NAMES));
+    }
+
+    /// Removes NICs with their host names.
+    void release(Set<String> hardwareAddresses) throws IOException {
+        for (var file : List.of(NAMES, NICS)) {
+            write(
+                    file,
+                    read(file).stream()
+                            .filter(line ->
+                                    !hardwareAddresses.contains(
+                                            line.split(",", 2)[0].toLowerCase(Locale.ROOT)))
+                            .toList());
+        }
+        merge();
+    }
+
+    /// Records a NIC with its host name, and returns whether the files of dnsmasq have changed.
     boolean reserve(Reservation reservation) throws IOException {
+        var nics = new TreeSet<>(read(NICS));
+        var address = reservation.hardwareAddress().toLowerCase(Locale.ROOT);
+        if (MAC.matcher(address).matches() && nics.add(address)) {
+            write(NICS, List.copyOf(nics));
+        }
         var line = reservation.hardwareAddress() + "," + reservation.hostName();
         var lines = read(NAMES);
         if (!RESERVATION.matcher(line).matches() || lines.contains(line)) {

@@ -31,10 +31,13 @@ class BridgeKeysTest {
             })
     void refusesKeysAndValues(String key, String value, String text) {
         var driver = new BridgeDriver(new HostFiles(folder), folder);
-        assertThatThrownBy(() -> NetworkKeys.check(driver, new LocalNetwork("nn", Map.of(key, value))))
-            .isInstanceOfSatisfying(ApiException.class, e -> {
-                assertThat(e.status()).isEqualTo(400);
-                assertThat(e.text()).isEqualTo(text);
-            });
+        assertThatThrownBy(
+                        () -> NetworkKeys.check(driver, new LocalNetwork("nn", Map.of(key, value))))
+                .isInstanceOfSatisfying(
+                        ApiException.class,
+                        e -> {
+                            assertThat(e.status()).isEqualTo(400);
+                            assertThat(e.text()).isEqualTo(text);
+                        });
     }
 }

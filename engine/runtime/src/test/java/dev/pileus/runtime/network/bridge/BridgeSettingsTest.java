@@ -1,11 +1,11 @@
 package dev.pileus.runtime.network.bridge;
 
-import dev.pileus.domain.networks.Subnet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.domain.networks.LocalNetwork;
+import dev.pileus.domain.networks.Subnet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -168,7 +168,6 @@ class BridgeSettingsTest {
     }
 
     private static Bridge bridge(Map<String, String> config) {
-        return BridgeSettings.of(
-                new LocalNetwork("br1", config));
+        return BridgeSettings.of(new LocalNetwork("br1", config));
     }
 }

@@ -1,0 +1,5 @@
+/// The `physical` network driver.
+@NullMarked
+package dev.pileus.runtime.network.physical;
+
+import org.jspecify.annotations.NullMarked;
