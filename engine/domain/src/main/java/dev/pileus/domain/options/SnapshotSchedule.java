@@ -1,0 +1,115 @@
+package dev.pileus.domain.options;
+
+import java.time.ZonedDateTime;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The value of `snapshots.schedule`: cron expressions of five fields and aliases such as `@daily`,
+/// separated by a comma and a space. Immutable.
+public final class SnapshotSchedule {
+    private static final String STARTUP = "@startup";
+    private static final int LONGEST = 500;
+
+    /// The first argument is a minute and the second an hour. They are derived from the object's
+    /// ID, so that not all snapshots are taken at once.
+    private static final Map<String, String> ALIASES =
+            Map.of(
+                    "@hourly",
+                    "%d * * * *",
+                    "@daily",
+                    "%d %d * * *",
+                    "@midnight",
+                    "%d 0 * * *",
+                    "@weekly",
+                    "%d %d * * 0",
+                    "@monthly",
+                    "%d %d 1 * *",
+                    "@annually",
+                    "%d %d 1 1 *",
+                    "@yearly",
+                    "%d %d 1 1 *");
+
+    private final List<CronExpression> entries;
+
+    private SnapshotSchedule(List<CronExpression> entries) {
+        this.entries = entries;
+    }
+
+    /// Parses a schedule.
+    ///
+    /// @param id the row ID of the instance or volume
+    /// @throws IllegalArgumentException if it is malformed
+    public static SnapshotSchedule of(String text, long id) {
+        return new SnapshotSchedule(
+                parts(text)
+                        .filter(part -> !part.equals(STARTUP) && !part.equals("@never"))
+                        .map(part -> entry(part, id))
+                        .toList());
+    }
+
+    private static CronExpression entry(String part, long id) {
+        var alias = ALIASES.get(part);
+        // both factors are coprime to the modulus, so consecutive IDs are spread evenly
+        var cron =
+                alias == null ? part : String.format(Locale.ROOT, alias, id * 37 % 60, id * 7 % 24);
+        return CronExpression.parse(cron);
+    }
+
+    private static Stream<String> parts(String text) {
+        return Stream.of(text.toLowerCase(Locale.ROOT).split(", ", -1))
+                .map(String::strip)
+                .filter(part -> !part.isEmpty());
+    }
+
+    /// Returns whether a schedule asks for a snapshot at each start of its instance.
+    public static boolean includesStartup(String text) {
+        return parts(text).anyMatch(STARTUP::equals);
+    }
+
+    /// Validates the schedule of an instance.
+    public static Optional<String> complaint(String text) {
+        if (text.length() > LONGEST) {
+            return Optional.of("The schedule is longer than %d characters".formatted(LONGEST));
+        }
+        try {
+            var _ = of(text, 0);
+            return Optional.empty();
+        } catch (IllegalArgumentException e) {
+            return Optional.of(
+                    "Invalid schedule \"%s\": use an alias such as @daily, or <minute> <hour> <day-of-month> <month> <day-of-week>"
+                            .formatted(text));
+        }
+    }
+
+    /// Validates the schedule of a custom volume.
+    public static Optional<String> complaintForVolume(String text) {
+        return includesStartup(text)
+                ? Optional.of("Only instances can have the schedule @startup")
+                : complaint(text);
+    }
+
+    /// Returns whether a snapshot is due in a minute. When the clocks change, a time of day that is
+    /// skipped is due right after the gap, and one that is repeated is due only once.
+    ///
+    /// @param minute the start of the minute, in the server's time zone
+    public boolean isDue(ZonedDateTime minute) {
+        var repeated = !minute.equals(minute.withEarlierOffsetAtOverlap());
+        var now = minute.toLocalDateTime();
+        var skipped =
+                Stream.iterate(
+                                minute.minusMinutes(1).toLocalDateTime().plusMinutes(1),
+                                now::isAfter,
+                                one -> one.plusMinutes(1))
+                        .toList();
+        return entries.stream()
+                .anyMatch(entry ->
+                        entry.isHourly()
+                                ? entry.matches(now)
+                                : !repeated
+                                        && (entry.matches(now)
+                                                || skipped.stream().anyMatch(entry::matches)));
+    }
+}
