@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.InstantSource;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -123,5 +124,10 @@ final class BaseWiring {
         public String certificate() {
             return tls.certificate();
         }
+    }
+
+    /// Returns the clock in the server's time zone, which schedules and names of snapshots follow.
+    Clock localClock() {
+        return sources.time().withZone(ZoneId.systemDefault());
     }
 }

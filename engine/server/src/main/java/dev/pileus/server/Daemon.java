@@ -193,7 +193,7 @@ public final class Daemon implements AutoCloseable {
 
         started(clusterWiring.start(gate, moves.chores()));
         // whatever reads other tables than those of membership starts behind the gate
-        gate.whenOpen(() -> started(instances.start(moves, storage.recovery)));
+        gate.whenOpen(() -> started(instances.start(moves, storage)));
         gate.whenOpen(() -> started(backups.start()));
         endInstances =
                 () -> {

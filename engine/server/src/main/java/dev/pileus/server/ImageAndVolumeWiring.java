@@ -60,7 +60,7 @@ final class ImageAndVolumeWiring {
     final CustomVolumes places;
     final KeyedLocks work = new KeyedLocks();
     final VolumeCreation creation;
-    private final VolumeSnapshotsService snapshots;
+    final VolumeSnapshotsService snapshots;
     private final VolumeSender sender;
     final VolumeRecovery recovery;
 
@@ -113,7 +113,13 @@ final class ImageAndVolumeWiring {
                         time);
         snapshots =
                 new VolumeSnapshotsService(
-                        base.global, base.here, places, work, base.operations, base.events, time);
+                        base.global,
+                        base.here,
+                        places,
+                        work,
+                        base.operations,
+                        base.events,
+                        base.localClock());
         recovery = new VolumeRecovery(base.global, base.here, places, work, snapshots, time);
     }
 

@@ -7,6 +7,7 @@ import dev.pileus.database.DatabaseException;
 import dev.pileus.domain.instances.ImageVolumes;
 import dev.pileus.domain.instances.InstanceSupervisor;
 import dev.pileus.domain.networks.NetworkHost;
+import dev.pileus.domain.schedules.SnapshotScheduler;
 import dev.pileus.domain.volumes.VolumeRecovery;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -89,6 +90,20 @@ final class InstanceTasks implements AutoCloseable {
         var steps = new ArrayList<>(moves.recovery());
         steps.addAll(List.of(volumes::run, this::startInstances, () -> repeat(moves, volumes)));
         begin(clock, steps);
+    }
+
+    /// Polls the snapshot schedules, several times a minute.
+    void schedule(SnapshotScheduler snapshots) {
+        every(
+                clock,
+                CLEAR_UP,
+                () -> {
+                    try {
+                        snapshots.poll();
+                    } catch (DatabaseException e) {
+                        LOG.debug("Takes scheduled snapshots later: {}", e.getMessage());
+                    }
+                });
     }
 
     /// Runs the steps in order. On a database error, retries the failed and the remaining steps

@@ -36,10 +36,11 @@ import dev.pileus.domain.networks.NetworkHost;
 import dev.pileus.domain.peers.MessageHandlers;
 import dev.pileus.domain.peers.Peers;
 import dev.pileus.domain.placement.PlacementService;
+import dev.pileus.domain.schedules.ScheduledObjects;
+import dev.pileus.domain.schedules.SnapshotScheduler;
 import dev.pileus.domain.scriptlets.LiveClusterData;
 import dev.pileus.domain.scriptlets.ScriptletService;
 import dev.pileus.domain.volumes.VolumeCustody;
-import dev.pileus.domain.volumes.VolumeRecovery;
 import dev.pileus.runtime.images.TemplateFiles;
 import dev.pileus.runtime.lxc.LxcContainers;
 import dev.pileus.runtime.lxc.LxcDevices;
@@ -148,7 +149,8 @@ final class InstanceWiring implements AutoCloseable {
                         checks,
                         volumes,
                         containers,
-                        time);
+                        base.localClock());
+        power.beforeStart(snapshots::takeAtStartup);
         clusterData =
                 new LiveClusterData(
                         base.global, base.here, members, definitions.resources(), peers);
@@ -275,10 +277,21 @@ final class InstanceWiring implements AutoCloseable {
     /// Starts the background tasks for instances.
     ///
     /// @param moveWiring recovers interrupted moves and evacuations
-    /// @param customVolumes recovers custom volumes before the instances that use them start
-    AutoCloseable start(MoveWiring moveWiring, VolumeRecovery customVolumes) {
+    /// @param storage recovers custom volumes before the instances that use them start
+    AutoCloseable start(MoveWiring moveWiring, ImageAndVolumeWiring storage) {
         containers.resumeGuestSockets();
-        tasks.start(moveWiring, customVolumes);
+        tasks.start(moveWiring, storage.recovery);
+        tasks.schedule(
+                SnapshotScheduler.of(
+                        base.localClock(),
+                        new ScheduledObjects(
+                                base.global,
+                                base.here,
+                                power,
+                                snapshots,
+                                storage.volumes,
+                                storage.snapshots),
+                        base.operations));
         return tasks;
     }
 

@@ -244,6 +244,9 @@ class EveryKeyIT {
         each(
                 "network_bridge",
                 keys -> server.networks().change(DEFAULT, BRIDGE, new ConfigUpdate("", keys)));
+        succeeds(
+                "defaults of volumes",
+                () -> server.storagePools().change("r0", changes(0, "storage_all")));
         answers("start with unsupported keys", () -> change(DEFAULT, "restart"));
     }
 
@@ -307,6 +310,8 @@ class EveryKeyIT {
             var samples = KeySamples.of(key);
             config.put(KeySamples.name(key), filled(samples.get(round % samples.size())));
         }
+        // the pools of this test have no quotas; QuotasIT sends these keys
+        config.keySet().removeIf(key -> key.matches("size|volume\\.size|limits\\.disk.*"));
         return config;
     }
 

@@ -19,21 +19,26 @@ public final class Expiry {
     /// Returns whether the text is a well-formed expression of less than 1,000 years.
     public static boolean isValid(String text) {
         return FORM.matcher(text).matches()
-                && end(Instant.EPOCH, text).getYear() < 1970 + LONGEST_YEARS;
+                && end(Instant.EPOCH.atZone(ZoneOffset.UTC), text).getYear() < 1970 + LONGEST_YEARS;
     }
 
     /// Returns the expiry time, counted from `begin`; empty if there is none.
     ///
     /// @param text the expression; an empty or invalid one never expires
     public static Optional<Instant> after(Instant begin, String text) {
+        return after(begin.atZone(ZoneOffset.UTC), text);
+    }
+
+    /// Works like [#after(Instant, String)], and counts days and longer units in a time zone.
+    public static Optional<Instant> after(ZonedDateTime begin, String text) {
         if (text.isEmpty() || !isValid(text)) {
             return Optional.empty();
         }
         return Optional.of(end(begin, text).toInstant());
     }
 
-    private static ZonedDateTime end(Instant begin, String text) {
-        var end = begin.atZone(ZoneOffset.UTC);
+    private static ZonedDateTime end(ZonedDateTime begin, String text) {
+        var end = begin;
         for (var part : text.split(" ", -1)) {
             end = plus(end, part);
         }
@@ -51,5 +56,12 @@ public final class Expiry {
             case 'm' -> begin.plusMonths(amount);
             default -> begin.plusYears(amount);
         };
+    }
+
+    /// Validates the value of a key such as `snapshots.expiry`.
+    public static Optional<String> complaint(String text) {
+        return isValid(text)
+                ? Optional.empty()
+                : Optional.of("Invalid expiry expression \"%s\"".formatted(text));
     }
 }

@@ -11,6 +11,7 @@ import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.images.ImageFiles.ImageUpload;
 import dev.pileus.domain.images.ImageFiles.InspectedImage;
 import dev.pileus.domain.images.ImageOrigins.Origin;
+import dev.pileus.domain.instances.DiskLimits;
 import dev.pileus.domain.members.MembersReader;
 import dev.pileus.domain.operations.BackgroundTask;
 import dev.pileus.domain.operations.OperationsService;
@@ -215,6 +216,7 @@ public final class ImageImportService {
     private Batch insertion(Reader reader, String project, Image image, Optional<Origin> origin) {
         ProjectRoom.demand(reader, project);
         var owner = Projects.owner(reader, project, Feature.IMAGES);
+        DiskLimits.of(reader, owner).checkImage(image.size());
         var same =
                 ImagesRepository.all(reader).stream()
                         .filter(other -> other.fingerprint().equals(image.fingerprint()))

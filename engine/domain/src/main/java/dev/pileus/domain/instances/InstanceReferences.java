@@ -13,6 +13,7 @@ import dev.pileus.domain.projects.ProjectContents;
 import dev.pileus.domain.projects.Projects;
 import dev.pileus.domain.projects.StoredProject;
 import dev.pileus.domain.storage.StoragePoolsService.PoolUse;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -65,7 +66,9 @@ public final class InstanceReferences implements PoolUse, NetworkUse, ProjectCon
 
     @Override
     public Map<String, Long> usage(Reader reader, StoredProject project) {
-        return ProjectLimits.usage(shares(reader, project.name()));
+        var usage = new HashMap<>(ProjectLimits.usage(shares(reader, project.name())));
+        usage.put("disk", DiskLimits.of(reader, project).usage());
+        return usage;
     }
 
     @Override
@@ -77,6 +80,7 @@ public final class InstanceReferences implements PoolUse, NetworkUse, ProjectCon
                         .getFirst();
         ProjectLimits.of(project, config)
                 .checkAgainst(shares(reader, project.name()), project.config());
+        new DiskLimits(reader, project, config).check();
         var wanted =
                 new StoredProject(
                         project.id(),

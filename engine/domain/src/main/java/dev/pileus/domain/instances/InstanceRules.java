@@ -171,6 +171,7 @@ final class InstanceRules {
             ProjectLimits limits,
             String name,
             Expansion expansion) {
+        DiskLimits.of(reader, project).checkInstance(name, expansion.devices());
         if (!limits.limitsSums()) {
             return;
         }

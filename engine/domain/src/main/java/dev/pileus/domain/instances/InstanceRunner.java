@@ -23,6 +23,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /// Starts, stops and freezes instances on this member, and records their last power state. Methods
@@ -40,6 +42,8 @@ public final class InstanceRunner {
     private final HotPlug plugs;
     private final InstanceVolumes volumes;
     private final ImageTemplates templates;
+    private final RootQuotas quotas;
+    private final List<Consumer<StoredInstance>> beforeStart = new CopyOnWriteArrayList<>();
 
     /// The handles of the instances believed to be running. One that is found stopped has exited on
     /// its own.
@@ -65,12 +69,18 @@ public final class InstanceRunner {
         this.time = time;
         this.volumes = volumes;
         this.templates = templates;
+        this.quotas = new RootQuotas(volumes);
         this.names = new NicNames(random);
         this.plugs = new HotPlug(launches, devices);
     }
 
     public PowerState power(StoredInstance instance) {
         return containers.power(instance.handle());
+    }
+
+    /// Registers work that runs under an instance's lock before each start, and may refuse it.
+    public void beforeStart(Consumer<StoredInstance> hook) {
+        beforeStart.add(hook);
     }
 
     /// Starts the instance, or resumes it if it is frozen.
@@ -121,6 +131,8 @@ public final class InstanceRunner {
             BridgedNics.checkStart(reader, named, other -> power(other).isUp());
             return named;
         });
+        quotas.applyBeforeStart(named);
+        beforeStart.forEach(hook -> hook.accept(named));
         write(named);
         containers.start(launches.of(named));
         try {
@@ -283,6 +295,7 @@ public final class InstanceRunner {
 
     /// Tracks a running instance that this daemon may not have started, or forgets a stopped one.
     void adopt(Held held, StoredInstance instance) {
+        quotas.adopt(instance);
         if (power(instance).isUp()) {
             up.add(instance.handle());
             containers.adopt(instance.handle(), launches.limits(instance));
@@ -315,10 +328,12 @@ public final class InstanceRunner {
         plugs.forget(handle);
     }
 
-    /// Applies changed limits and devices to the instance if it is running or frozen.
+    /// Applies a changed size of the root disk, and, if the instance is running or frozen, changed
+    /// limits and devices.
     ///
     /// @throws ApiException if they cannot be applied; device changes are then rolled back
     void follow(Held held, StoredInstance instance) {
+        quotas.apply(instance);
         if (power(instance).isUp()) {
             demandAllowed(instance);
             containers.limit(instance.handle(), launches.limits(instance));

@@ -58,9 +58,17 @@ public final class InstanceVolumes {
 
     /// Returns the settings for a new volume of the instance.
     public VolumeSettings settings(StoredInstance instance) {
-        var devices = instance.expandedDevices();
-        var size = rootDevice(devices).map(devices::get).map(keys -> keys.get("size"));
-        return new VolumeSettings(size.map(Sizes::bytes).orElse(0L), "");
+        var size = rootSize(instance.expandedDevices());
+        return new VolumeSettings(
+                size.isEmpty()
+                        ? pools.defaultSize(rootPool(instance.expandedDevices()))
+                        : Sizes.bytes(size),
+                "");
+    }
+
+    /// Returns the root disk's `size`; empty if it has none.
+    static String rootSize(Map<String, Map<String, String>> devices) {
+        return rootDevice(devices).map(devices::get).map(keys -> keys.get("size")).orElse("");
     }
 
     /// Lists the instance volumes in the named pools.

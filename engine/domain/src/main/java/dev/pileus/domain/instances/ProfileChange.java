@@ -60,15 +60,18 @@ final class ProfileChange {
                         reader, profiles.values().stream().flatMap(List::stream).toList());
         contents.put(profile, wanted);
         var shares = new ArrayList<ProjectLimits.Share>();
+        var roots = new ArrayList<DiskLimits.Claim>();
         profiles.forEach((instance, ids) -> {
             var used = ids.stream().map(id -> contents.getOrDefault(id, NOTHING)).toList();
             var expansion = Expansion.of(instance.own(), used);
             shares.add(new ProjectLimits.Share(instance.name(), expansion.config()));
+            roots.add(DiskLimits.Claim.root(instance.name(), expansion.devices()));
             if (ids.contains(profile)) {
                 demandPossible(project, instance, expansion);
             }
         });
         ProjectLimits.of(project).check(shares);
+        DiskLimits.of(reader, project).checkRoots(roots);
     }
 
     private static void demandPossible(

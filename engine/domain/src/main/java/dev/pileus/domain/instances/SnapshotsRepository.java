@@ -9,13 +9,10 @@ import dev.pileus.domain.members.Architecture;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.type.TypeReference;
 
@@ -139,50 +136,5 @@ final class SnapshotsRepository {
                                 .computeIfAbsent(row.text("name"), name -> new TreeMap<>())
                                 .put(row.text("key"), row.text("value")));
         return devices;
-    }
-
-    /// Generates names for unnamed snapshots, and reserves each until the snapshot is stored.
-    /// Thread-safe.
-    static final class SnapshotNames {
-        private static final String NUMBERED = "snap%d";
-
-        /// The reserved names, as `INSTANCE_ID/NAME`.
-        private final Set<String> chosen = new HashSet<>();
-
-        /// Reserves and returns an unused name that follows `snapshots.pattern`.
-        ///
-        /// @param present reads the stored snapshots; called under the lock, so that no reservation
-        ///   is released meanwhile
-        synchronized String choose(
-                StoredInstance instance, Supplier<List<InstanceSnapshot>> present) {
-            var taken = new HashSet<String>();
-            present.get().forEach(snapshot -> taken.add(key(instance, snapshot.name())));
-            taken.addAll(chosen);
-            var pattern = instance.setting("snapshots.pattern");
-            var name = pattern;
-            if (pattern.isEmpty()
-                    || pattern.contains("%d")
-                    || taken.contains(key(instance, pattern))) {
-                var shape =
-                        pattern.isEmpty()
-                                ? NUMBERED
-                                : pattern.contains("%d") ? pattern : pattern + "-%d";
-                var number = 0;
-                do {
-                    name = shape.replace("%d", Integer.toString(number++));
-                } while (taken.contains(key(instance, name)));
-            }
-            chosen.add(key(instance, name));
-            return name;
-        }
-
-        /// Releases a reserved name after the snapshot was stored or has failed.
-        synchronized void free(StoredInstance instance, String name) {
-            chosen.remove(key(instance, name));
-        }
-
-        private static String key(StoredInstance instance, String name) {
-            return instance.id() + "/" + name;
-        }
     }
 }

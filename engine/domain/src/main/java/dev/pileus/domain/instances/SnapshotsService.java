@@ -13,9 +13,9 @@ import dev.pileus.domain.Urls;
 import dev.pileus.domain.config.Expiry;
 import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.events.LifecycleEvent;
-import dev.pileus.domain.instances.SnapshotsRepository.SnapshotNames;
 import dev.pileus.domain.operations.BackgroundTask;
 import dev.pileus.domain.operations.OperationsService;
+import dev.pileus.domain.options.SnapshotSchedule;
 import dev.pileus.domain.projects.ProjectRoom;
 import dev.pileus.domain.projects.Projects;
 import dev.pileus.domain.storage.PoolFeature;
@@ -23,9 +23,10 @@ import dev.pileus.domain.storage.PoolVolume;
 import dev.pileus.domain.storage.VolumeMoves;
 import dev.pileus.domain.storage.VolumeName.Purpose;
 import dev.pileus.domain.storage.VolumeSettings;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
+import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -43,7 +44,7 @@ public final class SnapshotsService {
     private final DeviceChecks checks;
     private final InstanceVolumes volumes;
     private final Containers containers;
-    private final InstantSource time;
+    private final Clock time;
 
     private final VolumeMoves moves;
     private final SnapshotNames names = new SnapshotNames();
@@ -57,7 +58,7 @@ public final class SnapshotsService {
             DeviceChecks checks,
             InstanceVolumes volumes,
             Containers containers,
-            InstantSource time) {
+            Clock time) {
         this.database = database;
         this.operations = operations;
         this.events = events;
@@ -97,13 +98,33 @@ public final class SnapshotsService {
         Restrictions.of(project).checkSnapshots();
         var name =
                 wanted.name().isEmpty()
-                        ? names.choose(instance, () -> list(instance))
+                        ? names.choose(instance, ZonedDateTime.now(time), () -> list(instance))
                         : wanted.name();
         try {
             return taking(instance, name, wanted);
         } catch (RuntimeException refused) {
             names.free(instance, name);
             throw refused;
+        }
+    }
+
+    /// Takes the snapshot that the schedule `@startup` asks for. The caller holds the instance's
+    /// lock.
+    public void takeAtStartup(StoredInstance instance) {
+        if (!SnapshotSchedule.includesStartup(instance.setting("snapshots.schedule"))) {
+            return;
+        }
+        var name = names.choose(instance, ZonedDateTime.now(time), () -> list(instance));
+        try {
+            Restrictions.of(database.read(reader -> Projects.known(reader, instance.project())))
+                    .checkSnapshots();
+            InstanceNames.checkSnapshot(name);
+            take(instance, name, new NewSnapshot(name, false, null));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ApiException(500, "The snapshot was interrupted");
+        } finally {
+            names.free(instance, name);
         }
     }
 
@@ -144,7 +165,9 @@ public final class SnapshotsService {
         var now = time.instant();
         var end =
                 wanted.expiresAt() == null
-                        ? Expiry.after(now, instance.setting("snapshots.expiry"))
+                        ? Expiry.after(
+                                        now.atZone(time.getZone()),
+                                        instance.setting("snapshots.expiry"))
                                 .orElse(InstanceSnapshot.NEVER)
                         : wanted.expiresAt();
         database.change(reader -> {

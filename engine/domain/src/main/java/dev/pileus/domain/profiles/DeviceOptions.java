@@ -19,10 +19,11 @@ final class DeviceOptions {
                             "recursive",
                             "required",
                             "shift",
+                            "size",
                             "source")
                     .userKeys()
                     .unsupported(
-                            "(boot|ceph|initial|io|limits|raw|size|source)\\..+|attached|dependent|propagation|size|wwn")
+                            "(boot|ceph|initial|io|limits|raw|size|source)\\..+|attached|dependent|propagation|wwn")
                     .build();
 
     private static final Options NIC =

@@ -7,6 +7,7 @@ import dev.pileus.domain.networks.NicAddresses;
 import dev.pileus.domain.options.Options;
 import dev.pileus.domain.options.ValueRule;
 import dev.pileus.domain.proxies.ProxyDevice;
+import dev.pileus.domain.storage.PoolDefaults;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -224,6 +225,12 @@ public final class Devices {
             throw new ApiException(
                     400,
                     "Failed to get storage pool \"%s\": Storage pool not found".formatted(pool));
+        }
+        if (keys.containsKey("size")) {
+            if (!isRoot) {
+                throw new ApiException(400, "Only the root disk may have a size quota");
+            }
+            PoolDefaults.of(reader, pool).checkSize(keys.getOrDefault("size", ""));
         }
         if (keys.containsKey("pool") && keys.getOrDefault("source", "").startsWith("/")) {
             throw new ApiException(400, "Storage volumes cannot be specified as absolute paths");

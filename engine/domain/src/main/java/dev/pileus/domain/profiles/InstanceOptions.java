@@ -12,6 +12,8 @@ import dev.pileus.api.Flags;
 import dev.pileus.domain.config.Expiry;
 import dev.pileus.domain.options.Options;
 import dev.pileus.domain.options.Sizes;
+import dev.pileus.domain.options.SnapshotPattern;
+import dev.pileus.domain.options.SnapshotSchedule;
 import dev.pileus.domain.options.ValueRule;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -44,9 +46,6 @@ public final class InstanceOptions {
 
     /// The kernel's default upper bound on open files per process (`fs.nr_open`).
     private static final long MOST_FILES = 1L << 20;
-
-    /// The maximum length of `snapshots.pattern`, in characters.
-    private static final int LONGEST_NAME = 200;
 
     /// In bytes. The kernel allows 128 KiB for one environment string.
     private static final int LONGEST_VARIABLE = 100_000;
@@ -83,8 +82,7 @@ public final class InstanceOptions {
             "(agent|linux|migration|nvidia|oci|raw|systemd)\\..+"
                     + "|limits\\.(cpu|disk|hugepages|kernel|memory)\\..+"
                     + "|security\\.(agent|bpffs|devlxd|guestapi|protection|sev|syscalls)\\..+"
-                    + "|security\\.(csm|iommu|promote_to_idmap_owner|secureboot|sev)"
-                    + "|snapshots\\.schedule(\\.stopped)?";
+                    + "|security\\.(csm|iommu|promote_to_idmap_owner|secureboot|sev)";
 
     private static final Options OPTIONS =
             Options.builder()
@@ -145,8 +143,9 @@ public final class InstanceOptions {
                     .keys(off("nvidia.runtime"), "nvidia.runtime")
                     .keys(off("migration.stateful"), "migration.stateful")
                     .keys(InstanceOptions::lxcLines, "raw.lxc")
-                    .keys(InstanceOptions::snapshotName, "snapshots.pattern")
-                    .keys(InstanceOptions::expiry, "snapshots.expiry")
+                    .keys(SnapshotPattern::complaint, "snapshots.pattern")
+                    .keys(SnapshotSchedule::complaint, "snapshots.schedule")
+                    .keys(Expiry::complaint, "snapshots.expiry")
                     .family(InstanceOptions::variable, "environment\\.[^=\\s]+")
                     .family(softAndHard(64 << 20), RESOURCE_LIMIT + "as")
                     .family(softAndHard(16 << 20), RESOURCE_LIMIT + "data")
@@ -351,20 +350,5 @@ public final class InstanceOptions {
                         !LXC_LINE.matcher(line).matches() || LXC_REFUSED.matcher(line).matches())
                 .findFirst()
                 .map("Invalid raw.lxc, not a setting that can be made: %s"::formatted);
-    }
-
-    private static Optional<String> snapshotName(String value) {
-        if (value.length() > LONGEST_NAME) {
-            return Optional.of("Names of snapshots are shorter");
-        }
-        return value.contains("{")
-                ? Optional.of("Templates in \"snapshots.pattern\" are not supported by this server")
-                : Optional.empty();
-    }
-
-    private static Optional<String> expiry(String value) {
-        return Expiry.isValid(value)
-                ? Optional.empty()
-                : Optional.of("Invalid expiry expression \"%s\"".formatted(value));
     }
 }

@@ -11,6 +11,11 @@ public interface LocalPools {
     ///   500 if it cannot be activated
     VolumeDriver volumes(String pool);
 
+    /// Returns a pool's `volume.size` in bytes; 0 if it has none.
+    default long defaultSize(String pool) {
+        return 0;
+    }
+
     default PoolVolume volume(String pool, VolumeName name) {
         return new PoolVolume(pool, volumes(pool), name);
     }

@@ -15,7 +15,6 @@ import dev.pileus.domain.definitions.DefinitionsService;
 import dev.pileus.domain.storage.StoragePoolsService.PoolUse;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.slf4j.Logger;
@@ -26,7 +25,7 @@ final class PoolKind implements DefinitionKind {
     static final String ENTITY = "storage-pool";
 
     private static final Logger LOG = LoggerFactory.getLogger(PoolKind.class);
-    private static final DefinitionTables TABLES =
+    static final DefinitionTables TABLES =
             new DefinitionTables("storage_pools", "storage_pool_id", "driver");
     private static final Set<String> ABSENT_DRIVERS = Set.of("btrfs", "lvm", "zfs", "ceph");
 
@@ -72,6 +71,8 @@ final class PoolKind implements DefinitionKind {
                     400, "Storage driver \"%s\" is not available".formatted(wanted.type()));
         }
         PoolOptions.check(driver(wanted.type()).keys(), wanted.config());
+        PoolDefaults.of(wanted.name(), wanted.type(), wanted.config())
+                .checkSize(wanted.config().getOrDefault("volume.size", ""));
     }
 
     private static void checkName(String name) {
@@ -93,11 +94,16 @@ final class PoolKind implements DefinitionKind {
 
     @Override
     public void checkChange(DefinitionPart part, Map<String, String> wanted) {
-        var present = part.config().get(PoolOptions.SOURCE);
-        if (part.stage() != DefinitionStage.PENDING
-                && !Objects.equals(present, wanted.get(PoolOptions.SOURCE))) {
-            throw new ApiException(400, "Pool source cannot be changed when not in pending state");
+        if (part.stage() != DefinitionStage.PENDING) {
+            PoolOptions.checkMemberChange(part.config(), wanted);
         }
+    }
+
+    @Override
+    public Map<String, String> completeChange(
+            Reader reader, Map<String, String> present, Map<String, String> wanted) {
+        PoolOptions.checkGlobalChange(present, wanted);
+        return wanted;
     }
 
     @Override

@@ -2,9 +2,13 @@ package dev.pileus.domain.storage;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.domain.options.Options;
+import dev.pileus.domain.options.Sizes;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// The keys of pools (contract 13.1).
 final class PoolOptions {
@@ -22,7 +26,64 @@ final class PoolOptions {
                     "lvm.vg_name",
                     "lvm.vg.force_reuse");
 
+    /// Matches the global keys that do not say where or how the pool's data is stored.
+    private static final Pattern CHANGEABLE =
+            Pattern.compile(
+                    "(user|volume|rsync)\\..+|.+\\.mount_options|ceph\\.(user\\.name|rbd\\..+)|cephfs\\.user\\.name");
+
     private PoolOptions() {}
+
+    /// Rejects a change of a created pool's member-specific keys, except that its size may grow.
+    static void checkMemberChange(Map<String, String> present, Map<String, String> wanted) {
+        changed(present, wanted)
+                .forEach(key -> {
+                    switch (key) {
+                        case SOURCE ->
+                                throw new ApiException(
+                                        400,
+                                        "Pool source cannot be changed when not in pending state");
+                        case "size" ->
+                                checkGrowth(
+                                        present.getOrDefault(key, ""),
+                                        wanted.getOrDefault(key, ""));
+                        // read only at the creation
+                        case "source.wipe", "volatile.initial_source" -> {}
+                        default -> throw fixed(key);
+                    }
+                });
+    }
+
+    private static void checkGrowth(String present, String wanted) {
+        if (present.isEmpty()) {
+            throw new ApiException(400, "Only a pool on a loop file can be resized");
+        }
+        if (wanted.isEmpty() || Sizes.bytes(wanted) < Sizes.bytes(present)) {
+            throw new ApiException(400, "Pool cannot be shrunk");
+        }
+    }
+
+    /// Rejects a change of a created pool's global keys that would cut it off from its data.
+    static void checkGlobalChange(Map<String, String> present, Map<String, String> wanted) {
+        changed(present, wanted)
+                .filter(key -> !isMemberSpecific(key) && !CHANGEABLE.matcher(key).matches())
+                .filter(key -> key.contains("."))
+                .findFirst()
+                .ifPresent(key -> {
+                    throw fixed(key);
+                });
+    }
+
+    private static Stream<String> changed(Map<String, String> present, Map<String, String> wanted) {
+        return Stream.concat(present.keySet().stream(), wanted.keySet().stream())
+                .distinct()
+                .sorted()
+                .filter(key -> !Objects.equals(present.get(key), wanted.get(key)));
+    }
+
+    private static ApiException fixed(String key) {
+        return new ApiException(
+                400, "Option \"%s\" cannot be changed after the pool was created".formatted(key));
+    }
 
     static boolean isMemberSpecific(String key) {
         return MEMBER_SPECIFIC.contains(key);
@@ -33,6 +94,7 @@ final class PoolOptions {
                 .forEach((key, value) -> {
                     var rule =
                             options.rule(key)
+                                    .or(() -> PoolDefaults.OPTIONS.rule(key))
                                     .orElseThrow(() ->
                                             new ApiException(
                                                     400, "Invalid option \"%s\"".formatted(key)));

@@ -150,6 +150,7 @@ public final class StoragePoolsService implements LocalPools {
     /// @param edit may throw to refuse; called again after a concurrent change
     public void update(String name, UnaryOperator<ConfigUpdate> edit) {
         pools.update(Scope.SERVER, name, edit);
+        apply(name);
         publish("storage-pool-updated", name);
     }
 
@@ -158,7 +159,24 @@ public final class StoragePoolsService implements LocalPools {
     /// @param edit may throw to refuse; called again after a concurrent change
     public void updateOn(String name, String member, UnaryOperator<ConfigUpdate> edit) {
         pools.updateOn(Scope.SERVER, name, member, edit);
+        apply(name);
         publish("storage-pool-updated", name);
+    }
+
+    /// Applies changed keys on this host. Other members do so when they next use the pool, which
+    /// their clean-up does once a minute.
+    private void apply(String name) {
+        var pool = database.readLatest(reader -> known(reader, name));
+        if (pool.on(self.id())
+                .filter(part -> part.stage() == DefinitionStage.CREATED)
+                .isPresent()) {
+            var _ = activate(pool);
+        }
+    }
+
+    @Override
+    public long defaultSize(String name) {
+        return database.read(reader -> PoolDefaults.of(reader, name)).size();
     }
 
     public void delete(String name) {

@@ -124,6 +124,23 @@ public record StoredVolume(
                 shared);
     }
 
+    /// Returns a copy with other keys.
+    StoredVolume configured(Map<String, String> keys) {
+        return new StoredVolume(
+                id,
+                pool,
+                project,
+                name,
+                member,
+                location,
+                description,
+                keys,
+                createdAt,
+                snapshots,
+                whole,
+                revision);
+    }
+
     /// Returns a copy with other snapshots.
     StoredVolume with(List<StoredVolumeSnapshot> others) {
         return new StoredVolume(

@@ -19,7 +19,6 @@ import dev.pileus.domain.instances.Restrictions;
 import dev.pileus.domain.members.MembersReader;
 import dev.pileus.domain.operations.BackgroundTask;
 import dev.pileus.domain.operations.OperationsService;
-import dev.pileus.domain.options.Options;
 import dev.pileus.domain.peers.Peers;
 import dev.pileus.domain.projects.ProjectRoom;
 import dev.pileus.domain.projects.Projects;
@@ -77,10 +76,11 @@ public final class VolumeCreation {
     /// @throws ApiException 409 if the name is taken
     public StoredVolume create(String pool, String project, NewVolume wanted) {
         VolumeRules.check(wanted);
-        VolumeRules.checkNew(Map.of(), wanted.config());
+
         var volume =
                 insertIncomplete(
-                        reader -> demandRoom(reader, draft(reader, pool, project, wanted)));
+                        reader -> demandRoom(reader, draft(reader, pool, project, wanted)),
+                        Map.of());
         fill(volume, _ -> places.of(volume).create(places.settings(volume)));
         return volume;
     }
@@ -98,12 +98,15 @@ public final class VolumeCreation {
         VolumeRules.check(wanted);
         var rows = snapshots.stream().map(VolumeCreation::imported).toList();
         var volume =
-                insertIncomplete(reader -> {
-                    if (!rows.isEmpty()) {
-                        Restrictions.of(Projects.known(reader, project)).checkSnapshots();
-                    }
-                    return demandRoom(reader, draft(reader, pool, project, wanted).with(rows));
-                });
+                insertIncomplete(
+                        reader -> {
+                            if (!rows.isEmpty()) {
+                                Restrictions.of(Projects.known(reader, project)).checkSnapshots();
+                            }
+                            return demandRoom(
+                                    reader, draft(reader, pool, project, wanted).with(rows));
+                        },
+                        wanted.config());
         fill(
                 volume,
                 _ -> {
@@ -134,14 +137,16 @@ public final class VolumeCreation {
         VolumeRules.check(wanted);
         demandUse(wanted.source().project());
         var source = source(project, wanted.source());
-        VolumeRules.checkNew(source.config(), wanted.config());
+
         var snapshot = snapshot(wanted.source());
         var volume =
-                insertIncomplete(reader -> {
-                    var draft = draft(reader, pool, project, wanted);
-                    var all = snapshot.isEmpty() && !wanted.source().volumeOnly();
-                    return demandRoom(reader, all ? draft.with(unfinished(source)) : draft);
-                });
+                insertIncomplete(
+                        reader -> {
+                            var draft = draft(reader, pool, project, wanted);
+                            var all = snapshot.isEmpty() && !wanted.source().volumeOnly();
+                            return demandRoom(reader, all ? draft.with(unfinished(source)) : draft);
+                        },
+                        source.config());
         return operations.start(
                 BackgroundTask.of(
                                 "Copying storage volume",
@@ -229,14 +234,22 @@ public final class VolumeCreation {
         demandUse(wanted.project());
         // a placeholder row reserves the target name against concurrent creation
         var reserved =
-                insertIncomplete(reader -> {
-                    var found = moved(reader, which, wanted);
-                    Projects.known(reader, project).demandPool(found.pool());
-                    if (!wanted.project().isEmpty()) {
-                        Projects.known(reader, wanted.project()).demandPool(found.pool());
-                    }
-                    return unfilled(found.pool(), found.project(), found.name(), "", Map.of());
-                });
+                insertIncomplete(
+                        reader -> {
+                            var found = moved(reader, which, wanted);
+                            Projects.known(reader, project).demandPool(found.pool());
+                            if (!wanted.project().isEmpty()) {
+                                Projects.known(reader, wanted.project()).demandPool(found.pool());
+                            }
+                            return unfilled(
+                                    found.pool(),
+                                    found.project(),
+                                    found.name(),
+                                    "",
+                                    found.config());
+                        },
+                        which.config(),
+                        which.id());
         return operations.start(
                 BackgroundTask.of(
                                 "Moving storage volume",
@@ -369,13 +382,25 @@ public final class VolumeCreation {
     }
 
     /// Inserts the row of a volume that has no files yet, and returns it as stored.
-    private StoredVolume insertIncomplete(Function<Reader, StoredVolume> drawing) {
+    private StoredVolume insertIncomplete(
+            Function<Reader, StoredVolume> drawing, Map<String, String> sourceConfig) {
+        return insertIncomplete(drawing, sourceConfig, 0);
+    }
+
+    /// @param replaced the row ID of the volume that moves into the new row's place
+    private StoredVolume insertIncomplete(
+            Function<Reader, StoredVolume> drawing,
+            Map<String, String> sourceConfig,
+            long replaced) {
         var draft =
                 database.decide(reader -> {
                     var drawn = drawing.apply(reader);
                     return new Decision<>(
                             Batch.builder()
                                     .add(MembersReader.staying(reader, drawn.member()))
+                                    .add(
+                                            VolumeRules.checkSize(
+                                                    reader, sourceConfig, drawn, replaced))
                                     .add(VolumesRepository.insert(drawn))
                                     .build(),
                             drawn);
@@ -397,7 +422,7 @@ public final class VolumeCreation {
                 Volumes.owner(reader, project),
                 wanted.name(),
                 wanted.description(),
-                Options.present(wanted.config()));
+                VolumeRules.withDefaults(reader, pool, wanted.config()));
     }
 
     /// Returns an unsaved, incomplete volume on this member.

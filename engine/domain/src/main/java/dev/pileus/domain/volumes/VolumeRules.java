@@ -3,13 +3,18 @@ package dev.pileus.domain.volumes;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.api.StorageVolume.NewVolume;
+import dev.pileus.database.Batch;
+import dev.pileus.database.Reader;
 import dev.pileus.domain.config.Expiry;
+import dev.pileus.domain.instances.DiskLimits;
 import dev.pileus.domain.options.Options;
+import dev.pileus.domain.options.SnapshotPattern;
+import dev.pileus.domain.options.SnapshotSchedule;
 import dev.pileus.domain.options.ValueRule;
+import dev.pileus.domain.projects.Projects;
+import dev.pileus.domain.storage.PoolDefaults;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /// Validates the names and configuration keys of volumes.
@@ -20,32 +25,37 @@ final class VolumeRules {
     private static final Options OPTIONS =
             Options.builder()
                     .keys(ValueRule.bool(), "security.shifted", "security.unmapped")
-                    .keys(VolumeRules::expiry, "snapshots.expiry")
-                    // copies from other servers may have them
-                    .keys(ValueRule.anything(), "size", "snapshots.pattern", "snapshots.schedule")
+                    .keys(Expiry::complaint, "snapshots.expiry")
+                    .keys(SnapshotPattern::complaint, "snapshots.pattern")
+                    .keys(SnapshotSchedule::complaintForVolume, "snapshots.schedule")
+                    .keys(ValueRule.size(), "size")
                     .userKeys()
                     .build();
 
     private VolumeRules() {}
 
-    private static Optional<String> expiry(String value) {
-        return value.isEmpty() || Expiry.isValid(value)
-                ? Optional.empty()
-                : Optional.of("Invalid expiry expression \"%s\"".formatted(value));
+    /// Checks a size that is new or has changed against the pool and the project's limits. A volume
+    /// may keep the size that it was copied with in a pool without quotas.
+    ///
+    /// @param before the keys that the volume, or the source of the copy, has had
+    /// @param replaced the row ID whose size no longer counts; 0 for none
+    /// @return the guard to write with the volume
+    static Batch checkSize(
+            Reader reader, Map<String, String> before, StoredVolume volume, long replaced) {
+        var size = volume.config().getOrDefault("size", "");
+        if (!size.equals(before.get("size"))) {
+            PoolDefaults.of(reader, volume.pool()).checkSize(size);
+        }
+        return DiskLimits.of(reader, Projects.known(reader, volume.project()))
+                .checkVolume(replaced, volume.name(), volume.pool(), size);
     }
 
-    /// Rejects setting or changing keys that this server stores but does not implement.
-    ///
-    /// @param before the existing keys, which may be kept
-    static void checkNew(Map<String, String> before, Map<String, String> config) {
-        for (var key : List.of("size", "snapshots.pattern", "snapshots.schedule")) {
-            var value = config.getOrDefault(key, "");
-            if (!value.isEmpty() && !value.equals(before.get(key))) {
-                throw new ApiException(
-                        400,
-                        "Configuration key \"%s\" is not supported by this server".formatted(key));
-            }
-        }
+    /// Returns the keys of a new volume: the pool's defaults, overridden by the requested keys.
+    static Map<String, String> withDefaults(
+            Reader reader, String pool, Map<String, String> config) {
+        var all = new TreeMap<>(PoolDefaults.of(reader, pool).keys());
+        all.putAll(Options.present(config));
+        return all;
     }
 
     static void check(NewVolume wanted) {
@@ -80,7 +90,7 @@ final class VolumeRules {
     }
 
     static void check(String volume, Map<String, String> config) {
-        new TreeMap<>(config)
+        Options.present(config)
                 .forEach((key, value) -> {
                     var rule =
                             OPTIONS.rule(key)

@@ -18,17 +18,18 @@ import dev.pileus.domain.events.LifecycleEvent;
 import dev.pileus.domain.instances.Restrictions;
 import dev.pileus.domain.operations.BackgroundTask;
 import dev.pileus.domain.operations.OperationsService;
+import dev.pileus.domain.options.SnapshotPattern;
 import dev.pileus.domain.projects.ProjectRoom;
 import dev.pileus.domain.projects.Projects;
 import dev.pileus.domain.storage.VolumeMoves;
 import dev.pileus.domain.storage.VolumeSettings;
 import dev.pileus.domain.volumes.StoredVolume.StoredVolumeSnapshot;
+import java.time.Clock;
 import java.time.Instant;
-import java.time.InstantSource;
+import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Snapshots of the custom volumes of this member. Refusals are [ApiException]s. Safe for use by
@@ -41,7 +42,7 @@ public final class VolumeSnapshotsService {
     private final KeyedLocks work;
     private final OperationsService operations;
     private final EventHub events;
-    private final InstantSource time;
+    private final Clock time;
 
     public VolumeSnapshotsService(
             Database database,
@@ -50,7 +51,7 @@ public final class VolumeSnapshotsService {
             KeyedLocks work,
             OperationsService operations,
             EventHub events,
-            InstantSource time) {
+            Clock time) {
         this.database = database;
         this.here = here;
         this.places = places;
@@ -81,7 +82,7 @@ public final class VolumeSnapshotsService {
                 .findFirst();
     }
 
-    /// Starts an operation that takes a snapshot. An empty name becomes the first free `snapN`.
+    /// Starts an operation that takes a snapshot. An empty name follows `snapshots.pattern`.
     ///
     /// @throws ApiException 409 if the name is taken
     public Operation create(StoredVolume which, NewVolumeSnapshot wanted) {
@@ -115,7 +116,7 @@ public final class VolumeSnapshotsService {
         var end =
                 wanted.expiresAt() == null
                         ? Expiry.after(
-                                time.instant(),
+                                ZonedDateTime.now(time),
                                 volume.config().getOrDefault("snapshots.expiry", ""))
                         : set(wanted.expiresAt());
         return end.orElse(null);
@@ -306,13 +307,11 @@ public final class VolumeSnapshotsService {
         }
     }
 
-    private static String nextDefaultName(StoredVolume volume) {
-        var taken = volume.snapshots().stream().map(StoredVolumeSnapshot::name).toList();
-        return IntStream.iterate(0, number -> number + 1)
-                .mapToObj(number -> "snap" + number)
-                .filter(name -> !taken.contains(name))
-                .findFirst()
-                .orElseThrow();
+    private String nextDefaultName(StoredVolume volume) {
+        return SnapshotPattern.name(
+                volume.config().getOrDefault("snapshots.pattern", ""),
+                ZonedDateTime.now(time),
+                volume.snapshots().stream().map(StoredVolumeSnapshot::name).toList());
     }
 
     /// Returns the complete snapshots of a volume, oldest first, named `VOLUME/SNAPSHOT`.

@@ -3,9 +3,10 @@ package dev.pileus.domain.volumes;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.StorageVolume;
+import dev.pileus.api.StorageVolume.VolumeState;
 import dev.pileus.api.VolumeSnapshot;
+import dev.pileus.database.Batch;
 import dev.pileus.database.Database;
-import dev.pileus.database.Decision;
 import dev.pileus.database.Reader;
 import dev.pileus.domain.KeyedLocks;
 import dev.pileus.domain.KeyedLocks.Held;
@@ -15,8 +16,11 @@ import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.events.LifecycleEvent;
 import dev.pileus.domain.options.Options;
 import dev.pileus.domain.projects.ProjectRoom;
+import dev.pileus.domain.storage.PoolFeature;
+import dev.pileus.domain.storage.VolumeDriver;
 import dev.pileus.domain.storage.VolumeMoves;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -85,6 +89,14 @@ public final class VolumesService {
         return database.read(reader -> known(reader, pool, project, name, target));
     }
 
+    /// Returns the complete custom volumes that this member looks after.
+    public List<StoredVolume> local() {
+        return database.read(Volumes::all).stream()
+                .filter(StoredVolume::whole)
+                .filter(this::isHere)
+                .toList();
+    }
+
     /// Finds a custom volume if its pool is shared.
     public Optional<StoredVolume> findShared(String pool, String project, String name) {
         return database
@@ -128,25 +140,63 @@ public final class VolumesService {
         return database.read(reader -> volume.shown(VolumeUses.urls(reader, volume)));
     }
 
-    /// Changes description and keys.
+    /// Changes description and keys. A new `size` must be set on the volume's member.
     ///
     /// @param edit may throw to refuse; called again after a concurrent change
     public void update(StoredVolume which, UnaryOperator<ConfigUpdate> edit) {
-        var changed =
-                database.decide(reader -> {
-                    var volume = again(reader, which);
-                    var wanted =
-                            edit.apply(
-                                    new ConfigUpdate(
-                                            volume.description(), new TreeMap<>(volume.config())));
-                    var config = Options.present(wanted.config());
-                    VolumeRules.check(volume.name(), config);
-                    VolumeRules.checkNew(volume.config(), config);
-                    ProjectRoom.demand(reader, volume.project());
-                    return new Decision<>(
-                            VolumesRepository.update(volume, wanted.description(), config), volume);
-                });
-        publish("storage-volume-updated", changed);
+        var trial = database.readLatest(reader -> change(reader, which, edit));
+        if (trial.resizes() && places.of(which).has(PoolFeature.QUOTAS)) {
+            alone(which, _ -> resize(which, edit));
+        } else {
+            database.change(reader -> change(reader, which, edit).batch());
+        }
+        publish("storage-volume-updated", which);
+    }
+
+    /// Resizes before the write, so that the database never promises a size that was refused.
+    private void resize(StoredVolume which, UnaryOperator<ConfigUpdate> edit) {
+        var change = database.readLatest(reader -> change(reader, which, edit));
+        places.of(which).resize(places.settings(change.after()).size());
+        try {
+            database.change(reader -> change(reader, which, edit).batch());
+        } catch (ApiException refused) {
+            places.of(which).resize(places.settings(change.before()).size());
+            throw refused;
+        }
+    }
+
+    private static Change change(
+            Reader reader, StoredVolume which, UnaryOperator<ConfigUpdate> edit) {
+        var volume = again(reader, which);
+        var wanted =
+                edit.apply(new ConfigUpdate(volume.description(), new TreeMap<>(volume.config())));
+        var after = volume.configured(Options.present(wanted.config()));
+        VolumeRules.check(volume.name(), after.config());
+        ProjectRoom.demand(reader, volume.project());
+        return new Change(
+                volume,
+                after,
+                Batch.builder()
+                        .add(VolumeRules.checkSize(reader, volume.config(), after, volume.id()))
+                        .add(VolumesRepository.update(volume, wanted.description(), after.config()))
+                        .build());
+    }
+
+    private record Change(StoredVolume before, StoredVolume after, Batch batch) {
+        boolean resizes() {
+            return !Objects.equals(before.config().get("size"), after.config().get("size"));
+        }
+    }
+
+    /// Returns the space that a volume of this member uses. A pool without quotas reports none,
+    /// since it would have to walk all files.
+    public VolumeState state(StoredVolume volume) {
+        var files = places.of(volume);
+        if (!files.has(PoolFeature.QUOTAS)) {
+            return new VolumeState(null);
+        }
+        var usage = files.usage(VolumeDriver.CURRENT);
+        return new VolumeState(new VolumeState.Usage(usage.used(), usage.total()));
     }
 
     /// Renames a volume of this member.

@@ -37,6 +37,19 @@ class SnapshotsTest {
     }
 
     @Test
+    void takesASnapshotAtEachStartIfScheduled() {
+        var scheduled =
+                server.create(
+                        "c2",
+                        Map.of("snapshots.schedule", "@startup", "snapshots.pattern", "boot%d"));
+        assertThat(server.change(scheduled, "start", false)).isEmpty();
+        assertThat(server.change(scheduled, "restart", true)).isEmpty();
+        assertThat(server.snapshots.list(scheduled))
+                .extracting(InstanceSnapshot::name)
+                .containsExactly("boot0", "boot1");
+    }
+
+    @Test
     void numbersWhatNobodyNames() {
         take("");
         take("");

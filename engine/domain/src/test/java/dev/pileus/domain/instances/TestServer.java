@@ -35,6 +35,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -138,7 +139,8 @@ final class TestServer implements AutoCloseable {
                         checks,
                         volumes,
                         containers,
-                        clock);
+                        clock.withZone(ZoneOffset.UTC));
+        powerSwitch.beforeStart(snapshots::takeAtStartup);
         creation =
                 new CreationService(
                         database,

@@ -59,7 +59,10 @@ class ConfigurationPageTest {
                             "Physical networks",
                             "`incus network create NETWORK --type=physical KEY=VALUE`"),
                     new Section(
-                            "storage_dir", "Storage pools", "`incus storage set POOL KEY=VALUE`"),
+                            "storage_all",
+                            "Storage pools",
+                            "`incus storage set POOL KEY=VALUE`. Pools of all drivers have these keys."),
+                    new Section("storage_dir", "Storage pools: `dir`", "Plain directories."),
                     new Section(
                             "storage_btrfs",
                             "Storage pools on btrfs",

@@ -15,6 +15,7 @@ class KeyCatalogTest {
             Map.of(
                     "profiles.InstanceOptions", List.of("instance", "kernel"),
                     "profiles.DeviceOptions", List.of("devices"),
+                    "storage.PoolDefaults", List.of("storage_all"),
                     "volumes.VolumeRules", List.of("storage_volume_dir"),
                     "projects.ProjectOptions", List.of("project"));
 

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /// A pool of plain folders in the layout of the `dir` driver. Quotas are only noted.
@@ -30,7 +31,22 @@ public class PlainVolumes implements VolumeDriver {
 
     /// Returns pools that are the subfolders of a folder.
     public static LocalPools in(Path folder) {
-        return pool -> new PlainVolumes(folder.resolve(pool), new PlainFolders());
+        return in(folder, PlainFolders::new);
+    }
+
+    /// Returns such pools; the one named `sized` has quotas.
+    public static LocalPools in(Path folder, Supplier<PlainFolders> folders) {
+        var pools = new ConcurrentHashMap<String, VolumeDriver>();
+        return name ->
+                pools.computeIfAbsent(
+                        name,
+                        pool ->
+                                new PlainVolumes(
+                                        folder.resolve(pool),
+                                        folders.get(),
+                                        pool.equals("sized")
+                                                ? Set.of(PoolFeature.INSTANCES, PoolFeature.QUOTAS)
+                                                : Set.of(PoolFeature.INSTANCES)));
     }
 
     /// Returns the folder of a snapshot, which need not exist.

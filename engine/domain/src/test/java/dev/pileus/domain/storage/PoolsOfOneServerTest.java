@@ -128,7 +128,7 @@ class PoolsOfOneServerTest {
             delimiter = '|',
             value = {
                 "size|5GB|Invalid option \"size\"",
-                "volume.size|5GB|Invalid option \"volume.size\"",
+                "volume.size|5GB|Storage pool \"p\" cannot limit the size of a volume: driver \"dir\" has no quotas",
                 "rsync.bwlimit|5MB|Invalid option \"rsync.bwlimit\""
             })
     void refusesKeysAndValues(String key, String value, String text) {

@@ -21,6 +21,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.ZoneOffset;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -57,9 +58,8 @@ final class VolumeCluster implements AutoCloseable {
         private One(ThisMember here) {
             member = here.name();
             places =
-                    new CustomVolumes(pool ->
-                            new PlainVolumes(
-                                    folder.resolve(here.name()).resolve(pool), new SlowFolders()));
+                    new CustomVolumes(
+                            PlainVolumes.in(folder.resolve(here.name()), SlowFolders::new));
             var events = TestDatabase.silence();
             var tokens = new TokenOperations(here, events, clock, UUID::randomUUID);
             operations =
@@ -81,7 +81,13 @@ final class VolumeCluster implements AutoCloseable {
                             clock);
             snapshots =
                     new VolumeSnapshotsService(
-                            database, here, places, work, operations, events, clock);
+                            database,
+                            here,
+                            places,
+                            work,
+                            operations,
+                            events,
+                            clock.withZone(ZoneOffset.UTC));
             moves = new VolumeMoves(database);
             recovery = new VolumeRecovery(database, here, places, work, snapshots, clock);
         }

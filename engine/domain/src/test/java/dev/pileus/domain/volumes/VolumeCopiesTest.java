@@ -145,7 +145,7 @@ class VolumeCopiesTest {
         var source = new NewVolume.Source("copy", "v", "p1", "m1", "", false, false);
         assertRefused(
                 400,
-                "Configuration key \"size\" is not supported by this server",
+                "Storage pool \"p1\" cannot limit the size of a volume: driver \"dir\" has no quotas",
                 () ->
                         m1.creation.copy(
                                 "p1",

@@ -21,7 +21,6 @@ import dev.pileus.domain.storage.VolumeName;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
@@ -96,12 +95,10 @@ class VolumesTest {
                 400,
                 "Invalid option for volume \"v\" option \"a\"",
                 () -> create(wanted("v", "custom", "", Map.of("a", "b"), null)));
-        for (var key : List.of("size", "snapshots.pattern", "snapshots.schedule")) {
-            assertRefused(
-                    400,
-                    "Configuration key \"%s\" is not supported by this server".formatted(key),
-                    () -> create(wanted("v", "custom", "", Map.of(key, "1"), null)));
-        }
+        assertRefused(
+                400,
+                "Storage pool \"p1\" cannot limit the size of a volume: driver \"dir\" has no quotas",
+                () -> create(wanted("v", "custom", "", Map.of("size", "1GiB"), null)));
         assertRefused(
                 404,
                 "Storage pool not found",

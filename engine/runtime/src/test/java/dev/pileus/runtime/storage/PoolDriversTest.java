@@ -3,9 +3,12 @@ package dev.pileus.runtime.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.domain.options.KeyCatalog;
+import dev.pileus.domain.storage.PoolDefaults;
 import dev.pileus.domain.storage.PoolDriver;
+import dev.pileus.domain.storage.PoolFeature;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -25,5 +28,12 @@ class PoolDriversTest {
         assertThat(described).containsAll(driver.keys().names()).allMatch(driver.keys()::knows);
         assertThat(driver.keys().families())
                 .allMatch(family -> described.stream().anyMatch(family.asMatchPredicate()));
+    }
+
+    @ParameterizedTest
+    @MethodSource("drivers")
+    void hasQuotasWhereValidationAssumesThem(PoolDriver driver) {
+        assertThat(PoolDefaults.of("p", driver.name(), Map.of()).hasQuotas())
+                .isEqualTo(driver.features().contains(PoolFeature.QUOTAS));
     }
 }

@@ -2,6 +2,7 @@ package dev.pileus.server.http.routes;
 
 import dev.pileus.domain.options.KeyCatalog;
 import dev.pileus.domain.options.KeyDescription;
+import dev.pileus.domain.storage.PoolDefaults;
 import dev.pileus.server.http.Access;
 import dev.pileus.server.http.ApiResponse;
 import dev.pileus.server.http.RouteTable;
@@ -17,7 +18,11 @@ import java.util.regex.Pattern;
 /// listed.
 public final class MetadataRoutes implements Routes {
     /// The entities that can have a value for each member.
-    private static final Pattern SCOPED = Pattern.compile("server|network_[a-z]+|storage_[a-z]+");
+    private static final Pattern SCOPED =
+            Pattern.compile("server|network_.+|storage_(?!volume_).+");
+
+    /// The entity whose keys Incus lists with each storage driver.
+    private static final String ALL_POOLS = "storage_all";
 
     @Override
     public void addTo(RouteTable.Builder table) {
@@ -27,14 +32,30 @@ public final class MetadataRoutes implements Routes {
     static Document document() {
         var configs = new TreeMap<String, Map<String, Group>>();
         for (var key : KeyCatalog.all()) {
-            if (key.isSupported()) {
-                configs.computeIfAbsent(key.entity(), _ -> new TreeMap<>())
+            for (var entity : entities(key)) {
+                configs.computeIfAbsent(entity, _ -> new TreeMap<>())
                         .computeIfAbsent(key.group(), _ -> new Group(new ArrayList<>()))
                         .keys()
                         .add(Map.of(key.name(), fields(key)));
             }
         }
         return new Document(configs);
+    }
+
+    private static List<String> entities(KeyDescription key) {
+        if (!key.entity().equals(ALL_POOLS)) {
+            return key.isSupported() ? List.of(key.entity()) : List.of();
+        }
+        return KeyCatalog.all().stream()
+                .map(KeyDescription::entity)
+                .distinct()
+                .filter(entity -> entity.matches("storage_(?!volume_|all$).+"))
+                .filter(entity ->
+                        !key.name().equals("volume.size")
+                                || PoolDefaults.of(
+                                                "", entity.substring("storage_".length()), Map.of())
+                                        .hasQuotas())
+                .toList();
     }
 
     private static Map<String, String> fields(KeyDescription key) {

@@ -5,7 +5,6 @@ import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.api.StorageVolume.NewVolume;
 import dev.pileus.api.StorageVolume.VolumePost;
-import dev.pileus.api.StorageVolume.VolumeState;
 import dev.pileus.api.StorageVolume.VolumeUpdate;
 import dev.pileus.domain.volumes.StoredVolume;
 import dev.pileus.domain.volumes.VolumeCreation;
@@ -58,10 +57,10 @@ public final class VolumeRoutes implements Routes {
                 .post(VOLUMES + "/{type}", Access.PROJECT, forwarding.byTarget(this::create))
                 .get(CUSTOM, Access.PROJECT, homes.anywhere(this::show))
                 .put(CUSTOM, Access.PROJECT, homes.atHome(this::replace))
-                .patch(CUSTOM, Access.PROJECT, homes.anywhere(this::update))
+                .patch(CUSTOM, Access.PROJECT, this::patch)
                 .post(CUSTOM, Access.PROJECT, homes.atHome(this::move))
                 .delete(CUSTOM, Access.PROJECT, homes.atHome(this::delete))
-                .get(CUSTOM + "/state", Access.PROJECT, homes.anywhere(this::state))
+                .get(CUSTOM + "/state", Access.PROJECT, homes.atHome(this::state))
                 .get(OTHER, Access.PROJECT, this::showOther);
     }
 
@@ -163,9 +162,15 @@ public final class VolumeRoutes implements Routes {
         return ApiResponse.done();
     }
 
-    /// Reports no usage: directories have no quota, and measuring one would mean traversing it.
+    /// Only a new size needs the volume's member.
+    private ApiResponse patch(Request request) {
+        var resizes = request.document(VolumeUpdate.class).config().containsKey("size");
+        return (resizes ? homes.atHome(this::update) : homes.anywhere(this::update))
+                .handle(request);
+    }
+
     private ApiResponse state(Request request, StoredVolume volume) {
-        return ApiResponse.of(new VolumeState(null));
+        return ApiResponse.of(volumes.state(volume));
     }
 
     /// Requires access to the project that owns the volumes: a project without its own shows the

@@ -1,0 +1,82 @@
+package dev.pileus.domain.storage;
+
+import dev.pileus.api.ApiException;
+import dev.pileus.database.Reader;
+import dev.pileus.domain.config.Expiry;
+import dev.pileus.domain.definitions.Definition;
+import dev.pileus.domain.definitions.Definition.Scope;
+import dev.pileus.domain.definitions.DefinitionsService;
+import dev.pileus.domain.options.Options;
+import dev.pileus.domain.options.Sizes;
+import dev.pileus.domain.options.SnapshotPattern;
+import dev.pileus.domain.options.SnapshotSchedule;
+import dev.pileus.domain.options.ValueRule;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/// What a pool prescribes for its volumes: its `volume.*` keys, and whether sizes can be limited.
+///
+/// @param keys the defaults for new volumes, without the prefix `volume.`
+public record PoolDefaults(String pool, String driver, Map<String, String> keys) {
+    private static final String PREFIX = "volume.";
+
+    /// Known by name, since profiles are validated from the database alone.
+    private static final Set<String> WITHOUT_QUOTAS = Set.of("dir");
+
+    /// The keys that pools of all drivers accept.
+    static final Options OPTIONS =
+            Options.builder()
+                    .keys(ValueRule.size(), "volume.size")
+                    .keys(ValueRule.bool(), "volume.security.shifted", "volume.security.unmapped")
+                    .keys(Expiry::complaint, "volume.snapshots.expiry")
+                    .keys(SnapshotPattern::complaint, "volume.snapshots.pattern")
+                    .keys(SnapshotSchedule::complaintForVolume, "volume.snapshots.schedule")
+                    .build();
+
+    public PoolDefaults {
+        keys = Map.copyOf(keys);
+    }
+
+    /// Reads a pool's defaults; a pool that does not exist has none.
+    public static PoolDefaults of(Reader reader, String pool) {
+        var found = DefinitionsService.find(reader, PoolKind.TABLES, Scope.SERVER, pool);
+        return of(
+                pool,
+                found.map(Definition::type).orElse(""),
+                found.map(Definition::config).orElse(Map.of()));
+    }
+
+    /// Takes the defaults from a pool's keys.
+    public static PoolDefaults of(String pool, String driver, Map<String, String> config) {
+        var keys = new TreeMap<String, String>();
+        config.forEach((key, value) -> {
+            if (OPTIONS.knows(key)) {
+                keys.put(key.substring(PREFIX.length()), value);
+            }
+        });
+        return new PoolDefaults(pool, driver, keys);
+    }
+
+    public boolean hasQuotas() {
+        return !WITHOUT_QUOTAS.contains(driver);
+    }
+
+    /// Returns the default size in bytes; 0 if there is none.
+    public long size() {
+        return Sizes.parse(keys.getOrDefault("size", "")).orElse(0);
+    }
+
+    /// Checks that a volume in the pool can be limited to a size.
+    ///
+    /// @param size empty for no limit
+    /// @throws ApiException 400 if the size is malformed or the pool has no quotas
+    public void checkSize(String size) {
+        if (!size.isEmpty() && Sizes.bytes(size) > 0 && !hasQuotas()) {
+            throw new ApiException(
+                    400,
+                    "Storage pool \"%s\" cannot limit the size of a volume: driver \"%s\" has no quotas"
+                            .formatted(pool, driver));
+        }
+    }
+}

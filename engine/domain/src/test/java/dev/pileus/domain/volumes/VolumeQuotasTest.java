@@ -1,0 +1,94 @@
+package dev.pileus.domain.volumes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.pileus.api.ConfigUpdate;
+import dev.pileus.api.StorageVolume.VolumePost;
+import dev.pileus.api.VolumeSnapshot.NewVolumeSnapshot;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class VolumeQuotasTest {
+    @TempDir Path folder;
+    private VolumeCluster cluster;
+    private VolumeCluster.One m1;
+
+    @BeforeEach
+    void open() {
+        cluster = new VolumeCluster(folder, "m1");
+        cluster.run(
+                "INSERT INTO storage_pools (id, name, driver, state) VALUES (9, 'sized', 'btrfs', 1)");
+        cluster.run(
+                "INSERT INTO storage_pools_nodes (storage_pool_id, node_id, state) SELECT 9, id, 1 FROM nodes");
+        m1 = cluster.one("m1");
+    }
+
+    @AfterEach
+    void close() {
+        cluster.close();
+    }
+
+    @Test
+    void newVolumesGetThePoolsDefaults() {
+        cluster.run(
+                "INSERT INTO storage_pools_config (storage_pool_id, key, value) VALUES (9, 'volume.size', '1KiB'), (9, 'volume.snapshots.pattern', 'auto%d')");
+
+        var volume = create("v", "");
+        m1.end(m1.snapshots.create(volume, new NewVolumeSnapshot("", "", null)));
+
+        assertThat(quota(volume)).isEqualTo(1024);
+        assertThat(quota(create("w", "2KiB"))).isEqualTo(2048);
+        assertThat(m1.places.of(volume).snapshots()).containsExactly("auto0");
+    }
+
+    @Test
+    void resizesWithinTheLimitOfThePool() {
+        cluster.run(
+                "INSERT INTO projects_config (project_id, key, value) VALUES (1, 'limits.disk.pool.sized', '4KiB')");
+        var volume = create("v", "1KiB");
+        m1.creation.create("p1", "default", VolumeCluster.empty("elsewhere"));
+
+        resize(volume, "4KiB");
+        assertThatThrownBy(() -> resize(volume, "5KiB")).hasMessageContaining("Reached maximum");
+        assertThatThrownBy(() -> create("w", "1KiB")).hasMessageContaining("Reached maximum");
+
+        assertThat(quota(volume)).isEqualTo(4096);
+    }
+
+    @Test
+    void aMovingVolumeCountsOnce() {
+        var volume = create("v", "3KiB");
+        cluster.run(
+                "INSERT INTO projects_config (project_id, key, value) VALUES (1, 'limits.disk', '4KiB')");
+
+        assertThat(
+                        m1.end(
+                                        m1.creation.move(
+                                                "default",
+                                                volume,
+                                                new VolumePost("w", "p1", "", false)))
+                                .err())
+                .isEmpty();
+    }
+
+    private StoredVolume create(String name, String size) {
+        return m1.creation.create(
+                "sized",
+                "default",
+                VolumeCluster.wanted(name, "custom", "", Map.of("size", size), null));
+    }
+
+    private void resize(StoredVolume volume, String size) {
+        m1.volumes.update(volume, _ -> new ConfigUpdate("", Map.of("size", size)));
+    }
+
+    private long quota(StoredVolume volume) {
+        return Objects.requireNonNull(m1.volumes.state(volume).usage()).total();
+    }
+}
