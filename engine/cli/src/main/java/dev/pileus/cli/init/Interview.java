@@ -50,8 +50,10 @@ final class Interview {
                         surroundings.hostName(),
                         Interview::requireNonEmpty);
         config.put(LISTEN_KEY, reachable);
-        askPool("Do you want to configure a new local storage pool?", Optional.of("local"));
-        askInterface();
+        new StorageQuestions(dialogue, surroundings).askClustered().forEach(this::addPool);
+        if (!askInterface(true) && isFanAddress(address)) {
+            askFan();
+        }
         askImages();
         return preseed(Preseed.ClusterSeed.first(name));
     }
@@ -98,37 +100,51 @@ final class Interview {
     }
 
     private Preseed askAlone() {
-        askPool("Do you want to configure a new storage pool?", Optional.empty());
+        new StorageQuestions(dialogue, surroundings).askStandalone().ifPresent(this::addPool);
         if (dialogue.confirm("Would you like to create a new local network bridge?", true)) {
             askBridge();
         } else {
-            askInterface();
+            askInterface(false);
         }
         askNetworkAccess();
         askImages();
         return preseed(null);
     }
 
-    /// @param fixed the pool's name, or empty to prompt for it
-    private void askPool(String question, Optional<String> fixed) {
-        if (!dialogue.confirm(question, true)) {
-            return;
+    /// Adds a pool; the last one that can hold instances gets the default profile's root disk.
+    private void addPool(Preseed.PoolSeed pool) {
+        pools.add(pool);
+        if (StorageQuestions.holdsInstances(pool.driver())) {
+            devices.put("root", Map.of("type", "disk", "path", "/", "pool", pool.name()));
         }
-        var name =
-                fixed.orElseGet(() ->
-                        dialogue.ask(
-                                "Name of the new storage pool",
-                                "default",
-                                Interview::requireNonEmpty));
-        var usual = surroundings.poolDirectory() + "/" + name;
-        var place =
-                dialogue.ask(
-                        "Where should this storage pool store its data?",
-                        usual,
-                        Interview::requireNonEmpty);
-        var keys = place.equals(usual) ? Map.<String, String>of() : Map.of("source", place);
-        pools.add(new Preseed.PoolSeed(name, "dir", "", keys));
-        devices.put("root", Map.of("type", "disk", "path", "/", "pool", name));
+    }
+
+    /// The fan needs an IPv4 address that other hosts can reach.
+    private static boolean isFanAddress(String address) {
+        return !address.startsWith("127.") && !address.startsWith("[");
+    }
+
+    private void askFan() {
+        if (dialogue.confirm("Would you like to create a new Fan overlay network?", true)) {
+            var underlay =
+                    dialogue.ask(
+                            "What subnet should be used as the Fan underlay?",
+                            "auto",
+                            answer ->
+                                    answer.matches("auto|\\d+(\\.\\d+){3}/(16|24)")
+                                            ? Optional.empty()
+                                            : Optional.of(
+                                                    "The underlay must be an IPv4 subnet of size /16 or /24"));
+            addNetwork(
+                    "pileusfan0",
+                    "bridge",
+                    Map.of("bridge.mode", "fan", "fan.underlay_subnet", underlay));
+        }
+    }
+
+    private void addNetwork(String name, String type, Map<String, String> keys) {
+        networks.add(new Preseed.NetworkSeed(name, type, "", "", keys));
+        devices.put("eth0", Map.of("type", "nic", "name", "eth0", "network", name));
     }
 
     private void askBridge() {
@@ -140,8 +156,7 @@ final class Interview {
         var keys = new HashMap<String, String>();
         keys.put("ipv4.address", askSubnet("IPv4"));
         keys.put("ipv6.address", askSubnet("IPv6"));
-        networks.add(new Preseed.NetworkSeed(name, "bridge", "", "", keys));
-        devices.put("eth0", Map.of("type", "nic", "name", "eth0", "network", name));
+        addNetwork(name, "bridge", keys);
     }
 
     private String askSubnet(String family) {
@@ -152,10 +167,11 @@ final class Interview {
                 Interview::requireNonEmpty);
     }
 
-    private void askInterface() {
+    /// Returns whether an interface was chosen.
+    private boolean askInterface(boolean clustered) {
         if (!dialogue.confirm(
                 "Would you like to use an existing bridge or host interface?", false)) {
-            return;
+            return false;
         }
         var name = dialogue.ask("Name of the existing bridge or host interface");
         var kind = surroundings.interfaceKind(name);
@@ -163,6 +179,13 @@ final class Interview {
             dialogue.complain("The requested interface doesn't exist. Please choose another one.");
             name = dialogue.ask("Name of the existing bridge or host interface");
             kind = surroundings.interfaceKind(name);
+        }
+        if (clustered
+                && kind != InitEnvironment.InterfaceKind.BRIDGE
+                && dialogue.confirm(
+                        "Should each joining member name an interface of its own?", true)) {
+            addNetwork("pileusnet0", "macvlan", Map.of("parent", name));
+            return true;
         }
         devices.put(
                 "eth0",
@@ -175,6 +198,7 @@ final class Interview {
                         kind == InitEnvironment.InterfaceKind.BRIDGE ? "bridged" : "macvlan",
                         "parent",
                         name));
+        return true;
     }
 
     private void askNetworkAccess() {
@@ -239,7 +263,7 @@ final class Interview {
                 : Optional.of("Not a port: " + port);
     }
 
-    private static Optional<String> requireNonEmpty(String text) {
+    static Optional<String> requireNonEmpty(String text) {
         return text.isEmpty() ? Optional.of("An answer is needed") : Optional.empty();
     }
 
@@ -252,6 +276,14 @@ final class Interview {
 
         /// Returns the default parent directory of storage pools.
         String poolDirectory();
+
+        /// Returns the storage drivers that work on this host.
+        ///
+        /// @param remote whether those of shared pools are wanted, or those of local ones
+        List<String> storageDrivers(boolean remote);
+
+        /// Returns the default size of a pool's loop file in GiB.
+        long usualLoopSize();
 
         /// Whether this host has such an interface, and whether it is a bridge.
         InterfaceKind interfaceKind(String name);

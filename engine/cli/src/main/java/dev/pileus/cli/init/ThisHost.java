@@ -61,6 +61,20 @@ final class ThisHost implements InitEnvironment {
     }
 
     @Override
+    public List<String> storageDrivers(boolean remote) {
+        return member.server().get().environment().storageSupportedDrivers().stream()
+                .filter(driver -> Boolean.TRUE.equals(driver.remote()) == remote)
+                .map(driver -> driver.name())
+                .toList();
+    }
+
+    /// A fifth of the free space, as the daemon would choose.
+    @Override
+    public long usualLoopSize() {
+        return Math.clamp((directory.toFile().getUsableSpace() >> 30) / 5, 5, 30);
+    }
+
+    @Override
     public InterfaceKind interfaceKind(String name) {
         return member.networks().list("default").stream()
                 .filter(network -> network.name().equals(name))

@@ -22,6 +22,8 @@ import org.junit.jupiter.api.Test;
 
 class InterviewTest {
     private final StringWriter said = new StringWriter();
+    private List<String> local = List.of("dir");
+    private List<String> shared = List.of();
 
     @Test
     void takesTheUsualAnswers() {
@@ -56,6 +58,98 @@ class InterviewTest {
         assertThat(preseed.storagePools())
                 .containsExactly(
                         new Preseed.PoolSeed("local", "dir", "", Map.of("source", "/data")));
+    }
+
+    @Test
+    void offersTheHostsDriversAndTheFan() {
+        local = List.of("dir", "btrfs");
+        shared = List.of("ceph", "cephfs");
+
+        var preseed =
+                ask(
+                        "yes",
+                        "",
+                        "no",
+                        "",
+                        "",
+                        "zfs",
+                        "",
+                        "",
+                        "",
+                        "0",
+                        "20",
+                        "yes",
+                        "",
+                        "",
+                        "",
+                        "",
+                        "",
+                        "",
+                        "",
+                        "10.0.0.0/8",
+                        "",
+                        "");
+
+        assertThat(said.toString())
+                .contains(
+                        "(btrfs, dir) [default=btrfs]",
+                        "Choose one of: btrfs, dir",
+                        "[default=12GiB]",
+                        "Not a whole number of GiB: 0",
+                        "/16 or /24");
+        assertThat(preseed.storagePools())
+                .containsExactly(
+                        new Preseed.PoolSeed("local", "btrfs", "", Map.of("size", "20GiB")),
+                        new Preseed.PoolSeed(
+                                "remote",
+                                "ceph",
+                                "",
+                                Map.of(
+                                        "ceph.cluster_name",
+                                        "ceph",
+                                        "ceph.osd.pool_name",
+                                        "pileus",
+                                        "ceph.osd.pg_num",
+                                        "32")));
+        assertThat(preseed.networks().getFirst().config())
+                .isEqualTo(Map.of("bridge.mode", "fan", "fan.underlay_subnet", "auto"));
+        assertThat(preseed.profiles().getFirst().devices().get("root"))
+                .containsEntry("pool", "remote");
+    }
+
+    @Test
+    void takesADiskAndAnInterfaceOfEachMember() {
+        local = List.of("dir", "lvm");
+        shared = List.of("cephfs");
+
+        var preseed =
+                ask(
+                        "yes",
+                        "",
+                        "no",
+                        "",
+                        "",
+                        "lvm",
+                        "",
+                        "yes",
+                        "",
+                        "/dev/sdb",
+                        "yes",
+                        "fs/pileus",
+                        "yes",
+                        "eno1",
+                        "",
+                        "");
+
+        assertThat(preseed.storagePools())
+                .map(Preseed.PoolSeed::config)
+                .containsExactly(Map.of("source", "/dev/sdb"), Map.of("source", "fs/pileus"));
+        assertThat(preseed.networks())
+                .containsExactly(
+                        new Preseed.NetworkSeed(
+                                "pileusnet0", "macvlan", "", "", Map.of("parent", "eno1")));
+        assertThat(preseed.profiles().getFirst().devices().get("root"))
+                .containsEntry("pool", "local");
     }
 
     @Test
@@ -111,7 +205,17 @@ class InterviewTest {
         return new Interview(new Dialogue(in, new PrintWriter(said)), new Somewhere()).ask();
     }
 
-    private static final class Somewhere implements InitEnvironment {
+    private final class Somewhere implements InitEnvironment {
+        @Override
+        public List<String> storageDrivers(boolean remote) {
+            return remote ? shared : local;
+        }
+
+        @Override
+        public long usualLoopSize() {
+            return 12;
+        }
+
         @Override
         public String hostName() {
             return "box";
@@ -129,7 +233,11 @@ class InterviewTest {
 
         @Override
         public InterfaceKind interfaceKind(String name) {
-            return name.equals("br0") ? InterfaceKind.BRIDGE : InterfaceKind.MISSING;
+            return switch (name) {
+                case "br0" -> InterfaceKind.BRIDGE;
+                case "eno1" -> InterfaceKind.OTHER;
+                default -> InterfaceKind.MISSING;
+            };
         }
 
         @Override

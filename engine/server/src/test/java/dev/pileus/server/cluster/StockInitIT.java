@@ -41,6 +41,7 @@ class StockInitIT {
                         "no",
                         "b1",
                         "yes",
+                        "dir",
                         "",
                         "no",
                         "no",
