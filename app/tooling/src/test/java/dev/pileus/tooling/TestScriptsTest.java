@@ -90,6 +90,15 @@ class TestScriptsTest {
     }
 
     @Test
+    void anOptionalTestMayBeSkippedInCi() throws IOException {
+        var optional =
+                "  <testcase name=\"x\" classname=\"a.B\">\n    <skipped message=\"Optional: qemu\"/>\n  </testcase>\n";
+
+        assertThat(report("true", PASSED + optional).exitCode()).isZero();
+        assertThat(report("true", PASSED + optional + SKIPPED).exitCode()).isEqualTo(1);
+    }
+
+    @Test
     void aFailureOrARunWithoutTestsFails() throws IOException {
         var failed = "  <testcase name=\"x\" classname=\"a.B\">\n    <failure/>\n  </testcase>\n";
 
