@@ -151,6 +151,7 @@ final class PoolKind implements DefinitionKind {
         var own = new TreeMap<>(config);
         own.keySet().removeIf(key -> !isMemberSpecific(key));
         own.putAll(available(pool.type()).create(pool.name(), config));
+        own.values().removeIf(String::isEmpty);
         return own;
     }
 
