@@ -26,7 +26,17 @@ public record StorageTool(String program, String debianPackage) {
     ///
     /// @throws ApiException 500 with its standard error if it fails
     public String run(String... arguments) {
-        var ended = attempt(arguments);
+        return output(attempt(arguments));
+    }
+
+    /// Like [#run], for a listing that may be long.
+    ///
+    /// @param bytes the limit of the output
+    public String runKeeping(int bytes, String... arguments) {
+        return output(attempt(command(arguments).keeping(bytes)));
+    }
+
+    private String output(HostProgram.Ended ended) {
         if (!ended.well()) {
             throw new ApiException(500, "%s failed: %s".formatted(program, ended.errors().strip()));
         }
@@ -37,13 +47,20 @@ public record StorageTool(String program, String debianPackage) {
     ///
     /// @throws ApiException 500 if it is missing, is interrupted or takes more than ten minutes
     public HostProgram.Ended attempt(String... arguments) {
+        return attempt(command(arguments));
+    }
+
+    private HostProgram command(String... arguments) {
+        return HostProgram.of(Stream.concat(Stream.of(program), Stream.of(arguments)).toList());
+    }
+
+    private HostProgram.Ended attempt(HostProgram command) {
         obstacle(this)
                 .ifPresent(why -> {
                     throw new ApiException(500, "Cannot use the storage pool: " + why);
                 });
         try {
-            return HostProgram.of(Stream.concat(Stream.of(program), Stream.of(arguments)).toList())
-                    .run(TIMEOUT);
+            return command.run(TIMEOUT);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ApiException(500, program + " was interrupted");
