@@ -23,7 +23,7 @@ Summary: Cluster member with the API of LXD and Incus
 AutoReqProv: no
 Requires: shadow-utils, systemd
 Recommends: lxc, lxcfs, nftables, dnsmasq, squashfs-tools, xz, zstd
-Suggests: btrfs-progs, attr, ceph-common, ceph-fuse, qemu-img, qemu-block-rbd, xfsprogs
+Suggests: btrfs-progs, attr, ceph-common, ceph-fuse, qemu-img, qemu-block-rbd, xfsprogs, lvm2, device-mapper-persistent-data, e2fsprogs, zfs
 
 %description engine
 A daemon for servers: members with a replicated database, formed into a cluster

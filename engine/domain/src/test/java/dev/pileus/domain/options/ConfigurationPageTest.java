@@ -76,6 +76,14 @@ class ConfigurationPageTest {
                             "Storage pools on CephFS",
                             "`incus storage create POOL cephfs KEY=VALUE`"),
                     new Section(
+                            "storage_lvm",
+                            "Storage pools on LVM",
+                            "`incus storage create POOL lvm KEY=VALUE`"),
+                    new Section(
+                            "storage_zfs",
+                            "Storage pools on ZFS",
+                            "`incus storage create POOL zfs KEY=VALUE`"),
+                    new Section(
                             "storage_volume_dir",
                             "Custom volumes",
                             "`incus storage volume set POOL VOLUME KEY=VALUE`"),

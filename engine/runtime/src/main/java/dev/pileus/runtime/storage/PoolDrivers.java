@@ -6,6 +6,8 @@ import dev.pileus.runtime.storage.ceph.CephDriver;
 import dev.pileus.runtime.storage.ceph.CephHost;
 import dev.pileus.runtime.storage.cephfs.CephFsDriver;
 import dev.pileus.runtime.storage.dir.DirDriver;
+import dev.pileus.runtime.storage.lvm.LvmDriver;
+import dev.pileus.runtime.storage.zfs.ZfsDriver;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +23,8 @@ public final class PoolDrivers {
         var drivers = new ArrayList<PoolDriver>();
         drivers.add(new BtrfsDriver(stateDir));
         drivers.add(new DirDriver(stateDir));
+        drivers.add(new LvmDriver(stateDir));
+        drivers.add(new ZfsDriver(stateDir));
         drivers.add(new CephDriver(stateDir, CephHost.DEFAULT));
         drivers.add(new CephFsDriver(stateDir, CephHost.DEFAULT));
         return List.copyOf(drivers);
