@@ -178,7 +178,9 @@ public final class TakeoverService {
     private void start(Held held, StoredInstance instance) {
         try {
             // the source may have mounted the volume again between the fence and the move
-            volumes.of(instance).fence();
+            if (!volumes.of(instance).isMounted()) {
+                volumes.of(instance).fence();
+            }
             power.start(held, instance);
         } catch (ApiException e) {
             LOG.error("Cannot start {}: {}", instance.url(), e.text());

@@ -62,7 +62,7 @@ public final class InstanceMigration {
         this.moves = new VolumeMoves(database);
         this.peers = peers;
         this.staleCopies = staleCopies;
-        this.shared = new SharedMigration(database, power, volumes, peers, events);
+        this.shared = new SharedMigration(database, volumes, peers, events);
         this.events = events;
         this.ids = ids;
     }
@@ -164,7 +164,7 @@ public final class InstanceMigration {
             throws InterruptedException {
         if (volumes.of(instance).has(PoolFeature.SHARED)) {
             shutdown.run();
-            shared.carry(held, instance, target, phase, keys);
+            shared.carry(instance, target, phase, keys);
             return;
         }
         var copy = expected(instance, target);

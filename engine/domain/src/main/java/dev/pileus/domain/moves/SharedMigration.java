@@ -5,17 +5,16 @@ import dev.pileus.database.Batch;
 import dev.pileus.database.Database;
 import dev.pileus.database.DatabaseException;
 import dev.pileus.database.Reader;
-import dev.pileus.domain.KeyedLocks.Held;
 import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.events.LifecycleEvent;
 import dev.pileus.domain.instances.DeviceChecks;
-import dev.pileus.domain.instances.InstanceRunner;
 import dev.pileus.domain.instances.InstanceVolumes;
 import dev.pileus.domain.instances.Instances;
 import dev.pileus.domain.instances.StoredInstance;
 import dev.pileus.domain.members.Member;
 import dev.pileus.domain.members.MemberPhase;
 import dev.pileus.domain.members.MembersReader;
+import dev.pileus.domain.moves.CopiesRepository.InstanceCopy;
 import dev.pileus.domain.peers.Message;
 import dev.pileus.domain.peers.Message.Done;
 import dev.pileus.domain.peers.Peers;
@@ -29,31 +28,23 @@ import java.util.Map;
 /// unmounts the volume, and one write changes the location. Thread-safe.
 public final class SharedMigration {
     private final Database database;
-    private final InstanceRunner power;
+
     private final InstanceVolumes volumes;
     private final Peers peers;
     private final EventHub events;
 
-    SharedMigration(
-            Database database,
-            InstanceRunner power,
-            InstanceVolumes volumes,
-            Peers peers,
-            EventHub events) {
+    SharedMigration(Database database, InstanceVolumes volumes, Peers peers, EventHub events) {
+
         this.database = database;
-        this.power = power;
+
         this.volumes = volumes;
         this.peers = peers;
         this.events = events;
     }
 
-    /// Migrates an instance as [InstanceMigration#carry] describes.
+    /// Migrates an instance as [InstanceMigration#carry] describes. The caller holds its lock.
     void carry(
-            Held held,
-            StoredInstance instance,
-            Member target,
-            MemberPhase phase,
-            Map<String, String> keys) {
+            StoredInstance instance, Member target, MemberPhase phase, Map<String, String> keys) {
         if (!database.readLatest(reader -> StaleMount.on(reader, target.id())).isEmpty()) {
             peers.ask(target, new ReleaseStale());
         }
@@ -64,7 +55,11 @@ public final class SharedMigration {
         });
         volumes.whole(instance).withTemporaries(instance.id()).forEach(PoolVolume::unmount);
         try {
-            database.change(reader -> reassign(reader, instance, target.id(), phase, keys));
+            database.change(reader ->
+                    Batch.builder()
+                            .add(reassign(reader, instance, target.id(), phase, keys))
+                            .add(CopiesRepository.insert(trace(instance)))
+                            .build());
         } catch (DatabaseException e) {
             // the write may have been applied despite the error
             if (database.readLatest(reader -> Instances.find(reader, instance.id()))
@@ -73,8 +68,20 @@ public final class SharedMigration {
                 throw e;
             }
         }
-        power.departed(held, instance.handle());
+
         events.publish(migrated(instance, target.name()));
+    }
+
+    /// Returns a stale copy without files. It has the instance's logs deleted on this member, and
+    /// lets [RunningMove#recover] find a move whose start was lost.
+    private static InstanceCopy trace(StoredInstance instance) {
+        return new InstanceCopy(
+                instance.id(),
+                instance.member(),
+                "shared-%d-%d".formatted(instance.id(), instance.revision()),
+                InstanceVolumes.rootPool(instance.expandedDevices()),
+                instance.handle(),
+                false);
     }
 
     /// Returns the batch that gives an instance on a shared pool to another member.

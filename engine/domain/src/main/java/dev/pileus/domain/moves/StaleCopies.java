@@ -15,6 +15,7 @@ import dev.pileus.domain.moves.CopiesRepository.InstanceCopy;
 import dev.pileus.domain.peers.Message;
 import dev.pileus.domain.peers.Message.Done;
 import dev.pileus.domain.peers.Peers;
+import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.PoolVolume;
 import dev.pileus.domain.storage.SharedPools;
 import dev.pileus.domain.storage.VolumeMoves;
@@ -192,10 +193,12 @@ public final class StaleCopies {
         return instances.stream().map(StoredInstance::handle).toList();
     }
 
-    /// Returns the copy's volume; empty if its storage pool has been deleted.
+    /// Returns the copy's volume; empty if its storage pool has been deleted, or is shared and so
+    /// has only the original.
     private Optional<PoolVolume> place(InstanceCopy copy) {
         try {
-            return Optional.of(volumes.of(copy.pool(), copy.handle()));
+            return Optional.of(volumes.of(copy.pool(), copy.handle()))
+                    .filter(volume -> !volume.has(PoolFeature.SHARED));
         } catch (ApiException e) {
             if (e.status() == 404) {
                 return Optional.empty();

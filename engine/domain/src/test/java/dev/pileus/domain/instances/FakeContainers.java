@@ -2,7 +2,6 @@ package dev.pileus.domain.instances;
 
 import dev.pileus.api.InstanceState;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,7 +13,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /// Containers that only remember what they are.
 final class FakeContainers implements Containers {
     final Map<String, PowerState> up = new ConcurrentHashMap<>();
-    final List<ContainerSpec> launches = new ArrayList<>();
+    final List<ContainerSpec> launches = new CopyOnWriteArrayList<>();
 
     /// Those whose init does not end when asked to.
     final Set<String> stubborn = ConcurrentHashMap.newKeySet();

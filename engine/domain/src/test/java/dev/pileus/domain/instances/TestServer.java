@@ -28,8 +28,10 @@ import dev.pileus.domain.operations.TokenOperations;
 import dev.pileus.domain.peers.Peers;
 import dev.pileus.domain.placement.PlacementService;
 import dev.pileus.domain.profiles.Devices;
+import dev.pileus.domain.storage.LocalPools;
 import dev.pileus.domain.storage.PlainFolders;
 import dev.pileus.domain.storage.PlainVolumes;
+import dev.pileus.domain.storage.PoolVolume;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -42,6 +44,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 
 /// Instances on one member, with a pool `local`, an image `busybox` and containers that only
 /// pretend.
@@ -78,7 +81,16 @@ final class TestServer implements AutoCloseable {
     final InstanceVolumes volumes;
     final Path pool;
 
+    final InstanceRunner runner;
+
+    /// Mounts the custom volumes.
+    Function<PoolVolume, Path> mounter = PoolVolume::mount;
+
     private TestServer(Path folder, LocalDatabase database, ThisMember here) {
+        this(folder, database, here, PlainVolumes.in(folder));
+    }
+
+    TestServer(Path folder, LocalDatabase database, ThisMember here, LocalPools pools) {
         this.database = database;
         this.here = here;
         pool = folder.resolve("local");
@@ -92,18 +104,23 @@ final class TestServer implements AutoCloseable {
         events = new EventHub(here, clock);
         var tokens = new TokenOperations(here, events, clock, UUID::randomUUID);
         operations = new OperationsService(database, here, events, clock, UUID::randomUUID, tokens);
-        volumes = new InstanceVolumes(PlainVolumes.in(folder));
-        var unpacked = new ImageVolumes(database, here, PlainVolumes.in(folder), work);
+        volumes = new InstanceVolumes(pools);
+        var unpacked = new ImageVolumes(database, here, pools, work);
         var folders = new PlainFolders();
         var removal = new InstanceRemoval(database, containers, volumes, events, work);
-        var disks = new DiskSources(database, volumes, (within, path) -> Files.exists(path));
+        var disks =
+                new DiskSources(
+                        database,
+                        volumes,
+                        (within, path) -> Files.exists(path),
+                        volume -> mounter.apply(volume));
         checks =
                 new DeviceChecks(
                         new Devices(
                                 (reader, project, network) -> false, config -> Optional.empty()),
                         disks);
         launches = new ContainerSpecFactory(volumes, disks, new NoNetworks(), () -> 1L << 30);
-        var powerSwitch =
+        runner =
                 new InstanceRunner(
                         database,
                         containers,
@@ -123,24 +140,24 @@ final class TestServer implements AutoCloseable {
                         operations,
                         events,
                         work,
-                        powerSwitch,
+                        runner,
                         checks,
                         volumes,
                         containers,
                         removal);
-        power = new PowerService(database, operations, events, work, powerSwitch, removal);
+        power = new PowerService(database, operations, events, work, runner, removal);
         snapshots =
                 new SnapshotsService(
                         database,
                         operations,
                         events,
                         work,
-                        powerSwitch,
+                        runner,
                         checks,
                         volumes,
                         containers,
                         clock.withZone(ZoneOffset.UTC));
-        powerSwitch.beforeStart(snapshots::takeAtStartup);
+        runner.beforeStart(snapshots::takeAtStartup);
         creation =
                 new CreationService(
                         database,
@@ -166,7 +183,7 @@ final class TestServer implements AutoCloseable {
                         operations,
                         events,
                         work,
-                        powerSwitch,
+                        runner,
                         new OneImage(),
                         new Contents(database, new OneImage(), unpacked, volumes, folders));
         keeper =
@@ -175,7 +192,7 @@ final class TestServer implements AutoCloseable {
                         here,
                         containers,
                         work,
-                        powerSwitch,
+                        runner,
                         removal,
                         snapshots,
                         new InstanceRecovery(
@@ -285,7 +302,7 @@ final class TestServer implements AutoCloseable {
     }
 
     /// Everything stays here.
-    private static final class NoWay implements InstanceDelivery {
+    static final class NoWay implements InstanceDelivery {
         @Override
         public void take(Held held, StoredInstance instance, String member, Progress progress) {
             throw new IllegalStateException("There are no others");
