@@ -29,7 +29,8 @@ final class PoolOptions {
     /// Matches the global keys that do not say where or how the pool's data is stored.
     private static final Pattern CHANGEABLE =
             Pattern.compile(
-                    "(user|volume|rsync)\\..+|.+\\.mount_options|ceph\\.(user\\.name|rbd\\..+)|cephfs\\.user\\.name");
+                    "(user|volume|rsync)\\..+|.+\\.mount_options|ceph\\.(user\\.name|rbd\\..+)|cephfs\\.user\\.name"
+                            + "|zfs\\.(export|clone_copy)");
 
     private PoolOptions() {}
 
