@@ -1,18 +1,18 @@
-package dev.pileus.runtime.storage.ceph;
+package dev.pileus.runtime.storage;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.runtime.storage.StorageTool;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/// The file systems that an RBD image can hold.
-enum BlockFileSystem {
+/// The file systems of volumes on block devices. btrfs is not among them: the kernel confuses its
+/// clones, which share one UUID.
+public enum BlockFileSystem {
     EXT4,
     XFS;
 
-    static final StorageTool MKFS_EXT4 = new StorageTool("mkfs.ext4", "e2fsprogs");
+    public static final StorageTool MKFS_EXT4 = new StorageTool("mkfs.ext4", "e2fsprogs");
     private static final StorageTool E2FSCK = new StorageTool("e2fsck", "e2fsprogs");
     private static final StorageTool RESIZE2FS = new StorageTool("resize2fs", "e2fsprogs");
     private static final StorageTool MKFS_XFS = new StorageTool("mkfs.xfs", "xfsprogs");
@@ -20,19 +20,19 @@ enum BlockFileSystem {
     private static final StorageTool BLKID = new StorageTool("blkid", "util-linux");
 
     /// Returns the file system of this name; 400 if the driver has none.
-    static BlockFileSystem named(String name) {
+    public static BlockFileSystem named(String name) {
         return Stream.of(values())
                 .filter(type -> type.toString().equals(name))
                 .findFirst()
                 .orElseThrow(() ->
                         new ApiException(
                                 400,
-                                "Storage driver \"ceph\" supports the file systems ext4 and xfs, not \"%s\""
+                                "The storage driver supports the file systems ext4 and xfs, not \"%s\""
                                         .formatted(name)));
     }
 
     /// Returns the file system that a device holds.
-    static BlockFileSystem of(Path device) {
+    public static BlockFileSystem of(Path device) {
         return named(
                 BLKID.attempt(
                                 "--probe",
@@ -46,7 +46,14 @@ enum BlockFileSystem {
     }
 
     /// Creates the file system on a device that reads as zeros.
-    void format(Path device) {
+    public void format(Path device) {
+        format(device, true);
+    }
+
+    /// Creates the file system.
+    ///
+    /// @param zeroed whether the device reads as zeros
+    public void format(Path device, boolean zeroed) {
         if (this == XFS) {
             MKFS_XFS.run("-q", "-K", device.toString());
             return;
@@ -64,7 +71,11 @@ enum BlockFileSystem {
                         "16384",
                         device.toString(),
                         "-E");
-        if (!MKFS_EXT4.attempt(with(common, "nodiscard,assume_storage_prezeroed=1")).well()) {
+        if (!zeroed) {
+            MKFS_EXT4.run(with(common, "nodiscard,lazy_itable_init=1"));
+        } else if (!MKFS_EXT4
+                .attempt(with(common, "nodiscard,assume_storage_prezeroed=1"))
+                .well()) {
             // e2fsprogs before 1.47
             MKFS_EXT4.run(with(common, "nodiscard,lazy_journal_init=1"));
         }
@@ -75,14 +86,14 @@ enum BlockFileSystem {
     }
 
     /// Adds what the file system needs to the chosen options. Clones share their origin's UUID.
-    String mountOptions(String chosen) {
+    public String mountOptions(String chosen) {
         return this == XFS ? chosen + ",nouuid" : chosen;
     }
 
     /// Grows a mounted file system to the size of its device.
     ///
     /// @return false if ext4 has to be unmounted for it, since the daemon lacks `CAP_SYS_RESOURCE`
-    boolean growMounted(Path device, Path point) {
+    public boolean growMounted(Path device, Path point) {
         if (this == XFS) {
             XFS_GROWFS.run(point.toString());
             return true;
@@ -91,12 +102,12 @@ enum BlockFileSystem {
         if (ended.errors().contains("Permission denied to resize")) {
             return false;
         }
-        CephHost.output(RESIZE2FS, ended);
+        RESIZE2FS.output(ended);
         return true;
     }
 
     /// Resizes an ext4 that is not mounted; 400 if its files do not fit.
-    static void resizeExt4(Path device, long bytes) {
+    public static void resizeExt4(Path device, long bytes) {
         var check = E2FSCK.attempt("-f", "-p", device.toString());
         // 1 reports that it has corrected something, such as a missing lost+found
         if (check.code() > 1) {
@@ -106,13 +117,14 @@ enum BlockFileSystem {
                             + (check.output() + check.errors()).strip());
         }
         var ended = RESIZE2FS.attempt(device.toString(), bytes / 1024 + "K");
-        if (ended.errors().contains("smaller than minimum")) {
+        if (ended.errors().contains("smaller than minimum")
+                || ended.errors().contains("No space left")) {
             throw new ApiException(
                     400,
                     "The volume cannot be shrunk: its file system does not fit into %d bytes"
                             .formatted(bytes));
         }
-        CephHost.output(RESIZE2FS, ended);
+        RESIZE2FS.output(ended);
     }
 
     @Override

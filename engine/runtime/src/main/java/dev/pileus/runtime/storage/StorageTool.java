@@ -36,7 +36,7 @@ public record StorageTool(String program, String debianPackage) {
         return output(attempt(command(arguments).keeping(bytes)));
     }
 
-    private String output(HostProgram.Ended ended) {
+    String output(HostProgram.Ended ended) {
         if (!ended.well()) {
             throw new ApiException(500, "%s failed: %s".formatted(program, ended.errors().strip()));
         }

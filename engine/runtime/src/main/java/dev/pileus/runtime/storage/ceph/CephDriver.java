@@ -9,6 +9,7 @@ import dev.pileus.domain.options.Options;
 import dev.pileus.domain.storage.PoolDriver;
 import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.VolumeDriver;
+import dev.pileus.runtime.storage.BlockFileSystem;
 import dev.pileus.runtime.storage.StorageTool;
 import java.nio.file.Path;
 import java.util.Map;

@@ -6,6 +6,7 @@ import dev.pileus.domain.storage.OpenSnapshot;
 import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.VolumeName;
 import dev.pileus.domain.storage.VolumeSettings;
+import dev.pileus.runtime.storage.BlockFileSystem;
 import dev.pileus.runtime.storage.MountedVolumes;
 import dev.pileus.runtime.storage.PathLocks;
 import java.nio.file.Path;

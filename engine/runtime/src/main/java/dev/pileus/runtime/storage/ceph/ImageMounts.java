@@ -2,6 +2,7 @@ package dev.pileus.runtime.storage.ceph;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.domain.storage.OpenSnapshot;
+import dev.pileus.runtime.storage.BlockFileSystem;
 import dev.pileus.runtime.storage.MountPoints;
 import dev.pileus.runtime.storage.PathLocks;
 import dev.pileus.runtime.storage.StorageTool;

@@ -1,6 +1,7 @@
 package dev.pileus.runtime.storage.ceph;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.runtime.storage.BlockFileSystem;
 import dev.pileus.runtime.storage.MountPoints;
 import dev.pileus.runtime.storage.PathLocks;
 import java.nio.file.Path;

@@ -1,7 +1,6 @@
 package dev.pileus.runtime.storage.labels;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.domain.storage.VolumeName;
 import dev.pileus.runtime.storage.MountPoints;
 import dev.pileus.runtime.storage.StorageTool;
 import java.io.IOException;
@@ -9,14 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.HexFormat;
-import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What all users of one pool in this daemon share: its catalog, the locks of its volumes, and the
-/// directory of its mounts. Thread-safe.
+/// What all users of one pool in this daemon share: its catalog and the directory of its mounts.
+/// Thread-safe.
 public final class LabelledPool {
     private static final Logger LOG = LoggerFactory.getLogger(LabelledPool.class);
     private static final StorageTool UMOUNT = new StorageTool("umount", "mount");
@@ -27,7 +24,6 @@ public final class LabelledPool {
 
     private final Catalog catalog;
     private final Path mounts;
-    private final Set<VolumeName> locked = new HashSet<>();
 
     /// Creates the object without accessing the host.
     public LabelledPool(LabelStore store, Path stateDir, String pool) {
@@ -51,28 +47,6 @@ public final class LabelledPool {
     /// Returns the directory below which working copies are mounted, each under its ID.
     Path workingCopies() {
         return mounts.resolve("open");
-    }
-
-    /// Runs an action while no other thread mounts or unmounts the volume. Not reentrant.
-    void locked(VolumeName volume, Runnable action) {
-        synchronized (locked) {
-            while (!locked.add(volume)) {
-                try {
-                    locked.wait();
-                } catch (InterruptedException e) {
-                    Thread.currentThread().interrupt();
-                    throw new ApiException(500, "The wait for the volume was interrupted");
-                }
-            }
-        }
-        try {
-            action.run();
-        } finally {
-            synchronized (locked) {
-                locked.remove(volume);
-                locked.notifyAll();
-            }
-        }
     }
 
     /// Unmounts a directory if it is mounted, and removes it, which also detaches the copies of the

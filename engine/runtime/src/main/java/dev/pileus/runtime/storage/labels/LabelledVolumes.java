@@ -6,6 +6,7 @@ import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.VolumeName;
 import dev.pileus.runtime.storage.MountPoints;
 import dev.pileus.runtime.storage.MountedVolumes;
+import dev.pileus.runtime.storage.PathLocks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,8 +71,8 @@ public abstract class LabelledVolumes extends MountedVolumes {
 
     @Override
     public void rename(VolumeName from, VolumeName to) {
-        pool.locked(
-                from,
+        PathLocks.run(
+                path(from),
                 () -> {
                     LabelledPool.unmount(path(from));
                     catalog.rename(from, to);
@@ -81,8 +82,8 @@ public abstract class LabelledVolumes extends MountedVolumes {
     @Override
     public void replace(VolumeName volume, VolumeName staged) {
         copyQuota(volume, staged);
-        pool.locked(
-                staged,
+        PathLocks.run(
+                path(staged),
                 () -> {
                     LabelledPool.unmount(path(staged));
                     whileUnmounted(
@@ -92,8 +93,8 @@ public abstract class LabelledVolumes extends MountedVolumes {
 
     @Override
     public void delete(VolumeName volume) {
-        pool.locked(
-                volume,
+        PathLocks.run(
+                path(volume),
                 () -> {
                     LabelledPool.unmount(path(volume));
                     catalog.delete(volume);
@@ -139,7 +140,12 @@ public abstract class LabelledVolumes extends MountedVolumes {
 
     @Override
     public Path mount(VolumeName volume) {
-        pool.locked(volume, () -> mountLocked(volume));
+        PathLocks.run(
+                path(volume),
+                () -> {
+                    keepMounted(volume);
+                    mountLocked(volume);
+                });
         return path(volume);
     }
 
@@ -159,8 +165,8 @@ public abstract class LabelledVolumes extends MountedVolumes {
 
     @Override
     public void unmount(VolumeName volume) {
-        pool.locked(
-                volume,
+        PathLocks.run(
+                path(volume),
                 () -> {
                     if (isMounted(volume)) {
                         LabelledPool.unmount(path(volume));
@@ -196,8 +202,8 @@ public abstract class LabelledVolumes extends MountedVolumes {
     /// Runs an action while a volume is not mounted on the host, and then mounts it again if it
     /// was.
     protected final void whileUnmounted(VolumeName volume, Runnable action) {
-        pool.locked(
-                volume,
+        PathLocks.run(
+                path(volume),
                 () -> {
                     var mounted = isMounted(volume);
                     LabelledPool.unmount(path(volume));

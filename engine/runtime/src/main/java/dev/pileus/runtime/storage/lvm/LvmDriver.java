@@ -13,6 +13,7 @@ import dev.pileus.domain.options.ValueRule;
 import dev.pileus.domain.storage.PoolDriver;
 import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.VolumeDriver;
+import dev.pileus.runtime.storage.BlockFileSystem;
 import dev.pileus.runtime.storage.StorageTool;
 import dev.pileus.runtime.storage.labels.LabelledPool;
 import dev.pileus.runtime.storage.labels.LabelledVolumes;

@@ -3,6 +3,8 @@ package dev.pileus.runtime.storage.lvm;
 import dev.pileus.api.ApiException;
 import dev.pileus.domain.storage.VolumeName;
 import dev.pileus.domain.storage.VolumeSettings;
+import dev.pileus.runtime.storage.BlockFileSystem;
+import dev.pileus.runtime.storage.StorageTool;
 import dev.pileus.runtime.storage.TarStreams;
 import dev.pileus.runtime.storage.labels.LabelledPool;
 import dev.pileus.runtime.storage.labels.LabelledVolumes;
@@ -15,6 +17,7 @@ import org.slf4j.LoggerFactory;
 /// The volumes of an LVM pool: each is a thin volume with a file system, and its size is its quota.
 final class LvmVolumes extends LabelledVolumes {
     private static final Logger LOG = LoggerFactory.getLogger(LvmVolumes.class);
+    private static final StorageTool MOUNT = new StorageTool("mount", "mount");
     private static final long DEFAULT_SIZE = 10L << 30;
 
     private final LvmStore store;
@@ -36,10 +39,10 @@ final class LvmVolumes extends LabelledVolumes {
                                 ? defaultFileSystem
                                 : settings.filesystem());
         var size = settings.size() == 0 ? DEFAULT_SIZE : settings.size();
-        type.checkSize(size);
+        checkSize(type, size);
         var id = catalog.create(volume, size);
         try {
-            type.format(store.activate(id));
+            type.format(store.activate(id), false);
             // programs such as initdb refuse a directory that is not empty
             Files.deleteIfExists(prepare(volume).resolve("lost+found"));
         } catch (IOException | ApiException e) {
@@ -51,10 +54,34 @@ final class LvmVolumes extends LabelledVolumes {
         }
     }
 
+    private static void checkSize(BlockFileSystem type, long bytes) {
+        var mebibytes = type == BlockFileSystem.XFS ? 300L : 16L;
+        if (bytes < mebibytes << 20) {
+            throw new ApiException(
+                    400,
+                    "A volume with %s needs a size of at least %dMiB".formatted(type, mebibytes));
+        }
+    }
+
     @Override
     protected void attach(String id, Path point) {
         var device = store.activate(id);
-        BlockFileSystem.on(device).mount(device, point, mountOptions);
+        var type = BlockFileSystem.of(device);
+        // initializing the inode tables would take space in every clone
+        var options =
+                type.mountOptions(
+                        type == BlockFileSystem.EXT4
+                                ? "noinit_itable," + mountOptions
+                                : mountOptions);
+        MOUNT.run(
+                "--types",
+                type.toString(),
+                "--options",
+                options,
+                "--source",
+                device.toString(),
+                "--target",
+                point.toString());
     }
 
     @Override
@@ -81,14 +108,18 @@ final class LvmVolumes extends LabelledVolumes {
         // also if the size is the same, in case an earlier call was interrupted
         try (var files = open(volume, CURRENT)) {
             var device = store.activate(id);
-            BlockFileSystem.on(device).grow(device, files.path());
+            if (!BlockFileSystem.of(device).growMounted(device, files.path())) {
+                throw new ApiException(
+                        500,
+                        "The daemon needs the capability CAP_SYS_RESOURCE to let a volume grow");
+            }
         }
     }
 
     /// Builds the smaller volume beside the old one, so that a failure or crash damages nothing.
     private void shrink(VolumeName volume, String id, long bytes) {
-        var type = BlockFileSystem.on(store.activate(id));
-        type.checkSize(bytes);
+        var type = BlockFileSystem.of(store.activate(id));
+        checkSize(type, bytes);
         whileUnmounted(
                 volume,
                 () -> {
@@ -102,10 +133,10 @@ final class LvmVolumes extends LabelledVolumes {
                                     : catalog.createWorkingCopy(bytes);
                     try {
                         if (type == BlockFileSystem.EXT4) {
-                            BlockFileSystem.shrinkExt4(store.activate(smaller), bytes);
+                            BlockFileSystem.resizeExt4(store.activate(smaller), bytes);
                             store.truncate(smaller, bytes);
                         } else {
-                            type.format(store.activate(smaller));
+                            type.format(store.activate(smaller), false);
                             copyInto(smaller, volume);
                         }
                         catalog.commit(volume, smaller);
@@ -123,7 +154,9 @@ final class LvmVolumes extends LabelledVolumes {
         } catch (IOException e) {
             throw new ApiException(500, "Cannot copy the files: " + e.getMessage());
         } catch (ApiException e) {
-            throw e.text().contains("No space left") ? BlockFileSystem.tooSmall() : e;
+            throw e.text().contains("No space left")
+                    ? new ApiException(400, "The volume cannot be shrunk: its files do not fit")
+                    : e;
         }
         unmountWorkingCopy(workingCopy);
     }

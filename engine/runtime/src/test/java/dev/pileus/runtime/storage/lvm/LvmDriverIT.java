@@ -69,7 +69,7 @@ class LvmDriverIT extends VolumeDriverContract {
                 .hasMessageContaining("while it is in use");
         UMOUNT.run(inContainer.toString());
         assertThatThrownBy(() -> driver().resize(volume, 20 * MIB))
-                .hasMessageContaining("holds more data");
+                .hasMessageContaining("cannot be shrunk");
         driver().snapshot(volume, "large");
 
         driver().resize(volume, 96 * MIB);
