@@ -14,6 +14,7 @@ import java.util.Map;
 /// @param instanceOnly whether to copy without snapshots
 /// @param certificate of the remote server, as PEM, if no trusted CA signed it
 /// @param secret grants access to a private image on the remote server
+/// @param refreshExcludeOlder whether a refresh omits snapshots older than the target's newest
 public record InstanceSource(
         String type,
         String alias,
@@ -28,7 +29,8 @@ public record InstanceSource(
         boolean containerOnly,
         boolean refresh,
         String certificate,
-        String secret) {
+        String secret,
+        boolean refreshExcludeOlder) {
     public static final InstanceSource NONE = of("none", "", "", "", "", "");
 
     public InstanceSource {
@@ -42,6 +44,39 @@ public record InstanceSource(
         project = Absent.text(project);
         certificate = Absent.text(certificate);
         secret = Absent.text(secret);
+    }
+
+    public InstanceSource(
+            String type,
+            String alias,
+            String fingerprint,
+            Map<String, String> properties,
+            String server,
+            String protocol,
+            String source,
+            String project,
+            boolean live,
+            boolean instanceOnly,
+            boolean containerOnly,
+            boolean refresh,
+            String certificate,
+            String secret) {
+        this(
+                type,
+                alias,
+                fingerprint,
+                properties,
+                server,
+                protocol,
+                source,
+                project,
+                live,
+                instanceOnly,
+                containerOnly,
+                refresh,
+                certificate,
+                secret,
+                false);
     }
 
     /// Returns a source for the local image with this alias.

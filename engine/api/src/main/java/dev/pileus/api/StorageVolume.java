@@ -117,6 +117,8 @@ public record StorageVolume(
         /// @param location the member that holds it; empty to let the server locate it
         /// @param volumeOnly whether to copy without snapshots
         /// @param project empty for that of the new volume
+        /// @param refreshExcludeOlder whether a refresh omits snapshots older than the target's
+        ///   newest
         public record Source(
                 String type,
                 String name,
@@ -124,7 +126,8 @@ public record StorageVolume(
                 String location,
                 String project,
                 boolean volumeOnly,
-                boolean refresh) {
+                boolean refresh,
+                boolean refreshExcludeOlder) {
             public static final Source NONE = new Source("", "", "", "", "", false, false);
 
             public Source {
@@ -133,6 +136,17 @@ public record StorageVolume(
                 pool = Absent.text(pool);
                 location = Absent.text(location);
                 project = Absent.text(project);
+            }
+
+            public Source(
+                    String type,
+                    String name,
+                    String pool,
+                    String location,
+                    String project,
+                    boolean volumeOnly,
+                    boolean refresh) {
+                this(type, name, pool, location, project, volumeOnly, refresh, false);
             }
         }
     }

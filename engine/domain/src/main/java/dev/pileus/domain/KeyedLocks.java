@@ -1,5 +1,6 @@
 package dev.pileus.domain;
 
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -26,14 +27,22 @@ public final class KeyedLocks {
     /// Runs the job like [#alone], but skips it if another thread holds or awaits the lock.
     public <X extends Exception> void unlessBusy(long row, Job<X> job)
             throws X, InterruptedException {
+        var _ = within(row, Duration.ZERO, job);
+    }
+
+    /// Runs the job like [#alone] if the lock becomes free in time, and returns whether it did.
+    public <X extends Exception> boolean within(long row, Duration wait, Job<X> job)
+            throws X, InterruptedException {
         var lock = lock(row);
         // unlike tryLock(), the timed form honours fairness and does not overtake waiting threads
-        if (lock.tryLock(0, TimeUnit.SECONDS)) {
-            try {
-                job.run(new Held(row));
-            } finally {
-                lock.unlock();
-            }
+        if (!lock.tryLock(wait.toNanos(), TimeUnit.NANOSECONDS)) {
+            return false;
+        }
+        try {
+            job.run(new Held(row));
+            return true;
+        } finally {
+            lock.unlock();
         }
     }
 

@@ -19,6 +19,8 @@ import dev.pileus.domain.members.MemberHooks;
 import dev.pileus.domain.peers.MessageHandlers;
 import dev.pileus.domain.peers.Peers;
 import dev.pileus.domain.storage.LocalPools;
+import dev.pileus.domain.transfer.DifferencePulls;
+import dev.pileus.domain.volumes.CustomVolumeRefresh;
 import dev.pileus.domain.volumes.CustomVolumes;
 import dev.pileus.domain.volumes.VolumeCreation;
 import dev.pileus.domain.volumes.VolumeMemberHooks;
@@ -62,12 +64,17 @@ final class ImageAndVolumeWiring {
     final VolumeCreation creation;
     final VolumeSnapshotsService snapshots;
     private final VolumeSender sender;
+    final DifferencePulls pulls;
+    private final CustomVolumeRefresh refresh;
     final VolumeRecovery recovery;
 
     /// Puts the services together.
     ///
     /// @param pools opens this member's pools
     ImageAndVolumeWiring(BaseWiring base, Path stateDir, LocalPools pools, Peers peers) {
+        pulls =
+                new DifferencePulls(
+                        base.global, base.here, base.differences, peers, base.sources.ids());
         var time = base.sources.time();
         this.base = base;
         files = ImageFolder.in(stateDir.resolve("images"));
@@ -95,7 +102,7 @@ final class ImageAndVolumeWiring {
                         time);
         aliases = new ImageAliasesService(base.global, base.events);
         secrets = new ImageSecrets(base.global, base.tokens, base.sources.random());
-        places = new CustomVolumes(pools);
+        places = new CustomVolumes(pools, base.differences);
 
         volumes = new VolumesService(base.global, base.here, places, work, base.events);
 
@@ -108,6 +115,7 @@ final class ImageAndVolumeWiring {
                         work,
                         sender,
                         peers,
+                        pulls::pull,
                         base.operations,
                         base.events,
                         time);
@@ -120,6 +128,16 @@ final class ImageAndVolumeWiring {
                         base.operations,
                         base.events,
                         base.localClock());
+        refresh =
+                new CustomVolumeRefresh(
+                        base.global,
+                        base.here,
+                        base.operations,
+                        base.events,
+                        work,
+                        places,
+                        creation,
+                        pulls);
         recovery = new VolumeRecovery(base.global, base.here, places, work, snapshots, time);
     }
 
@@ -127,6 +145,8 @@ final class ImageAndVolumeWiring {
     void answer(MessageHandlers handlers) {
         copies.answer(handlers);
         sender.answer(handlers);
+        refresh.offer();
+        pulls.answer(handlers);
     }
 
     /// Returns the source of local and remote images for creating instances.
@@ -180,7 +200,7 @@ final class ImageAndVolumeWiring {
                                         publishing::publish)),
                         imageUpdates),
                 new ImageAliasRoutes(aliases, images),
-                new VolumeRoutes(volumes, creation, snapshots, homes, forwarding, backups),
+                new VolumeRoutes(volumes, creation, refresh, snapshots, homes, forwarding, backups),
                 new VolumeSnapshotRoutes(volumes, snapshots, homes));
     }
 }

@@ -19,6 +19,7 @@ import dev.pileus.domain.instances.InstanceDraftFactory;
 import dev.pileus.domain.instances.InstanceImport;
 import dev.pileus.domain.instances.InstanceLists;
 import dev.pileus.domain.instances.InstanceRecovery;
+import dev.pileus.domain.instances.InstanceRefresh;
 import dev.pileus.domain.instances.InstanceRelocation;
 import dev.pileus.domain.instances.InstanceRemoval;
 import dev.pileus.domain.instances.InstanceRunner;
@@ -79,6 +80,7 @@ final class InstanceWiring implements AutoCloseable {
     final SnapshotsService snapshots;
     private final CreationService creation;
     private final RebuildService rebuilds;
+    private final InstanceRefresh refresh;
     final InstanceRelocation relocation;
     private final InstanceTasks tasks;
     private final InstanceAccessWiring access;
@@ -100,7 +102,7 @@ final class InstanceWiring implements AutoCloseable {
                 new LxcContainers(
                         stateDir,
                         new GuestApiService(base.global, base.here, base.facts.hostName()));
-        volumes = new InstanceVolumes(definitions.pools());
+        volumes = new InstanceVolumes(definitions.pools(), base.differences);
         imageVolumes = new ImageVolumes(base.global, base.here, definitions.pools(), work);
         custody =
                 new VolumeCustody(
@@ -169,6 +171,16 @@ final class InstanceWiring implements AutoCloseable {
                         power,
                         images,
                         new Contents(base.global, images, imageVolumes, volumes, new DirFolders()));
+        refresh =
+                new InstanceRefresh(
+                        base.global,
+                        base.here,
+                        base.operations,
+                        base.events,
+                        work,
+                        power,
+                        volumes,
+                        storage.pulls);
         relocation = new InstanceRelocation(base.global, checks, volumes, containers, base.events);
         access = new InstanceAccessWiring(base, stateDir, containers, work, volumes);
         tasks =
@@ -236,7 +248,9 @@ final class InstanceWiring implements AutoCloseable {
                 new InstanceRoutes(
                         lists, instances, moves, offlineMoves, powers, snapshots, homes));
         routes.add(new NetworkLeaseRoutes(networks.leases(), instances));
-        routes.add(new InstanceCreationRoutes(creation, instances, moves, forwarder, backups));
+        routes.add(
+                new InstanceCreationRoutes(
+                        creation, refresh, instances, moves, forwarder, backups));
         routes.add(new RebuildRoutes(rebuilds, homes));
         routes.add(new SnapshotRoutes(snapshots, homes));
         return routes;
@@ -269,6 +283,7 @@ final class InstanceWiring implements AutoCloseable {
     /// Registers the handlers of messages from other members.
     void answer(MessageHandlers handlers, MoveService moves) {
         creation.answer(handlers, moves);
+        refresh.offer();
         lists.answer(handlers);
         clusterData.answer(handlers);
         networks.leases().answer(handlers);

@@ -117,8 +117,9 @@ public final class Contents {
             incoming(instance).createFrom(from, parts[1], settings);
         } else {
             var copied = source.withoutSnapshots() ? List.<StoredInstanceSnapshot>of() : before;
-            incoming(instance)
-                    .createCopyOf(
+            volumes.copier()
+                    .copy(
+                            incoming(instance),
                             from,
                             copied.stream().map(StoredInstanceSnapshot::name).toList(),
                             settings);

@@ -140,5 +140,6 @@ public final class InstanceRecovery {
         aside.delete();
         volume.replaceWith(volume.temporary(Purpose.RESTORED, instance.id()));
         volume.temporary(Purpose.INCOMING, instance.id()).delete();
+        volume.temporary(Purpose.REFRESH, instance.id()).delete();
     }
 }

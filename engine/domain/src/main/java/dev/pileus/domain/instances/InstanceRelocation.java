@@ -103,7 +103,7 @@ public final class InstanceRelocation {
                         database.read(reader -> SnapshotsRepository.all(reader, from)).stream()
                                 .map(StoredInstanceSnapshot::name)
                                 .toList();
-                moves.copy(held, source, target, snapshots, volumes.settings(to));
+                moves.copy(held, source, target, snapshots, volumes.settings(to), volumes.copier());
             }
             moves.move(held, source, target, change, reader -> restored(reader, from));
         }

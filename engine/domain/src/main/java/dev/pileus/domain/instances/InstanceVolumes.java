@@ -7,6 +7,7 @@ import dev.pileus.domain.options.Sizes;
 import dev.pileus.domain.storage.Inventory;
 import dev.pileus.domain.storage.LocalPools;
 import dev.pileus.domain.storage.PoolVolume;
+import dev.pileus.domain.storage.VolumeCopier;
 import dev.pileus.domain.storage.VolumeName;
 import dev.pileus.domain.storage.VolumeSettings;
 import java.nio.file.Path;
@@ -18,9 +19,19 @@ import java.util.TreeMap;
 /// Finds the volumes of instances on this member.
 public final class InstanceVolumes {
     private final LocalPools pools;
+    private final VolumeCopier copier;
 
     public InstanceVolumes(LocalPools pools) {
+        this(pools, VolumeCopier.BY_DRIVERS);
+    }
+
+    public InstanceVolumes(LocalPools pools, VolumeCopier copier) {
         this.pools = pools;
+        this.copier = copier;
+    }
+
+    VolumeCopier copier() {
+        return copier;
     }
 
     /// Returns an instance's volume in the pool of its root disk.

@@ -12,9 +12,7 @@ import dev.pileus.domain.peers.Message.Done;
 import dev.pileus.domain.storage.VolumeMoves;
 import dev.pileus.domain.storage.VolumeSettings;
 import dev.pileus.domain.transfer.VolumeDifferences;
-import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -74,17 +72,8 @@ public final class IncomingCopies {
                 staged.filled(settings);
             }
         } catch (ApiException refused) {
-            drain(stream);
+            VolumeDifferences.drain(stream);
             throw refused;
-        }
-    }
-
-    /// Drains the stream, since the sender reads the response only after sending the whole body.
-    private static void drain(InputStream stream) {
-        try {
-            stream.transferTo(OutputStream.nullOutputStream());
-        } catch (IOException gone) {
-            // the sender has disconnected and cannot receive the error
         }
     }
 

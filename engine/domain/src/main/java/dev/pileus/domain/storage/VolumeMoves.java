@@ -42,11 +42,12 @@ public final class VolumeMoves {
             PoolVolume from,
             PoolVolume to,
             List<String> snapshots,
-            VolumeSettings settings)
+            VolumeSettings settings,
+            VolumeCopier copier)
             throws InterruptedException {
         try {
             var aside = aside(held.row(), from);
-            aside(held.row(), to).createCopyOf(aside.exists() ? aside : from, snapshots, settings);
+            copier.copy(aside(held.row(), to), aside.exists() ? aside : from, snapshots, settings);
         } catch (RuntimeException | InterruptedException e) {
             finish(held, from, List.of(to));
             throw e;

@@ -24,6 +24,8 @@ public record VolumeName(Kind kind, String name) {
         INCOMING,
         /// It is complete, and its files are to replace those of its owner.
         RESTORED,
+        /// It is a clone of its owner that receives the differences of a refresh.
+        REFRESH,
         /// It is being renamed, moved or deleted.
         MOVING,
         /// It is empty, and shows that its owner may be frozen for a snapshot. A snapshot of this

@@ -2,19 +2,24 @@ package dev.pileus.domain.transfer;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.domain.storage.OpenSnapshot;
+import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.PoolVolume;
+import dev.pileus.domain.storage.VolumeCopier;
 import dev.pileus.domain.storage.VolumeDriver;
+import dev.pileus.domain.storage.VolumeSettings;
 import dev.pileus.domain.transfer.Differences.Pass;
 import dev.pileus.domain.transfer.Differences.Sender;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 
 /// Transfers volumes as [Differences], through their mounts. Snapshots go first, oldest first: each
 /// is written over the receiving volume's files and then taken there, so that a copy-on-write pool
 /// stores unchanged data once. The caller holds the locks of the volumes. Thread-safe.
-public final class VolumeDifferences {
+public final class VolumeDifferences implements VolumeCopier {
     private final Differences differences;
 
     public VolumeDifferences(Differences differences) {
@@ -58,6 +63,41 @@ public final class VolumeDifferences {
         differences.apply(volume.mount(), difference);
         if (!snapshot.isEmpty()) {
             volume.snapshot(snapshot);
+        }
+    }
+
+    /// Copies by differences where that saves space: with snapshots, into another pool that is
+    /// copy-on-write.
+    @Override
+    public void copy(
+            PoolVolume target, PoolVolume source, List<String> snapshots, VolumeSettings settings)
+            throws InterruptedException {
+        if (snapshots.isEmpty()
+                || !target.has(PoolFeature.COPY_ON_WRITE)
+                || target.pool().equals(source.pool())) {
+            target.createCopyOf(source, snapshots, settings);
+            return;
+        }
+        target.createToFill(settings);
+        try (var outgoing = toEmpty()) {
+            for (var snapshot : snapshots) {
+                outgoing.send(source, snapshot, stream -> receive(target, snapshot, stream));
+            }
+            outgoing.send(
+                    source,
+                    VolumeDriver.CURRENT,
+                    stream -> receive(target, VolumeDriver.CURRENT, stream));
+        }
+        target.filled(settings);
+    }
+
+    /// Drains a refused stream, since a member reads the response only after sending the whole
+    /// body.
+    public static void drain(InputStream stream) {
+        try {
+            stream.transferTo(OutputStream.nullOutputStream());
+        } catch (IOException gone) {
+            // the sender has disconnected and cannot receive the error
         }
     }
 

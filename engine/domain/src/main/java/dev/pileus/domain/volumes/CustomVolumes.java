@@ -5,6 +5,7 @@ import dev.pileus.domain.storage.Inventory;
 import dev.pileus.domain.storage.LocalPools;
 import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.PoolVolume;
+import dev.pileus.domain.storage.VolumeCopier;
 import dev.pileus.domain.storage.VolumeName;
 import dev.pileus.domain.storage.VolumeName.Purpose;
 import dev.pileus.domain.storage.VolumeSettings;
@@ -13,9 +14,19 @@ import java.util.List;
 /// Finds custom volumes in this member's pools. Safe for use by many threads.
 public final class CustomVolumes {
     private final LocalPools pools;
+    private final VolumeCopier copier;
 
     public CustomVolumes(LocalPools pools) {
+        this(pools, VolumeCopier.BY_DRIVERS);
+    }
+
+    public CustomVolumes(LocalPools pools, VolumeCopier copier) {
         this.pools = pools;
+        this.copier = copier;
+    }
+
+    VolumeCopier copier() {
+        return copier;
     }
 
     /// Returns the volume that holds a custom volume's files.

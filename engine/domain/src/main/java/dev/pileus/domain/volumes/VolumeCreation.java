@@ -27,12 +27,17 @@ import dev.pileus.domain.storage.PoolVolume;
 import dev.pileus.domain.storage.VolumeDriver;
 import dev.pileus.domain.storage.VolumeFiller;
 import dev.pileus.domain.storage.VolumeMoves;
+import dev.pileus.domain.storage.VolumeName;
+import dev.pileus.domain.transfer.DifferencePulls;
+import dev.pileus.domain.transfer.DifferencePulls.Origin;
+import dev.pileus.domain.transfer.DifferencePulls.Puller;
 import dev.pileus.domain.volumes.StoredVolume.StoredVolumeSnapshot;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// Creates custom volumes on this member, empty or as copies from any member, and moves them to
 /// other pools. The row is inserted first to reserve the name, and deleted again if the files
@@ -45,6 +50,7 @@ public final class VolumeCreation {
     private final KeyedLocks work;
     private final VolumeSender sender;
     private final Peers peers;
+    private final Puller puller;
     private final OperationsService operations;
     private final EventHub events;
     private final InstantSource time;
@@ -56,6 +62,7 @@ public final class VolumeCreation {
             KeyedLocks work,
             VolumeSender sender,
             Peers peers,
+            Puller puller,
             OperationsService operations,
             EventHub events,
             InstantSource time) {
@@ -66,6 +73,7 @@ public final class VolumeCreation {
         this.work = work;
         this.sender = sender;
         this.peers = peers;
+        this.puller = puller;
         this.operations = operations;
         this.events = events;
         this.time = time;
@@ -187,6 +195,10 @@ public final class VolumeCreation {
                     sender.find(VolumeSender.Read.of(source, snapshot))
                             .orElseThrow(Volumes::unknown);
             staged.createFrom(from.volume(), from.snapshot(), places.settings(volume));
+        } else if (!volume.snapshots().isEmpty()
+                && staged.has(PoolFeature.COPY_ON_WRITE)
+                && !(source.member() == here.id() && source.pool().equals(volume.pool()))) {
+            pullDifferences(source, volume, staged);
         } else {
             staged.create(places.settings(volume));
             for (var brought : volume.snapshots()) {
@@ -200,6 +212,22 @@ public final class VolumeCreation {
             }
         }
         staged.moveTo(places.of(volume));
+    }
+
+    /// Copies the snapshots as differences, so that they share their space.
+    private void pullDifferences(StoredVolume source, StoredVolume volume, PoolVolume staged)
+            throws InterruptedException {
+        var names = volume.snapshots().stream().map(StoredVolumeSnapshot::name).toList();
+        var parts =
+                Stream.concat(
+                        names.stream().map(name -> VolumeSnapshotsService.known(source, name).id()),
+                        Stream.of(DifferencePulls.OWN_FILES));
+        staged.createToFill(places.settings(volume));
+        puller.pull(
+                new Origin(source.member(), VolumeName.Kind.CUSTOM, source.id(), parts.toList()),
+                staged,
+                names);
+        staged.filled(places.settings(volume));
     }
 
     /// @param source the source volume at the time of the request
@@ -327,7 +355,8 @@ public final class VolumeCreation {
                     from,
                     to,
                     unfinished(volume).stream().map(StoredVolumeSnapshot::name).toList(),
-                    places.settings(moved));
+                    places.settings(moved),
+                    places.copier());
         }
         moves.move(
                 held,
@@ -447,7 +476,8 @@ public final class VolumeCreation {
                 0);
     }
 
-    private StoredVolume source(String project, NewVolume.Source wanted) {
+    /// Finds the volume that a request copies.
+    StoredVolume source(String project, NewVolume.Source wanted) {
         var inProject = wanted.project().isEmpty() ? project : wanted.project();
         var name = wanted.name().split("/", 2)[0];
         var source =
@@ -471,7 +501,8 @@ public final class VolumeCreation {
         return source;
     }
 
-    private static String snapshot(NewVolume.Source wanted) {
+    /// Returns the name of the snapshot that a request copies; empty for the volume itself.
+    static String snapshot(NewVolume.Source wanted) {
         var slash = wanted.name().indexOf('/');
         return slash < 0 ? "" : wanted.name().substring(slash + 1);
     }

@@ -154,6 +154,7 @@ public final class VolumeRecovery {
         }
         files.deleteSnapshot(Purpose.SNAPSHOT.of(volume.id()));
         places.incoming(volume).delete();
+        files.temporary(Purpose.REFRESH, volume.id()).delete();
         files.replaceWith(places.restored(volume));
     }
 }

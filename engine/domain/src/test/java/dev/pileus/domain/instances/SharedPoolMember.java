@@ -118,6 +118,9 @@ public final class SharedPoolMember {
                         locks,
                         new VolumeSender(database, here, places, locks),
                         peers,
+                        (_, _, _) -> {
+                            throw new AssertionError("No test here copies snapshots");
+                        },
                         operations,
                         events,
                         clock);

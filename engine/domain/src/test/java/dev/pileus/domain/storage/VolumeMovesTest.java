@@ -78,7 +78,13 @@ class VolumeMovesTest {
 
     @Test
     void takesTheFilesToAnotherPool() throws InterruptedException {
-        moves(0).copy(held, before, elsewhere, List.of("s"), VolumeSettings.DEFAULT);
+        moves(0).copy(
+                        held,
+                        before,
+                        elsewhere,
+                        List.of("s"),
+                        VolumeSettings.DEFAULT,
+                        VolumeCopier.BY_DRIVERS);
         move(0, elsewhere);
         assertOnly(elsewhere);
     }
@@ -105,7 +111,13 @@ class VolumeMovesTest {
 
     @Test
     void deletesTheOtherCopyOnceItIsKnownWhichOneCounts() throws InterruptedException {
-        moves(0).copy(held, before, elsewhere, List.of("s"), VolumeSettings.DEFAULT);
+        moves(0).copy(
+                        held,
+                        before,
+                        elsewhere,
+                        List.of("s"),
+                        VolumeSettings.DEFAULT,
+                        VolumeCopier.BY_DRIVERS);
         assertThatThrownBy(() -> move(2, elsewhere)).isInstanceOf(NoLeaderException.class);
         moves(0).finish(held, elsewhere, List.of(before, elsewhere));
         assertOnly(elsewhere);
@@ -124,7 +136,8 @@ class VolumeMovesTest {
                                         before,
                                         elsewhere,
                                         List.of("s"),
-                                        VolumeSettings.DEFAULT))
+                                        VolumeSettings.DEFAULT,
+                                        VolumeCopier.BY_DRIVERS))
                 .hasMessageContaining("snapshots");
         assertOnly(before);
         assertThat(folder.resolve("other/containers")).isEmptyDirectory();

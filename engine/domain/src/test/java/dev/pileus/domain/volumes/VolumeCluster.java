@@ -76,6 +76,9 @@ final class VolumeCluster implements AutoCloseable {
                             work,
                             sender,
                             peers.seenBy(here),
+                            (_, _, _) -> {
+                                throw new AssertionError("These pools are not copy-on-write");
+                            },
                             operations,
                             events,
                             clock);

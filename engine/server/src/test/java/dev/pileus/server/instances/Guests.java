@@ -129,7 +129,9 @@ record Guests(PileusCluster cluster) {
                         "-c",
                         """
                         cd "$0"
-                        find . -printf '%P %y %m %U:%G %n %l %T@\\n' | LC_ALL=C sort
+                        # btrfs counts no links of directories
+                        find . -type d -printf '%P %y %m %U:%G %T@\\n' \\
+                            -o -printf '%P %y %m %U:%G %n %l %T@\\n' | LC_ALL=C sort
                         find . -type f -exec sha256sum {} + | LC_ALL=C sort
                         getfattr --recursive --no-dereference --dump --match=- .\
                         """,

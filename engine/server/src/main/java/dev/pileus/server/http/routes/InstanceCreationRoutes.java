@@ -5,7 +5,9 @@ import dev.pileus.domain.caller.Caller;
 import dev.pileus.domain.instances.CreationService;
 import dev.pileus.domain.instances.CreationService.PlacedInstance;
 import dev.pileus.domain.instances.InstanceDelivery;
+import dev.pileus.domain.instances.InstanceRefresh;
 import dev.pileus.domain.instances.InstancesService;
+import dev.pileus.domain.instances.StoredInstance;
 import dev.pileus.server.http.Access;
 import dev.pileus.server.http.ApiResponse;
 import dev.pileus.server.http.Forwarder;
@@ -20,11 +22,14 @@ import java.nio.charset.StandardCharsets;
 public final class InstanceCreationRoutes implements Routes {
     private static final String BUILD = "/internal/instances/{name}/build";
 
+    private static final String REFRESH = "/internal/instances/{name}/refresh";
+
     private static final String DESTINATION = "destination";
 
     private static final int REFUSED = 400;
 
     private final CreationService creation;
+    private final InstanceRefresh refresh;
     private final InstancesService instances;
     private final InstanceDelivery delivery;
     private final Forwarder forwarder;
@@ -32,11 +37,13 @@ public final class InstanceCreationRoutes implements Routes {
 
     public InstanceCreationRoutes(
             CreationService creation,
+            InstanceRefresh refresh,
             InstancesService instances,
             InstanceDelivery delivery,
             Forwarder forwarder,
             BackupUploads backups) {
         this.creation = creation;
+        this.refresh = refresh;
         this.instances = instances;
         this.delivery = delivery;
         this.forwarder = forwarder;
@@ -46,7 +53,8 @@ public final class InstanceCreationRoutes implements Routes {
     @Override
     public void addTo(RouteTable.Builder table) {
         table.post(InstanceRoutes.INSTANCES, Access.PROJECT, this::create)
-                .post(BUILD, Access.MEMBER, this::build);
+                .post(BUILD, Access.MEMBER, this::build)
+                .post(REFRESH, Access.MEMBER, this::refresh);
     }
 
     private ApiResponse create(Request request) {
@@ -62,11 +70,32 @@ public final class InstanceCreationRoutes implements Routes {
             return ApiResponse.accepted(
                     creation.fetchAndBuild(request.project(), wanted, request.target(), delivery));
         }
+        var existing = refresh.refreshed(request.project(), wanted, request.target());
+        if (existing.isPresent()) {
+            return refresh(request, existing.get(), wanted);
+        }
         var placed = creation.place(request.project(), wanted, request.target());
         if (instances.isHere(placed.instance())) {
             return ApiResponse.accepted(creation.build(placed, wanted, delivery));
         }
         return commission(request, placed, wanted);
+    }
+
+    private ApiResponse refresh(Request request, StoredInstance instance, NewInstance wanted) {
+        if (instances.isHere(instance)) {
+            return ApiResponse.accepted(refresh.refreshing(instance, wanted.source()));
+        }
+        var path =
+                REFRESH.replace("{name}", instance.name())
+                        + "?project="
+                        + encoded(instance.project());
+        return forwarder.commission(request, instance.location(), path, wanted);
+    }
+
+    private ApiResponse refresh(Request request) {
+        var instance = instances.find(request.project(), request.parameter("name"));
+        return ApiResponse.accepted(
+                refresh.refreshing(instance, request.document(NewInstance.class).source()));
     }
 
     /// Asks the chosen member to create the instance, and deletes the database record if that

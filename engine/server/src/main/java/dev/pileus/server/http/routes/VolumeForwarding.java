@@ -1,6 +1,7 @@
 package dev.pileus.server.http.routes;
 
 import dev.pileus.api.StorageVolume.NewVolume;
+import dev.pileus.domain.Urls;
 import dev.pileus.domain.volumes.StoredVolume;
 import dev.pileus.domain.volumes.VolumeCustody;
 import dev.pileus.domain.volumes.VolumesService;
@@ -8,6 +9,7 @@ import dev.pileus.server.http.ApiResponse;
 import dev.pileus.server.http.Forwarder;
 import dev.pileus.server.http.Request;
 import dev.pileus.server.http.RouteTable.RouteHandler;
+import java.util.Optional;
 import java.util.function.BiFunction;
 
 /// Routes requests about a custom volume to the member that stores it.
@@ -42,6 +44,22 @@ public final class VolumeForwarding {
             volumes.findShared(source.pool(), project, source.name().split("/", 2)[0])
                     .ifPresent(custody::reachable);
         }
+    }
+
+    /// Passes on the refresh of a volume of a shared pool; empty unless another member holds it.
+    Optional<ApiResponse> refreshAtHolder(Request request, NewVolume wanted) {
+        if (!wanted.source().refresh()) {
+            return Optional.empty();
+        }
+        var pool = request.parameter("pool");
+        var path =
+                Urls.of("storage-pools", pool, "volumes", "custom")
+                        + "?project="
+                        + Urls.encode(request.project());
+        return volumes.findShared(pool, request.project(), wanted.name())
+                .map(custody::reachable)
+                .filter(volume -> !volumes.isHere(volume))
+                .map(volume -> forwarder.commission(request, volume.location(), path, wanted));
     }
 
     /// Wraps a handler that needs only the database, and so runs on any member without forwarding.

@@ -6,6 +6,7 @@ import dev.pileus.api.StorageVolume;
 import dev.pileus.api.StorageVolume.NewVolume;
 import dev.pileus.api.StorageVolume.VolumePost;
 import dev.pileus.api.StorageVolume.VolumeUpdate;
+import dev.pileus.domain.volumes.CustomVolumeRefresh;
 import dev.pileus.domain.volumes.StoredVolume;
 import dev.pileus.domain.volumes.VolumeCreation;
 import dev.pileus.domain.volumes.VolumeSnapshotsService;
@@ -29,6 +30,7 @@ public final class VolumeRoutes implements Routes {
 
     private final VolumesService volumes;
     private final VolumeCreation creation;
+    private final CustomVolumeRefresh refresh;
     private final VolumeSnapshotsService snapshots;
     private final VolumeForwarding homes;
     private final TargetForwarding forwarding;
@@ -37,12 +39,14 @@ public final class VolumeRoutes implements Routes {
     public VolumeRoutes(
             VolumesService volumes,
             VolumeCreation creation,
+            CustomVolumeRefresh refresh,
             VolumeSnapshotsService snapshots,
             VolumeForwarding homes,
             TargetForwarding forwarding,
             BackupUploads backups) {
         this.volumes = volumes;
         this.creation = creation;
+        this.refresh = refresh;
         this.snapshots = snapshots;
         this.homes = homes;
         this.forwarding = forwarding;
@@ -104,7 +108,10 @@ public final class VolumeRoutes implements Routes {
             }
             case "copy" -> {
                 homes.prepareCopy(request, wanted.source());
-                yield ApiResponse.accepted(creation.copy(pool, request.project(), wanted));
+                yield homes.refreshAtHolder(request, wanted)
+                        .orElseGet(() ->
+                                ApiResponse.accepted(
+                                        refresh.copy(pool, request.project(), wanted)));
             }
             default -> throw VolumeCreation.unknownSource(wanted.source().type());
         };

@@ -1,0 +1,241 @@
+package dev.pileus.domain.instances;
+
+import dev.pileus.api.ApiException;
+import dev.pileus.api.InstanceSource;
+import dev.pileus.api.NewInstance;
+import dev.pileus.api.Operation;
+import dev.pileus.database.Database;
+import dev.pileus.database.Reader;
+import dev.pileus.domain.KeyedLocks;
+import dev.pileus.domain.KeyedLocks.Held;
+import dev.pileus.domain.ThisMember;
+import dev.pileus.domain.events.EventHub;
+import dev.pileus.domain.events.LifecycleEvent;
+import dev.pileus.domain.operations.BackgroundTask;
+import dev.pileus.domain.operations.OperationsService;
+import dev.pileus.domain.projects.ProjectRoom;
+import dev.pileus.domain.storage.PoolVolume;
+import dev.pileus.domain.storage.VolumeName;
+import dev.pileus.domain.transfer.DifferencePulls;
+import dev.pileus.domain.transfer.DifferencePulls.FoundVolume;
+import dev.pileus.domain.transfer.DifferencePulls.Origin;
+import dev.pileus.domain.transfer.SnapshotSelection;
+import dev.pileus.domain.transfer.SnapshotSelection.SnapshotIdentity;
+import dev.pileus.domain.transfer.VolumeRefresh.RefreshSteps;
+import dev.pileus.domain.transfer.VolumeRefresh.Taking;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Gives a stopped instance the files and snapshots of another one in the cluster, for `copy
+/// --refresh`. The client updates the configuration afterwards. Thread-safe.
+public final class InstanceRefresh {
+    private final Database database;
+    private final ThisMember here;
+    private final OperationsService operations;
+    private final EventHub events;
+    private final KeyedLocks work;
+    private final InstanceRunner power;
+    private final InstanceVolumes volumes;
+    private final DifferencePulls pulls;
+
+    public InstanceRefresh(
+            Database database,
+            ThisMember here,
+            OperationsService operations,
+            EventHub events,
+            KeyedLocks work,
+            InstanceRunner power,
+            InstanceVolumes volumes,
+            DifferencePulls pulls) {
+        this.database = database;
+        this.here = here;
+        this.operations = operations;
+        this.events = events;
+        this.work = work;
+        this.power = power;
+        this.volumes = volumes;
+        this.pulls = pulls;
+    }
+
+    /// Lets members read this member's instances.
+    public void offer() {
+        pulls.offer(
+                VolumeName.Kind.CONTAINER,
+                work,
+                row -> {
+                    var instance = resident(row);
+                    return new FoundVolume(
+                            volumes.whole(instance),
+                            snapshots(instance).stream()
+                                    .collect(
+                                            Collectors.toMap(
+                                                    StoredInstanceSnapshot::id,
+                                                    StoredInstanceSnapshot::name)));
+                });
+    }
+
+    /// Returns the instance that a request refreshes; empty if it creates one.
+    ///
+    /// @param target a member, `@GROUP`, or empty
+    /// @throws ApiException 400 if the instance is on another member than the target
+    public Optional<StoredInstance> refreshed(String project, NewInstance wanted, String target) {
+        if (!wanted.source().refresh() || !wanted.source().type().equals("copy")) {
+            return Optional.empty();
+        }
+        var found = database.readLatest(reader -> Instances.find(reader, project, wanted.name()));
+        if (found.isPresent()
+                && !target.isEmpty()
+                && !target.startsWith("@")
+                && !target.equals(found.get().location())) {
+            throw new ApiException(
+                    400,
+                    "Instance \"%s\" is on member \"%s\", and a refresh does not move it"
+                            .formatted(wanted.name(), found.get().location()));
+        }
+        return found;
+    }
+
+    /// Starts an operation that refreshes an instance of this member.
+    ///
+    /// @throws ApiException 400 if it is running, protected or its own source, 404 if the source is
+    ///   missing
+    public Operation refreshing(StoredInstance instance, InstanceSource source) {
+        demandReplaceable(instance);
+        var original = database.readLatest(reader -> original(reader, instance, source));
+        return operations.start(
+                BackgroundTask.of(
+                                "Creating instance",
+                                _ ->
+                                        work.alone(
+                                                instance.id(),
+                                                held -> refresh(held, original, source)))
+                        .in(instance.project())
+                        .about("instances", instance.url()));
+    }
+
+    private static StoredInstance original(
+            Reader reader, StoredInstance instance, InstanceSource source) {
+        if (source.source().contains("/")) {
+            throw new ApiException(400, "An instance cannot be refreshed from a snapshot");
+        }
+        ProjectRoom.demand(reader, instance.project());
+        var original =
+                Instances.known(
+                        reader,
+                        source.project().isEmpty() ? instance.project() : source.project(),
+                        source.source());
+        if (original.id() == instance.id()) {
+            throw new ApiException(400, "An instance cannot be refreshed from itself");
+        }
+        return original;
+    }
+
+    private void demandReplaceable(StoredInstance instance) {
+        if (power.power(instance).isUp()) {
+            throw new ApiException(400, "Instance must be stopped to be refreshed");
+        }
+        if (instance.flag("security.protection.delete")) {
+            throw new ApiException(400, "Instance is protected");
+        }
+    }
+
+    private void refresh(Held held, StoredInstance original, InstanceSource source)
+            throws InterruptedException {
+        var instance = resident(held.row());
+        demandReplaceable(instance);
+        var selection =
+                source.withoutSnapshots()
+                        ? SnapshotSelection.<StoredInstanceSnapshot>none()
+                        : SnapshotSelection.of(
+                                snapshots(original),
+                                snapshots(instance),
+                                one -> new SnapshotIdentity(one.name(), one.createdAt()),
+                                source.refreshExcludeOlder());
+        var steps = new Steps(instance, original, selection);
+        pulls.refresh().run(held, steps.volume, steps.names(), steps);
+        events.publish(
+                LifecycleEvent.of("instance-updated", instance.url()).in(instance.project()));
+    }
+
+    private StoredInstance resident(long row) {
+        return database.readLatest(reader -> Instances.find(reader, row))
+                .filter(found -> found.member() == here.id() && found.whole())
+                .orElseThrow(() -> new ApiException(404, "Instance not found"));
+    }
+
+    private List<StoredInstanceSnapshot> snapshots(StoredInstance instance) {
+        return database.readLatest(reader -> SnapshotsRepository.all(reader, instance));
+    }
+
+    /// Writes a snapshot's files before its row, and deletes them after it: [InstanceRecovery]
+    /// removes files that have no row.
+    private final class Steps implements RefreshSteps {
+        private final StoredInstance instance;
+        private final StoredInstance original;
+        private final SnapshotSelection<StoredInstanceSnapshot> selection;
+        private final PoolVolume volume;
+
+        Steps(
+                StoredInstance instance,
+                StoredInstance original,
+                SnapshotSelection<StoredInstanceSnapshot> selection) {
+            this.instance = instance;
+            this.original = original;
+            this.selection = selection;
+            this.volume = volumes.of(instance);
+        }
+
+        List<String> names() {
+            return selection.missing().stream().map(StoredInstanceSnapshot::name).toList();
+        }
+
+        @Override
+        public void fetch(PoolVolume clone) throws InterruptedException {
+            var parts =
+                    Stream.concat(
+                                    selection.missing().stream().map(StoredInstanceSnapshot::id),
+                                    Stream.of(DifferencePulls.OWN_FILES))
+                            .toList();
+            pulls.pull(
+                    new Origin(original.member(), VolumeName.Kind.CONTAINER, original.id(), parts),
+                    clone,
+                    names());
+        }
+
+        @Override
+        public void confirm() {
+            demandReplaceable(resident(instance.id()));
+        }
+
+        @Override
+        public void deleteSurplus() {
+            for (var snapshot : selection.surplus()) {
+                database.change(_ -> InstanceStatements.deleteSnapshot(snapshot));
+                volume.deleteSnapshot(snapshot.name());
+                publish("instance-snapshot-deleted", snapshot.name());
+            }
+        }
+
+        @Override
+        public void record(String name, Taking take) throws InterruptedException {
+            var snapshot = selection.missing().get(names().indexOf(name));
+            take.run();
+            database.change(_ ->
+                    InstanceStatements.snapshot(
+                            instance.id(),
+                            name,
+                            snapshot.content(),
+                            snapshot.createdAt(),
+                            snapshot.expiresAt()));
+            publish("instance-snapshot-created", name);
+        }
+
+        private void publish(String action, String snapshot) {
+            events.publish(
+                    LifecycleEvent.of(action, SnapshotsService.url(instance, snapshot))
+                            .in(instance.project()));
+        }
+    }
+}

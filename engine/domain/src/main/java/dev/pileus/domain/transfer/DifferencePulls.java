@@ -1,0 +1,253 @@
+package dev.pileus.domain.transfer;
+
+import dev.pileus.api.ApiException;
+import dev.pileus.database.Database;
+import dev.pileus.domain.KeyedLocks;
+import dev.pileus.domain.ThisMember;
+import dev.pileus.domain.members.Member;
+import dev.pileus.domain.members.MembersReader;
+import dev.pileus.domain.peers.Message;
+import dev.pileus.domain.peers.Message.Done;
+import dev.pileus.domain.peers.MessageHandlers;
+import dev.pileus.domain.peers.Peers;
+import dev.pileus.domain.storage.PoolFeature;
+import dev.pileus.domain.storage.PoolVolume;
+import dev.pileus.domain.storage.VolumeDriver;
+import dev.pileus.domain.storage.VolumeName;
+import dev.pileus.domain.storage.VolumeSettings;
+import dev.pileus.domain.transfer.VolumeDifferences.Outgoing;
+import dev.pileus.domain.transfer.VolumeDifferences.StreamSink;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/// Brings a volume of this member up to date with one on any member. This member sends a
+/// description of its files ([Pull]), and before the other one answers, it sends each difference
+/// ([Part]). So neither keeps any state beyond one request. Thread-safe.
+public final class DifferencePulls {
+    /// Stands for a volume's own files among the row IDs of its snapshots.
+    public static final long OWN_FILES = 0;
+
+    /// Ends the deadlock of two volumes that are refreshed from each other.
+    private static final Duration LONGEST_WAIT = Duration.ofMinutes(2);
+
+    private final Database database;
+    private final ThisMember here;
+    private final VolumeDifferences differences;
+    private final Peers peers;
+    private final Supplier<UUID> ids;
+    private final Map<VolumeName.Kind, Offer> offers = new ConcurrentHashMap<>();
+    private final Map<String, Receiver> receivers = new ConcurrentHashMap<>();
+
+    public DifferencePulls(
+            Database database,
+            ThisMember here,
+            VolumeDifferences differences,
+            Peers peers,
+            Supplier<UUID> ids) {
+        this.database = database;
+        this.here = here;
+        this.differences = differences;
+        this.peers = peers;
+        this.ids = ids;
+    }
+
+    /// The volume to read, by row IDs, which outlast a renaming.
+    ///
+    /// @param parts its snapshots, oldest first, and then the one that becomes the receiver's own
+    ///   files; [#OWN_FILES] for the volume itself
+    public record Origin(long member, VolumeName.Kind kind, long row, List<Long> parts) {
+        public Origin {
+            parts = List.copyOf(parts);
+        }
+    }
+
+    /// The receiving side alone; see [DifferencePulls#pull].
+    @FunctionalInterface
+    public interface Puller {
+        void pull(Origin origin, PoolVolume volume, List<String> snapshots)
+                throws InterruptedException;
+    }
+
+    /// Finds this member's volumes of one kind, under their locks.
+    @FunctionalInterface
+    public interface VolumeFinder {
+        /// Returns the volume of a row.
+        ///
+        /// @throws ApiException 404 if the volume is not whole on this member
+        FoundVolume find(long row);
+    }
+
+    /// A volume, with the names of its snapshots by row ID.
+    public record FoundVolume(PoolVolume volume, Map<Long, String> snapshots) {}
+
+    private record Offer(KeyedLocks locks, VolumeFinder finder) {}
+
+    /// Lets members pull from this member's volumes of one kind.
+    public void offer(VolumeName.Kind kind, KeyedLocks locks, VolumeFinder finder) {
+        offers.put(kind, new Offer(locks, finder));
+    }
+
+    /// Returns the local side of a refresh, whose steps call [#pull].
+    public VolumeRefresh refresh() {
+        return new VolumeRefresh(differences);
+    }
+
+    /// Registers the handlers of messages from other members.
+    public void answer(MessageHandlers handlers) {
+        handlers.on(Pull.class, this::serve).on(Part.class, this::receive);
+    }
+
+    /// Gives a volume with a temporary name the snapshots and files of another one.
+    ///
+    /// @param snapshots the names for all of the origin's parts but the last
+    public void pull(Origin origin, PoolVolume volume, List<String> snapshots)
+            throws InterruptedException {
+        var request = new Pull(ids.get().toString(), here.id(), origin);
+        var receiver = new Receiver(volume, snapshots);
+        receivers.put(request.id(), receiver);
+        try {
+            differences.describe(
+                    volume,
+                    description -> {
+                        if (origin.member() == here.id()) {
+                            serve(request, description);
+                        } else {
+                            peers.send(member(origin.member()), request, description);
+                        }
+                    });
+        } finally {
+            receivers.remove(request.id());
+            receiver.close();
+        }
+    }
+
+    private Done serve(Pull request, InputStream description)
+            throws IOException, InterruptedException {
+        var origin = request.origin();
+        var offer = offers.get(origin.kind());
+        if (offer == null) {
+            throw new ApiException(400, "Volumes of this type cannot be copied");
+        }
+        try (var outgoing = differences.to(description)) {
+            if (!offer.locks()
+                    .within(
+                            origin.row(),
+                            LONGEST_WAIT,
+                            _ -> send(request, outgoing, offer.finder().find(origin.row())))) {
+                throw new ApiException(409, "The source is busy with another operation");
+            }
+        }
+        return new Done();
+    }
+
+    private void send(Pull request, Outgoing outgoing, FoundVolume source)
+            throws InterruptedException {
+        var parts = request.origin().parts();
+        for (var index = 0; index < parts.size(); index++) {
+            var sink = sink(request, new Part(request.id(), index));
+            if (parts.get(index) == OWN_FILES) {
+                sendOwnFiles(outgoing, source.volume(), request.origin().row(), sink);
+                continue;
+            }
+            var snapshot = source.snapshots().get(parts.get(index));
+            if (snapshot == null) {
+                throw new ApiException(409, "A snapshot of the source was deleted during the copy");
+            }
+            outgoing.send(source.volume(), snapshot, sink);
+        }
+    }
+
+    /// Sends a clone where that costs nothing, so that the files of a volume in use are consistent.
+    private static void sendOwnFiles(
+            Outgoing outgoing, PoolVolume volume, long row, StreamSink sink)
+            throws InterruptedException {
+        if (!volume.has(PoolFeature.COPY_ON_WRITE)) {
+            outgoing.send(volume, VolumeDriver.CURRENT, sink);
+            return;
+        }
+        var clone = volume.temporary(VolumeName.Purpose.INCOMING, row);
+        try {
+            clone.createFrom(volume, VolumeDriver.CURRENT, VolumeSettings.DEFAULT);
+            outgoing.send(clone, VolumeDriver.CURRENT, sink);
+        } finally {
+            clone.delete();
+        }
+    }
+
+    private StreamSink sink(Pull request, Part part) {
+        return request.receiver() == here.id()
+                ? stream -> receive(part, stream)
+                : stream -> peers.send(member(request.receiver()), part, stream);
+    }
+
+    private Done receive(Part part, InputStream stream) throws InterruptedException {
+        try {
+            var receiver = receivers.get(part.pull());
+            if (receiver == null) {
+                throw unknown();
+            }
+            receiver.receive(part.index(), stream);
+            return new Done();
+        } catch (ApiException refused) {
+            VolumeDifferences.drain(stream);
+            throw refused;
+        }
+    }
+
+    private static ApiException unknown() {
+        return new ApiException(404, "No such copy is under way");
+    }
+
+    private Member member(long id) {
+        return database.read(reader -> MembersReader.known(reader, id));
+    }
+
+    /// Applies the parts of one pull, and none once it has ended.
+    private final class Receiver {
+        private final PoolVolume volume;
+        private final List<String> snapshots;
+        private boolean closed;
+
+        Receiver(PoolVolume volume, List<String> snapshots) {
+            this.volume = volume;
+            this.snapshots = snapshots;
+        }
+
+        synchronized void receive(int index, InputStream stream) throws InterruptedException {
+            if (closed) {
+                throw unknown();
+            }
+            differences.receive(
+                    volume,
+                    index < snapshots.size() ? snapshots.get(index) : VolumeDriver.CURRENT,
+                    stream);
+        }
+
+        /// Waits for a part that is being applied, so that the caller can delete the volume.
+        synchronized void close() {
+            closed = true;
+        }
+    }
+
+    /// Asks for the parts of a volume. The stream describes the receiver's files.
+    record Pull(String id, long receiver, Origin origin) implements Message<Done> {
+        @Override
+        public Class<Done> answer() {
+            return Done.class;
+        }
+    }
+
+    /// Carries the difference for one of the parts that a [Pull] has asked for.
+    record Part(String pull, int index) implements Message<Done> {
+        @Override
+        public Class<Done> answer() {
+            return Done.class;
+        }
+    }
+}

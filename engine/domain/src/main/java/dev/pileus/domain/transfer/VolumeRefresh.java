@@ -1,0 +1,98 @@
+package dev.pileus.domain.transfer;
+
+import dev.pileus.domain.KeyedLocks.Held;
+import dev.pileus.domain.storage.PoolVolume;
+import dev.pileus.domain.storage.VolumeDriver;
+import dev.pileus.domain.storage.VolumeName.Purpose;
+import dev.pileus.domain.storage.VolumeSettings;
+import java.util.List;
+
+/// Brings a volume up to date with another one. All differences arrive in a clone, so that a source
+/// that fails half way leaves the volume as it was: it may be the only backup. From the commit on,
+/// the new files have the name [Purpose#RESTORED], which recovery puts in place. Thread-safe.
+public final class VolumeRefresh {
+    private final VolumeDifferences differences;
+
+    public VolumeRefresh(VolumeDifferences differences) {
+        this.differences = differences;
+    }
+
+    /// What differs between instances and custom volumes, and between kinds of sources.
+    public interface RefreshSteps {
+        /// Brings the clone up to date: first the new snapshots, then the files.
+        void fetch(PoolVolume clone) throws InterruptedException;
+
+        /// Checks for the last time that the volume may be replaced, by throwing.
+        void confirm();
+
+        /// Deletes the snapshots that the source lacks.
+        void deleteSurplus();
+
+        /// Stores the row of a new snapshot, before or after it calls `take`.
+        void record(String snapshot, Taking take) throws InterruptedException;
+    }
+
+    /// Creates the files of one snapshot.
+    @FunctionalInterface
+    public interface Taking {
+        void run() throws InterruptedException;
+    }
+
+    /// Refreshes a volume that is not in use.
+    ///
+    /// @param snapshots the new snapshots, oldest first
+    public void run(Held held, PoolVolume volume, List<String> snapshots, RefreshSteps steps)
+            throws InterruptedException {
+        var clone = volume.temporary(Purpose.REFRESH, held.row());
+        var incoming = volume.temporary(Purpose.INCOMING, held.row());
+        var restored = volume.temporary(Purpose.RESTORED, held.row());
+        volume.replaceWith(restored);
+        try {
+            clone.createFrom(volume, VolumeDriver.CURRENT, VolumeSettings.DEFAULT);
+            steps.fetch(clone);
+            if (!snapshots.isEmpty()) {
+                incoming.createFrom(clone, VolumeDriver.CURRENT, VolumeSettings.DEFAULT);
+            }
+            steps.confirm();
+            (snapshots.isEmpty() ? clone : incoming).moveTo(restored);
+            steps.deleteSurplus();
+            if (!snapshots.isEmpty()) {
+                replay(clone, volume, snapshots, steps);
+                // renamed before it is deleted, or recovery could restore half of it
+                restored.moveTo(incoming);
+            }
+        } finally {
+            clone.delete();
+            incoming.delete();
+            volume.replaceWith(restored);
+        }
+    }
+
+    /// Repeats the transfer within the pool, since snapshots cannot be moved between volumes.
+    private void replay(
+            PoolVolume clone, PoolVolume volume, List<String> snapshots, RefreshSteps steps)
+            throws InterruptedException {
+        differences.describe(
+                volume,
+                description -> {
+                    try (var outgoing = differences.to(description)) {
+                        for (var snapshot : snapshots) {
+                            steps.record(
+                                    snapshot,
+                                    () ->
+                                            outgoing.send(
+                                                    clone,
+                                                    snapshot,
+                                                    stream ->
+                                                            differences.receive(
+                                                                    volume, snapshot, stream)));
+                        }
+                        outgoing.send(
+                                clone,
+                                VolumeDriver.CURRENT,
+                                stream ->
+                                        differences.receive(volume, VolumeDriver.CURRENT, stream));
+                    }
+                });
+    }
+}

@@ -1,0 +1,231 @@
+package dev.pileus.domain.volumes;
+
+import dev.pileus.api.ApiException;
+import dev.pileus.api.Operation;
+import dev.pileus.api.StorageVolume.NewVolume;
+import dev.pileus.database.Database;
+import dev.pileus.domain.KeyedLocks;
+import dev.pileus.domain.KeyedLocks.Held;
+import dev.pileus.domain.ThisMember;
+import dev.pileus.domain.caller.Caller;
+import dev.pileus.domain.events.EventHub;
+import dev.pileus.domain.events.LifecycleEvent;
+import dev.pileus.domain.operations.BackgroundTask;
+import dev.pileus.domain.operations.OperationsService;
+import dev.pileus.domain.projects.ProjectRoom;
+import dev.pileus.domain.projects.Projects;
+import dev.pileus.domain.storage.PoolVolume;
+import dev.pileus.domain.storage.VolumeName;
+import dev.pileus.domain.transfer.DifferencePulls;
+import dev.pileus.domain.transfer.DifferencePulls.FoundVolume;
+import dev.pileus.domain.transfer.DifferencePulls.Origin;
+import dev.pileus.domain.transfer.SnapshotSelection;
+import dev.pileus.domain.transfer.SnapshotSelection.SnapshotIdentity;
+import dev.pileus.domain.transfer.VolumeRefresh.RefreshSteps;
+import dev.pileus.domain.transfer.VolumeRefresh.Taking;
+import dev.pileus.domain.volumes.StoredVolume.StoredVolumeSnapshot;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Gives a custom volume of this member the files and snapshots of another one in the cluster, for
+/// `storage volume copy --refresh`. Its configuration stays. Thread-safe.
+public final class CustomVolumeRefresh {
+    private final Database database;
+    private final ThisMember here;
+    private final OperationsService operations;
+    private final EventHub events;
+    private final KeyedLocks work;
+    private final CustomVolumes places;
+    private final VolumeCreation creation;
+    private final DifferencePulls pulls;
+
+    public CustomVolumeRefresh(
+            Database database,
+            ThisMember here,
+            OperationsService operations,
+            EventHub events,
+            KeyedLocks work,
+            CustomVolumes places,
+            VolumeCreation creation,
+            DifferencePulls pulls) {
+        this.database = database;
+        this.here = here;
+        this.operations = operations;
+        this.events = events;
+        this.work = work;
+        this.places = places;
+        this.creation = creation;
+        this.pulls = pulls;
+    }
+
+    /// Lets members read this member's custom volumes.
+    public void offer() {
+        pulls.offer(
+                VolumeName.Kind.CUSTOM,
+                work,
+                row -> {
+                    var volume = resident(row);
+                    return new FoundVolume(
+                            places.of(volume),
+                            whole(volume).stream()
+                                    .collect(
+                                            Collectors.toMap(
+                                                    StoredVolumeSnapshot::id,
+                                                    StoredVolumeSnapshot::name)));
+                });
+    }
+
+    /// Starts an operation that copies a volume, or refreshes the copy if the request says so and
+    /// this member has one.
+    ///
+    /// @throws ApiException 400 if an instance uses the volume to refresh, or it is its own source
+    public Operation copy(String pool, String project, NewVolume wanted) {
+        return existing(pool, project, wanted)
+                .map(volume -> refreshing(volume, project, wanted.source()))
+                .orElseGet(() -> creation.copy(pool, project, wanted));
+    }
+
+    private Optional<StoredVolume> existing(String pool, String project, NewVolume wanted) {
+        if (!wanted.source().refresh()) {
+            return Optional.empty();
+        }
+        return database.readLatest(reader -> {
+            Projects.known(reader, project).demandPool(pool);
+            var owner = Volumes.owner(reader, project);
+            ProjectRoom.demand(reader, owner);
+            return Volumes.on(reader, here.id(), pool, owner, wanted.name())
+                    .filter(StoredVolume::whole);
+        });
+    }
+
+    private Operation refreshing(StoredVolume volume, String project, NewVolume.Source wanted) {
+        if (!wanted.project().isEmpty()) {
+            Caller.demandUse(wanted.project());
+        }
+        var source = creation.source(project, wanted);
+        if (source.id() == volume.id()) {
+            throw new ApiException(400, "A storage volume cannot be refreshed from itself");
+        }
+        demandUnused(volume);
+        return operations.start(
+                BackgroundTask.of(
+                                "Copying storage volume",
+                                _ -> work.alone(volume.id(), held -> refresh(held, source, wanted)))
+                        .in(volume.project())
+                        .about("storage_volumes", volume.url(here.isClustered())));
+    }
+
+    private void demandUnused(StoredVolume volume) {
+        if (!database.readLatest(reader -> VolumeUses.instances(reader, volume)).isEmpty()) {
+            throw new ApiException(400, "Cannot refresh a custom volume that instances use");
+        }
+    }
+
+    private void refresh(Held held, StoredVolume source, NewVolume.Source wanted)
+            throws InterruptedException {
+        var volume = resident(held.row());
+        var snapshot = VolumeCreation.snapshot(wanted);
+        var selection =
+                wanted.volumeOnly() || !snapshot.isEmpty()
+                        ? SnapshotSelection.<StoredVolumeSnapshot>none()
+                        : SnapshotSelection.of(
+                                whole(source),
+                                whole(volume),
+                                one -> new SnapshotIdentity(one.name(), one.createdAt()),
+                                wanted.refreshExcludeOlder());
+        var last =
+                snapshot.isEmpty()
+                        ? DifferencePulls.OWN_FILES
+                        : VolumeSnapshotsService.known(source, snapshot).id();
+        var parts =
+                Stream.concat(
+                                selection.missing().stream().map(StoredVolumeSnapshot::id),
+                                Stream.of(last))
+                        .toList();
+        var steps =
+                new Steps(
+                        volume,
+                        new Origin(source.member(), VolumeName.Kind.CUSTOM, source.id(), parts),
+                        selection);
+        pulls.refresh().run(held, places.of(volume), steps.names(), steps);
+        events.publish(
+                LifecycleEvent.of("storage-volume-updated", volume.url(here.isClustered()))
+                        .in(volume.project()));
+    }
+
+    private static List<StoredVolumeSnapshot> whole(StoredVolume volume) {
+        return volume.snapshots().stream().filter(StoredVolumeSnapshot::whole).toList();
+    }
+
+    private StoredVolume resident(long row) {
+        var volume = database.readLatest(reader -> VolumesService.latest(reader, row));
+        if (!volume.whole() || volume.member() != here.id()) {
+            throw Volumes.unknown();
+        }
+        return volume;
+    }
+
+    /// Keeps a snapshot's row incomplete while its files are written or deleted: [VolumeRecovery]
+    /// removes such snapshots.
+    private final class Steps implements RefreshSteps {
+        private final StoredVolume volume;
+        private final Origin origin;
+        private final SnapshotSelection<StoredVolumeSnapshot> selection;
+
+        Steps(
+                StoredVolume volume,
+                Origin origin,
+                SnapshotSelection<StoredVolumeSnapshot> selection) {
+            this.volume = volume;
+            this.origin = origin;
+            this.selection = selection;
+        }
+
+        List<String> names() {
+            return selection.missing().stream().map(StoredVolumeSnapshot::name).toList();
+        }
+
+        @Override
+        public void fetch(PoolVolume clone) throws InterruptedException {
+            pulls.pull(origin, clone, names());
+        }
+
+        @Override
+        public void confirm() {
+            demandUnused(volume);
+        }
+
+        @Override
+        public void deleteSurplus() {
+            for (var snapshot : selection.surplus()) {
+                database.change(_ -> VolumesRepository.whole(snapshot, false));
+                places.of(volume).deleteSnapshot(snapshot.name());
+                database.change(_ -> VolumesRepository.delete(snapshot));
+                publish("storage-volume-snapshot-deleted", snapshot.name());
+            }
+        }
+
+        @Override
+        public void record(String name, Taking take) throws InterruptedException {
+            var snapshot = selection.missing().get(names().indexOf(name));
+            database.change(_ -> VolumesRepository.insert(volume, snapshot));
+            take.run();
+            database.change(reader ->
+                    VolumesRepository.whole(
+                            VolumesService.latest(reader, volume.id()).snapshots().stream()
+                                    .filter(one -> one.name().equals(name))
+                                    .findFirst()
+                                    .orElseThrow(VolumeSnapshotsService::unknown),
+                            true));
+            publish("storage-volume-snapshot-created", name);
+        }
+
+        private void publish(String action, String snapshot) {
+            events.publish(
+                    LifecycleEvent.of(action, volume.snapshotUrl(snapshot, here.isClustered()))
+                            .in(volume.project()));
+        }
+    }
+}
