@@ -88,6 +88,10 @@ public sealed class ServerApi permits ServerClient {
         return new VolumeCalls(calls);
     }
 
+    public final BackupCalls backups() {
+        return new BackupCalls(calls);
+    }
+
     public final NetworkCalls networks() {
         return new NetworkCalls(calls);
     }

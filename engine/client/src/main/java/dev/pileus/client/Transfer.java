@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
+import java.util.function.LongFunction;
 import okhttp3.Interceptor;
 import okhttp3.MediaType;
 import okhttp3.Request;
@@ -66,7 +67,7 @@ final class Transfer {
         if (content != null) {
             wanted.post(content);
         }
-        headers.forEach(wanted::header);
+        headers.forEach((name, value) -> setHeader(wanted, name, value));
         var client =
                 content == null && request.isReading()
                         ? wire.client(endpoint)
@@ -78,6 +79,20 @@ final class Transfer {
         } catch (IOException e) {
             throw lost(e);
         }
+    }
+
+    /// Sends text outside ASCII as UTF-8, as the stock clients do.
+    ///
+    /// @throws IllegalArgumentException if the value has a control character
+    private static void setHeader(Request.Builder request, String name, String value) {
+        request.header(name, value.replaceAll("\\P{ASCII}", "?"));
+        request.headers(
+                request.build()
+                        .headers()
+                        .newBuilder()
+                        .removeAll(name)
+                        .addUnsafeNonAscii(name, value)
+                        .build());
     }
 
     private Request.Builder newRequest() {
@@ -169,7 +184,15 @@ final class Transfer {
     /// @param progress receives the number of bytes downloaded so far
     /// @throws UncheckedIOException if the stream cannot be written
     void fetch(OutputStream to, LongConsumer progress) {
+        fetchSized(to, _ -> progress);
+    }
+
+    /// Copies the response body like [#fetch].
+    ///
+    /// @param sized makes the receiver of progress from the body's length, which is -1 if unknown
+    void fetchSized(OutputStream to, LongFunction<LongConsumer> sized) {
         try (var response = get()) {
+            var progress = sized.apply(response.body().contentLength());
             copy(
                     response.body().byteStream(),
                     (bytes, offset, count) -> write(to, bytes, offset, count),

@@ -80,7 +80,7 @@ final class BackupWiring {
     }
 
     Routes routes(Forwarder forwarder) {
-        return new BackupRoutes(backups, exports, instances.instances, storage.volumes, forwarder);
+        return new BackupRoutes(backups, exports, storage.volumes, instances.homes(forwarder), new VolumeForwarding(storage.volumes, instances.custody, forwarder), forwarder);
     }
 
     BackupUploads uploads(TargetForwarding forwarding) {

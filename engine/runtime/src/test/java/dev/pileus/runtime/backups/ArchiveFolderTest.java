@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ArchiveFolderTest {
     private static final String VOLUME = ArchiveKind.VOLUME.current();
     private static final String CENSUS =
-            "find . -printf '%P %y %m %U:%G %n %l %T@\\n' | LC_ALL=C sort; find . -type f -exec cksum {} + | LC_ALL=C sort";
+            "find . -printf '%P %y %m %U:%G %n %l %T@\\n' | LC_ALL=C sort; find . -type f -exec cksum {} + | LC_ALL=C sort; getfattr -d -e hex twin";
 
     @TempDir Path folder;
     @TempDir Path source;
@@ -42,6 +42,7 @@ class ArchiveFolderTest {
                 """
                 mkdir -p d/$(printf %0200d 1); echo text > d/file; ln d/file twin; ln -s ./d/file link
                 echo odd > "$(printf 'n\\377')"; truncate -s 8M holes; echo end >> holes; mkfifo pipe; chmod 750 .
+                setfattr -n user.bytes -v 0x0a00ff3d twin
                 """);
         var before = shell(source, CENSUS);
         try (var archive = archives.write(bytes, algorithm)) {

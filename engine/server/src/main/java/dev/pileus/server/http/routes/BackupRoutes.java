@@ -26,76 +26,59 @@ public final class BackupRoutes implements Routes {
 
     private final BackupsService backups;
     private final ExportService exports;
-    private final InstancesService instances;
     private final VolumesService volumes;
+    private final InstanceForwarding instanceHomes;
+    private final VolumeForwarding volumeHomes;
     private final Forwarder forwarder;
 
-    /// The instance or volume that a request names.
-    ///
-    /// @param member its member; empty for this one
-    private record Located(BackupOwner owner, String member) {}
-
-    public BackupRoutes(
-            BackupsService backups,
-            ExportService exports,
-            InstancesService instances,
-            VolumesService volumes,
-            Forwarder forwarder) {
+    public BackupRoutes(BackupsService backups, ExportService exports, VolumesService volumes, InstanceForwarding instanceHomes, VolumeForwarding volumeHomes, Forwarder forwarder) {
         this.backups = backups;
         this.exports = exports;
-        this.instances = instances;
         this.volumes = volumes;
+        this.instanceHomes = instanceHomes;
+        this.volumeHomes = volumeHomes;
         this.forwarder = forwarder;
     }
 
     @Override
     public void addTo(RouteTable.Builder table) {
-        add(table, InstanceRoutes.INSTANCE + "/backups", this::instance);
-        add(table, VolumeRoutes.CUSTOM + "/backups", this::volume);
+        add(table, InstanceRoutes.INSTANCE + "/backups", instanceHomes.atHome(ofInstance(this::create)), action -> instanceHomes.anywhere(ofInstance(action)));
+        add(table, VolumeRoutes.CUSTOM + "/backups", volumeHomes.atHome(ofVolume(this::create)), action -> volumeHomes.anywhere(ofVolume(action)));
     }
 
-    private void add(RouteTable.Builder table, String all, Function<Request, Located> find) {
+    private void add(RouteTable.Builder table, String all, RouteHandler create, Function<Action, RouteHandler> anywhere) {
         var one = all + "/{backup}";
-        table.get(all, Access.PROJECT, request -> list(request, find.apply(request).owner()))
-                .post(all, Access.PROJECT, request -> create(request, find.apply(request)))
-                .get(
-                        one,
-                        Access.PROJECT,
-                        request ->
-                                ApiResponse.of(
-                                        backups.find(find.apply(request).owner(), name(request))
-                                                .shown()))
-                .post(one, Access.PROJECT, request -> rename(request, find.apply(request).owner()))
-                .delete(
-                        one,
-                        Access.PROJECT,
-                        request ->
-                                ApiResponse.accepted(
-                                        backups.deleting(
-                                                find.apply(request).owner(), name(request))))
-                .get(
-                        one + "/export",
-                        Access.PROJECT,
-                        request -> download(request, find.apply(request).owner()));
+        table.get(all, Access.PROJECT, anywhere.apply(this::list))
+                .post(all, Access.PROJECT, create)
+                .get(one, Access.PROJECT, anywhere.apply(this::show))
+                .post(one, Access.PROJECT, anywhere.apply(this::rename))
+                .delete(one, Access.PROJECT, anywhere.apply(this::delete))
+                .get(one + "/export", Access.PROJECT, anywhere.apply(this::download));
     }
 
-    private Located instance(Request request) {
-        var instance = instances.find(request.project(), request.parameter("name"));
-        return new Located(
-                BackupOwner.of(instance), instances.isHere(instance) ? "" : instance.location());
+    /// Handles a request about the backups of an instance or volume.
+    @FunctionalInterface
+    private interface Action {
+        ApiResponse handle(Request request, BackupOwner owner);
     }
 
-    private Located volume(Request request) {
-        VolumeSnapshotRoutes.demandOwn(request, volumes);
-        var volume =
-                volumes.find(
-                        request.parameter("pool"),
-                        request.project(),
-                        request.parameter("name"),
-                        request.target());
-        return new Located(
-                BackupOwner.of(volume, volumes.url(volume)),
-                volumes.isHere(volume) ? "" : volume.location());
+    private static BiFunction<Request, StoredInstance, ApiResponse> ofInstance(Action action) {
+        return (request, instance) -> action.handle(request, BackupOwner.of(instance));
+    }
+
+    private BiFunction<Request, StoredVolume, ApiResponse> ofVolume(Action action) {
+        return (request, volume) -> {
+            VolumeSnapshotRoutes.demandOwn(request, volumes);
+            return action.handle(request, BackupOwner.of(volume, volumes.url(volume)));
+        };
+    }
+
+    private ApiResponse show(Request request, BackupOwner owner) {
+        return ApiResponse.of(backups.find(owner, name(request)).shown());
+    }
+
+    private ApiResponse delete(Request request, BackupOwner owner) {
+        return ApiResponse.accepted(backups.deleting(owner, name(request)));
     }
 
     private static String name(Request request) {
@@ -106,13 +89,10 @@ public final class BackupRoutes implements Routes {
         return Listing.of(request, backups.list(owner), backup -> owner.url(backup.name()));
     }
 
-    private ApiResponse create(Request request, Located located) {
-        if (!located.member().isEmpty()) {
-            return forwarder.forward(request, located.member());
-        }
+    private ApiResponse create(Request request, BackupOwner owner) {
         var wanted = request.document(NewBackup.class);
         if (!request.header("Accept").equals(FILE)) {
-            return ApiResponse.accepted(backups.creating(located.owner(), wanted));
+            return ApiResponse.accepted(backups.creating(owner, wanted));
         }
         var caller = request.caller();
         return new ApiResponse.Stream(
@@ -120,7 +100,7 @@ public final class BackupRoutes implements Routes {
                 Map.of("Content-Type", FILE),
                 output ->
                         caller.call(() -> {
-                            exports.stream(located.owner(), wanted, output);
+                            exports.stream(owner, wanted, output);
                             return output;
                         }));
     }

@@ -30,4 +30,9 @@ public final class InstanceForwarding {
                     : forwarder.forward(request, instance.location());
         };
     }
+
+    /// Wraps a handler that needs only the database, and so runs on any member without forwarding.
+    RouteHandler anywhere(BiFunction<Request, StoredInstance, ApiResponse> local) {
+        return request -> local.apply(request, instances.find(request.project(), request.parameter("name")));
+    }
 }

@@ -1,0 +1,255 @@
+package dev.pileus.client;
+
+import dev.pileus.api.NewBackup;
+import dev.pileus.api.Operation;
+import dev.pileus.api.StorageVolume;
+import dev.pileus.client.OperationCalls.OperationOutcome;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.LongConsumer;
+import java.util.stream.Stream;
+
+/// Exports instances and custom volumes to local files, and imports such files. Archives are
+/// streamed, and may have any size.
+///
+/// An export lets the server store a backup, downloads it and deletes it. All servers can do that,
+/// and unlike a direct download it always tells a complete archive from one that broke off.
+public final class BackupCalls {
+    /// How long a server may take to store an upload, or to begin a download.
+    private static final Duration TRANSFER = Duration.ofHours(6);
+
+    /// The server deletes a backup after this time if the export could not.
+    private static final Duration EXPIRY = Duration.ofDays(1);
+
+    private static final Duration REPORT_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration CLEAN_UP = Duration.ofSeconds(10);
+
+    private final Calls calls;
+
+    BackupCalls(Calls calls) {
+        this.calls = calls;
+    }
+
+    /// What an exported archive holds.
+    ///
+    /// @param compression such as `zstd` or `none`; empty for the server's default
+    public record ExportOptions(boolean withSnapshots, String compression) {
+        public static final ExportOptions DEFAULT = new ExportOptions(true, "");
+    }
+
+    /// Receives the progress of an export, on the calling thread.
+    public interface ExportProgress {
+        /// Ignores all reports.
+        ExportProgress NONE = new ExportProgress() {};
+
+        /// Reports that the server is writing the archive; see [Operation#progress].
+        default void packing(Operation operation) {}
+
+        /// Reports the bytes that have been downloaded.
+        ///
+        /// @param total -1 if the server does not tell it
+        default void downloading(long done, long total) {}
+    }
+
+    /// Exports an instance, and returns when the file is complete. The file is replaced only then,
+    /// and only its owner may read it.
+    ///
+    /// @throws java.io.UncheckedIOException if the file cannot be written
+    public void exportInstance(
+            String project,
+            String instance,
+            ExportOptions options,
+            Path file,
+            ExportProgress progress) {
+        export(new Backups(List.of("instances", instance), project, ""), options, file, progress);
+    }
+
+    /// Exports a custom volume, like [#exportInstance].
+    ///
+    /// @param member the member that stores the volume; empty if only one has a volume of that name
+    public void exportVolume(
+            String project,
+            String pool,
+            String member,
+            String volume,
+            ExportOptions options,
+            Path file,
+            ExportProgress progress) {
+        export(
+                new Backups(
+                        List.of("storage-pools", pool, "volumes", StorageVolume.CUSTOM, volume),
+                        project,
+                        member),
+                options,
+                file,
+                progress);
+    }
+
+    /// Uploads the archive of an instance. The stock servers create the instance on the member that
+    /// receives it, and our engine prefers that member; [ServerApi#only] chooses one.
+    ///
+    /// @param name empty for the name in the archive
+    /// @param pool empty for the pool in the archive, or for that of the default profile
+    /// @param progress receives the number of bytes sent so far
+    /// @throws java.io.UncheckedIOException if the file cannot be read
+    public Accepted importInstance(
+            String project, Path file, String name, String pool, LongConsumer progress) {
+        return upload(
+                ApiRequest.of("POST", "instances").query("project", project),
+                file,
+                Map.of("name", name, "pool", pool),
+                progress);
+    }
+
+    /// Uploads the archive of a custom volume, like [#importInstance].
+    ///
+    /// @param member empty for the member that receives it
+    public Accepted importVolume(
+            String project,
+            String pool,
+            String member,
+            Path file,
+            String name,
+            LongConsumer progress) {
+        var request =
+                ApiRequest.of("POST", "storage-pools", pool, "volumes", StorageVolume.CUSTOM)
+                        .query("project", project)
+                        .query("target", member);
+        return upload(request, file, Map.of("name", name), progress);
+    }
+
+    private Accepted upload(
+            ApiRequest request, Path file, Map<String, String> options, LongConsumer progress) {
+        var headers = new TreeMap<String, String>();
+        options.forEach((option, value) -> {
+            if (!value.isEmpty()) {
+                headers.put("X-Incus-" + option, value);
+                headers.put("X-LXD-" + option, value);
+            }
+        });
+        return new Transfer(calls.withMinimumTimeout(TRANSFER), request)
+                .put(Transfer.file(file, progress), headers)
+                .accepted();
+    }
+
+    private void export(
+            Backups backups, ExportOptions options, Path file, ExportProgress progress) {
+        try {
+            // created first, so that an unwritable folder costs the server no work
+            var partial =
+                    Files.createTempFile(
+                            file.toAbsolutePath().resolveSibling(""), ".export-", ".part");
+            try {
+                fetch(backups, options, partial, progress);
+                Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
+            } finally {
+                Files.deleteIfExists(partial);
+            }
+        } catch (UncheckedIOException full) {
+            throw Transfer.disk(file, Objects.requireNonNull(full.getCause()));
+        } catch (IOException e) {
+            throw Transfer.disk(file, e);
+        }
+    }
+
+    private void fetch(
+            Backups backups, ExportOptions options, Path partial, ExportProgress progress)
+            throws IOException {
+        var name = "export-" + UUID.randomUUID();
+        var alone = !options.withSnapshots();
+        var wanted =
+                new NewBackup(
+                        name,
+                        Instant.now().plus(EXPIRY),
+                        alone,
+                        alone,
+                        alone,
+                        false,
+                        options.compression(),
+                        null);
+        var answer = calls.send(backups.request("POST").body(wanted));
+        var operation = answer.as(Operation.class);
+        var packed = false;
+        try {
+            awaitPacked(answer, operation, progress);
+            packed = true;
+            var download =
+                    new Transfer(
+                            calls.withMinimumTimeout(TRANSFER),
+                            backups.request("GET", name, "export"));
+            try (var output = new FileOutputStream(partial.toFile())) {
+                download.fetchSized(output, total -> done -> progress.downloading(done, total));
+                output.getFD().sync();
+            }
+        } finally {
+            discard(backups, name, packed ? Optional.empty() : Optional.of(operation));
+        }
+    }
+
+    private void awaitPacked(Answer answer, Operation operation, ExportProgress progress) {
+        var operations = new OperationCalls(calls);
+        for (var last = operation; ; ) {
+            progress.packing(last);
+            switch (operations.await(last, REPORT_INTERVAL)) {
+                case OperationOutcome.Succeeded _ -> {
+                    return;
+                }
+                case OperationOutcome.StillRunning(var running) -> last = running;
+                case OperationOutcome.Failed(var _, var error) ->
+                        throw answer.failed(new Failure.OperationFailed(error));
+                // after a restart, the stock servers offer the unfinished file for download
+                case OperationOutcome.Forgotten _ -> throw answer.failed(new Failure.NoAnswer());
+            }
+        }
+    }
+
+    /// Removes the backup from the server as far as possible, also after an interrupt.
+    ///
+    /// @param unfinished the operation that may still be writing it
+    private void discard(Backups backups, String name, Optional<Operation> unfinished) {
+        var interrupted = Thread.interrupted();
+        var operations = new OperationCalls(calls);
+        unfinished
+                .filter(Operation::mayCancel)
+                .ifPresent(operation -> attempt(() -> operations.cancel(operation.id())));
+        attempt(() -> operations.finish(calls.send(backups.request("DELETE", name)), CLEAN_UP));
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static void attempt(Runnable request) {
+        try {
+            request.run();
+        } catch (ClientException e) {
+            // the backup is gone already, or expires
+        }
+    }
+
+    /// The backups of an instance or volume.
+    ///
+    /// @param owner its path below `/1.0`
+    private record Backups(List<String> owner, String project, String member) {
+        ApiRequest request(String method, String... below) {
+            var path =
+                    Stream.of(owner.subList(1, owner.size()), List.of("backups"), List.of(below))
+                            .flatMap(List::stream)
+                            .toArray(String[]::new);
+            return ApiRequest.of(method, owner.getFirst(), path)
+                    .query("project", project)
+                    .query("target", member);
+        }
+    }
+}
