@@ -12,6 +12,7 @@ import dev.pileus.server.http.Routes;
 import dev.pileus.server.http.TargetForwarding;
 import dev.pileus.server.http.routes.BackupRoutes;
 import dev.pileus.server.http.routes.BackupUploads;
+import dev.pileus.server.http.routes.VolumeForwarding;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Executors;
@@ -80,7 +81,13 @@ final class BackupWiring {
     }
 
     Routes routes(Forwarder forwarder) {
-        return new BackupRoutes(backups, exports, storage.volumes, instances.homes(forwarder), new VolumeForwarding(storage.volumes, instances.custody, forwarder), forwarder);
+        return new BackupRoutes(
+                backups,
+                exports,
+                storage.volumes,
+                instances.homes(forwarder),
+                new VolumeForwarding(storage.volumes, instances.custody, forwarder),
+                forwarder);
     }
 
     BackupUploads uploads(TargetForwarding forwarding) {

@@ -73,7 +73,8 @@ final class TarballWriter implements ArchiveWriter {
                         "--pax-option=delete=atime,delete=ctime",
                         // no padding follows the end marker, which can then be cut off
                         "--blocking-factor=1",
-                        "--warning=none", "--numeric-owner",
+                        "--warning=none",
+                        "--numeric-owner",
                         "--xattrs",
                         "--xattrs-include=*",
                         "--sparse",

@@ -225,7 +225,10 @@ public final class TarCheck {
             throw new ApiException(400, "The %s has too many files".formatted(noun));
         }
         if (size > largest) {
-            throw new ApiException(400, "The %s would unpack to more than %d MiB. If that is its true size, decompress it and import the plain tarball".formatted(noun, largest >> 20));
+            throw new ApiException(
+                    400,
+                    "The %s would unpack to more than %d MiB. If that is its true size, decompress it and import the plain tarball"
+                            .formatted(noun, largest >> 20));
         }
         if (depth > DEEPEST) {
             throw new ApiException(

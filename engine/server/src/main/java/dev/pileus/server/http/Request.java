@@ -28,6 +28,10 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// An HTTP request with its authenticated caller. Not thread-safe.
 public final class Request {
+    /// Ends the name of a header that holds another one's bytes percent-encoded. A forwarding
+    /// member adds it, since the JDK's client sends only ASCII.
+    public static final String ESCAPED = "-escaped";
+
     /// The maximum size of an unrestricted caller's JSON body, in bytes.
     private static final int DOCUMENT_LIMIT = 1 << 20;
 
@@ -149,6 +153,16 @@ public final class Request {
     public String header(String name) {
         var value = exchange.getHeaders().get(name);
         return value == null ? "" : value;
+    }
+
+    /// Returns a header that the client sent as UTF-8, also through another member; empty when
+    /// missing.
+    public String textHeader(String name) {
+        var escaped = header(name + ESCAPED);
+        return escaped.isEmpty()
+                ? new String(
+                        header(name).getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8)
+                : QueryParameters.decode(escaped);
     }
 
     /// Parses a header whose value has query syntax, such as `os=debian&release=12`.

@@ -13,11 +13,13 @@ import dev.pileus.server.http.Tunnel.TunnelHandler;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.URLEncoder;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
@@ -179,6 +181,11 @@ public final class HttpForwarder implements Forwarder {
             if (!HOP_BY_HOP.contains(header.getKey().toLowerCase(Locale.ROOT))
                     && !ForwardedCaller.isHeader(header.getKey())) {
                 copy.header(header.getKey(), header.getValue());
+                if (header.getValue().chars().anyMatch(code -> code > '~')) {
+                    copy.header(
+                            header.getKey() + Request.ESCAPED,
+                            URLEncoder.encode(header.getValue(), StandardCharsets.ISO_8859_1));
+                }
             }
         }
         ForwardedCaller.headers(request.caller()).forEach(copy::header);

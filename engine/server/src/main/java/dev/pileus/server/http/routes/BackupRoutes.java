@@ -5,7 +5,8 @@ import dev.pileus.api.NewBackup;
 import dev.pileus.domain.backups.BackupOwner;
 import dev.pileus.domain.backups.BackupsService;
 import dev.pileus.domain.backups.ExportService;
-import dev.pileus.domain.instances.InstancesService;
+import dev.pileus.domain.instances.StoredInstance;
+import dev.pileus.domain.volumes.StoredVolume;
 import dev.pileus.domain.volumes.VolumesService;
 import dev.pileus.server.http.Access;
 import dev.pileus.server.http.ApiResponse;
@@ -13,10 +14,12 @@ import dev.pileus.server.http.Forwarder;
 import dev.pileus.server.http.Listing;
 import dev.pileus.server.http.Request;
 import dev.pileus.server.http.RouteTable;
+import dev.pileus.server.http.RouteTable.RouteHandler;
 import dev.pileus.server.http.Routes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /// `…/backups` of instances and custom volumes. A backup is written on the member that has its
@@ -31,7 +34,13 @@ public final class BackupRoutes implements Routes {
     private final VolumeForwarding volumeHomes;
     private final Forwarder forwarder;
 
-    public BackupRoutes(BackupsService backups, ExportService exports, VolumesService volumes, InstanceForwarding instanceHomes, VolumeForwarding volumeHomes, Forwarder forwarder) {
+    public BackupRoutes(
+            BackupsService backups,
+            ExportService exports,
+            VolumesService volumes,
+            InstanceForwarding instanceHomes,
+            VolumeForwarding volumeHomes,
+            Forwarder forwarder) {
         this.backups = backups;
         this.exports = exports;
         this.volumes = volumes;
@@ -42,11 +51,23 @@ public final class BackupRoutes implements Routes {
 
     @Override
     public void addTo(RouteTable.Builder table) {
-        add(table, InstanceRoutes.INSTANCE + "/backups", instanceHomes.atHome(ofInstance(this::create)), action -> instanceHomes.anywhere(ofInstance(action)));
-        add(table, VolumeRoutes.CUSTOM + "/backups", volumeHomes.atHome(ofVolume(this::create)), action -> volumeHomes.anywhere(ofVolume(action)));
+        add(
+                table,
+                InstanceRoutes.INSTANCE + "/backups",
+                instanceHomes.atHome(ofInstance(this::create)),
+                action -> instanceHomes.anywhere(ofInstance(action)));
+        add(
+                table,
+                VolumeRoutes.CUSTOM + "/backups",
+                volumeHomes.atHome(ofVolume(this::create)),
+                action -> volumeHomes.anywhere(ofVolume(action)));
     }
 
-    private void add(RouteTable.Builder table, String all, RouteHandler create, Function<Action, RouteHandler> anywhere) {
+    private void add(
+            RouteTable.Builder table,
+            String all,
+            RouteHandler create,
+            Function<Action, RouteHandler> anywhere) {
         var one = all + "/{backup}";
         table.get(all, Access.PROJECT, anywhere.apply(this::list))
                 .post(all, Access.PROJECT, create)

@@ -6,7 +6,6 @@ import dev.pileus.domain.backups.ImportService;
 import dev.pileus.server.http.ApiResponse;
 import dev.pileus.server.http.Request;
 import dev.pileus.server.http.TargetForwarding;
-import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
 /// The form of `POST /1.0/instances` and `POST …/volumes/custom` whose body is a backup. Its
@@ -62,10 +61,8 @@ public final class BackupUploads {
                         request.body()));
     }
 
-    /// The stock clients send UTF-8, which HTTP reads as Latin-1.
     private static String header(Request request, String name) {
-        var value = request.header("X-Incus-" + name);
-        var sent = value.isEmpty() ? request.header("X-LXD-" + name) : value;
-        return new String(sent.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+        var value = request.textHeader("X-Incus-" + name);
+        return value.isEmpty() ? request.textHeader("X-LXD-" + name) : value;
     }
 }

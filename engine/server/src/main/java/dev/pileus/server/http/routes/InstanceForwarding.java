@@ -33,6 +33,7 @@ public final class InstanceForwarding {
 
     /// Wraps a handler that needs only the database, and so runs on any member without forwarding.
     RouteHandler anywhere(BiFunction<Request, StoredInstance, ApiResponse> local) {
-        return request -> local.apply(request, instances.find(request.project(), request.parameter("name")));
+        return request ->
+                local.apply(request, instances.find(request.project(), request.parameter("name")));
     }
 }
