@@ -10,7 +10,7 @@ final class PortableKeys {
     /// host that it ran on, and Incus refuses those that it does not know.
     private static final Pattern IDENTITY =
             Pattern.compile(
-                    "volatile\\.(apply_template|base_image|cloud-init\\.instance-id|uuid|uuid\\.generation|.+\\.(hwaddr|name))");
+                    "volatile\\.(apply_template|base_image|cloud-init\\.instance-id|uuid|.+\\.(hwaddr|name))");
 
     /// Matches the keys of a volume that describe how its pool stored or first created it.
     private static final Pattern OF_POOL =
