@@ -39,6 +39,7 @@ class BtrfsScenarioIT extends StorageScenario {
     void whileInUse(PileusCluster cluster) {
         grows(cluster);
         comesBackAfterAPowerFailure(cluster);
+        movesAndImportsAFullRootDisk(cluster);
         clonesAnImageUntilItIsDeleted(cluster);
     }
 
@@ -66,7 +67,32 @@ class BtrfsScenarioIT extends StorageScenario {
                                                 "cat",
                                                 "/root/note",
                                                 "/data/note"))
-                                .isEqualTo("old\nold"));
+                                .isEqualTo("exported\nexported"));
+    }
+
+    private static void movesAndImportsAFullRootDisk(PileusCluster cluster) {
+        cluster.incus("config", "device", "remove", "c1", "data");
+        var digest =
+                cluster.incus(
+                        "exec",
+                        "c1",
+                        "--",
+                        "sh",
+                        "-c",
+                        "dd if=/dev/urandom of=/root/big bs=1M count=200; md5sum /root/big");
+        var archive = cluster.root().resolve("full.tar").toString();
+        cluster.incus("stop", "c1");
+
+        cluster.incus("move", "c1", "--target", "m3");
+        cluster.incus("export", "c1", archive, "--compression", "none", "-q");
+        cluster.incus("import", archive, "full", "-q");
+
+        for (var instance : List.of("c1", "full")) {
+            cluster.incus("start", instance);
+            assertThat(cluster.incus("exec", instance, "--", "sh", "-c", "md5sum /root/big"))
+                    .isEqualTo(digest);
+        }
+        cluster.incus("delete", "--force", "full");
     }
 
     private static void clonesAnImageUntilItIsDeleted(PileusCluster cluster) {

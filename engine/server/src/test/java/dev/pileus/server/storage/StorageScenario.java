@@ -53,7 +53,8 @@ abstract class StorageScenario {
         return List.of();
     }
 
-    /// Checks more while `c1` and the volume `v1` exist, on m2.
+    /// Checks more while `c1` and the volume `v1` exist, on m2. Their files `/root/note` and
+    /// `/data/note` say `exported`.
     void whileInUse(PileusCluster running) throws IOException {}
 
     /// Checks that the deleted pool has left nothing besides mounts, loop devices and files of the
@@ -82,6 +83,7 @@ abstract class StorageScenario {
             folders.forEach(this::fillToQuota);
             snapshotAndRestore(folders);
             move(folders);
+            exportAndImport(folders);
             whileInUse(cluster);
             delete();
 
@@ -176,23 +178,25 @@ abstract class StorageScenario {
 
     private void snapshotAndRestore(List<String> folders) {
         folders.forEach(folder -> write(folder, "old"));
-        cluster.incus("snapshot", "create", "c1", "s1");
         cluster.incus("storage", "volume", "snapshot", "create", POOL, "v1", "s1");
+        // a restore of this snapshot detaches the volume, which can then be restored too
+        cluster.incus("config", "device", "remove", "c1", "data");
+        cluster.incus("snapshot", "create", "c1", "s1");
+        attach("c1", "v1");
         folders.forEach(folder -> write(folder, "new"));
 
         cluster.incus("stop", "c1");
-        restore();
+        restore("c1", "v1");
         cluster.incus("start", "c1");
 
         assertNotes("c1", folders, "old");
         folders.forEach(folder -> write(folder, "moved"));
     }
 
-    private void restore() {
-        cluster.incus("snapshot", "restore", "c1", "s1");
-        cluster.incus("config", "device", "remove", "c1", "data");
-        cluster.incus("storage", "volume", "snapshot", "restore", POOL, "v1", "s1");
-        attach("c1", "v1");
+    private void restore(String instance, String volume) {
+        cluster.incus("snapshot", "restore", instance, "s1");
+        cluster.incus("storage", "volume", "snapshot", "restore", POOL, volume, "s1");
+        attach(instance, volume);
     }
 
     private void move(List<String> folders) {
@@ -219,10 +223,34 @@ abstract class StorageScenario {
         assertNotes("c1", folders, "moved");
 
         cluster.incus("stop", "c1");
-        restore();
+        restore("c1", "v1");
         cluster.incus("start", "c1");
         assertNotes("c1", folders, "old");
         folders.forEach(this::fillToQuota);
+    }
+
+    /// Imports both as `c2` and `v2` on m3, and deletes them again.
+    private void exportAndImport(List<String> folders) {
+        folders.forEach(folder -> write(folder, "exported"));
+        var instance = cluster.root().resolve("c1.tar.gz").toString();
+        var volume = cluster.root().resolve("v1.tar.gz").toString();
+        cluster.incus("storage", "volume", "export", POOL, "v1", volume, "-q");
+        cluster.incus("config", "device", "remove", "c1", "data");
+        cluster.incus("export", "c1", instance, "-q");
+        attach("c1", "v1");
+
+        cluster.clientAt("m3", "import", instance, "c2", "-q");
+        cluster.incus("storage", "volume", "import", POOL, volume, "v2", "--target", "m3", "-q");
+
+        attach("c2", "v2");
+        cluster.incus("start", "c2");
+        assertNotes("c2", folders, "exported");
+        cluster.incus("stop", "c2");
+        restore("c2", "v2");
+        cluster.incus("start", "c2");
+        assertNotes("c2", folders, "old");
+        cluster.incus("delete", "--force", "c2");
+        cluster.incus("storage", "volume", "delete", POOL, "v2");
     }
 
     private void delete() {
