@@ -5,7 +5,7 @@ import java.util.Map;
 
 /// A network that servers manage, or an interface of the host that they only list (contract 14).
 ///
-/// @param type `bridge`, and of unmanaged ones also `loopback`, `physical`, …
+/// @param type `bridge`, `macvlan`, `physical`, …; of unmanaged ones also `loopback`
 /// @param status `Pending`, `Created`, `Errored`, `Unknown` or `Unavailable`; empty when unmanaged
 /// @param locations members where it is defined; empty when unmanaged
 public record Network(

@@ -27,7 +27,8 @@ public final class Schema {
                     "V017__image_origins.sql",
                     "V018__member_starts.sql",
                     "V019__shared_pools.sql",
-                    "V020__backups.sql");
+                    "V020__backups.sql",
+                    "V021__network_forwards.sql");
 
     private Schema() {}
 

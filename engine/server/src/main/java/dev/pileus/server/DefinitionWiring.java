@@ -8,6 +8,7 @@ import dev.pileus.domain.instances.InstanceReferences;
 import dev.pileus.domain.instances.InstancesService;
 import dev.pileus.domain.instances.StoredNics;
 import dev.pileus.domain.members.MemberHooks;
+import dev.pileus.domain.networks.ForwardsService;
 import dev.pileus.domain.networks.NetworkHost;
 import dev.pileus.domain.networks.NetworkLeases;
 import dev.pileus.domain.networks.NetworkMemberHooks;
@@ -34,6 +35,7 @@ import dev.pileus.runtime.resources.LinuxHost;
 import dev.pileus.runtime.storage.PoolDrivers;
 import dev.pileus.server.http.Routes;
 import dev.pileus.server.http.TargetForwarding;
+import dev.pileus.server.http.routes.NetworkForwardRoutes;
 import dev.pileus.server.http.routes.NetworkRoutes;
 import dev.pileus.server.http.routes.ProfileRoutes;
 import dev.pileus.server.http.routes.ProjectRoutes;
@@ -50,6 +52,7 @@ final class DefinitionWiring {
     private final StoragePoolsService pools;
 
     private final NetworksService networks;
+    private final NetworkHost networkHost;
     private final ProjectsService projects;
     private final ProfilesService profiles;
     private final WarningsService warnings;
@@ -84,6 +87,10 @@ final class DefinitionWiring {
                         base.sources.random(),
                         List.of(references, instances),
                         base.events);
+        networkHost =
+                new NetworkHost(
+                        networks,
+                        new NetworkLeases(networks, peers, new StoredNics(base.global, base.here)));
         projects =
                 new ProjectsService(
                         base.global,
@@ -120,11 +127,9 @@ final class DefinitionWiring {
         return pools;
     }
 
-    /// Creates the service that manages the networks on this member's host.
+    /// Returns the service that manages the networks on this member's host.
     NetworkHost networkHost() {
-        return new NetworkHost(
-                networks,
-                new NetworkLeases(networks, peers, new StoredNics(base.global, base.here)));
+        return networkHost;
     }
 
     /// Returns the host's total memory in bytes.
@@ -170,6 +175,9 @@ final class DefinitionWiring {
         return List.of(
                 new StoragePoolRoutes(pools, forwarding),
                 new NetworkRoutes(networks, forwarding),
+                new NetworkForwardRoutes(
+                        new ForwardsService(base.global, base.here, networkHost, base.events),
+                        forwarding),
                 new ProjectRoutes(projects, base.operations, purge),
                 new ProfileRoutes(profiles),
                 new WarningRoutes(warnings));

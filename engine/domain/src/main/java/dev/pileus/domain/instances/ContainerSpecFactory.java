@@ -1,6 +1,7 @@
 package dev.pileus.domain.instances;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.domain.networks.NicAddresses;
 import dev.pileus.domain.networks.NicLink;
 import dev.pileus.domain.networks.NicNetworks;
 import dev.pileus.domain.networks.Reservation;
@@ -99,6 +100,11 @@ public final class ContainerSpecFactory {
     /// Returns a NIC that the running container has.
     ContainerSpec.Nic attachedNic(StoredInstance instance, String nic) {
         return nic(instance, nic, (network, _) -> networks.link(instance.project(), network));
+    }
+
+    /// Tells the network of a NIC that the NIC has been attached.
+    void attached(StoredInstance instance, String nic) {
+        networks.attached(instance.project(), NicAddresses.bridge(device(instance, nic)));
     }
 
     private static Map<String, String> device(StoredInstance instance, String name) {

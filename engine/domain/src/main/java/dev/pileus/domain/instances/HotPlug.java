@@ -49,8 +49,13 @@ final class HotPlug {
                 if (nic.kind() == ContainerSpec.Nic.Kind.PHYSICAL) {
                     live.trackPhysical(instance.handle(), nic);
                 }
+                launches.attached(instance, name);
             } catch (ApiException e) {
-                LOG.warn("Cannot track {} of {}: {}", name, instance.url(), e.text());
+                LOG.warn(
+                        "Cannot complete the set-up of {} of {}: {}",
+                        name,
+                        instance.url(),
+                        e.text());
             }
         }
     }
@@ -157,6 +162,7 @@ final class HotPlug {
                 var interfaceAfter = launches.nic(after, nic);
                 live.connect(handle, interfaceAfter);
                 undo.push(() -> live.disconnect(handle, interfaceAfter));
+                launches.attached(after, nic);
             }
         }
         for (var proxy : proxies(after)) {

@@ -1,5 +1,7 @@
 package dev.pileus.domain.networks;
 
+import dev.pileus.api.ConfigUpdate;
+import dev.pileus.database.Database;
 import dev.pileus.domain.ThisMember;
 import dev.pileus.domain.definitions.Definition;
 import dev.pileus.domain.definitions.Definition.DefinitionPart;
@@ -11,26 +13,46 @@ import dev.pileus.domain.peers.MessageHandlers;
 import dev.pileus.domain.peers.Peers;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
-/// Rejects a change of a network, before it is stored, that a member could not carry out.
+/// Rejects a change of a network, before it is stored, that a member could not carry out or that
+/// would break a forward.
 final class NetworkChanges {
 
+    private final Database database;
     private final ThisMember self;
     private final Peers peers;
     private final NetworkSetup setup;
 
-    NetworkChanges(ThisMember self, Peers peers, NetworkSetup setup) {
+    NetworkChanges(Database database, ThisMember self, Peers peers, NetworkSetup setup) {
 
+        this.database = database;
         this.self = self;
         this.peers = peers;
         this.setup = setup;
     }
 
+    /// Checks a change of the global keys, which on a standalone server covers all keys.
+    void check(Definition network, UnaryOperator<ConfigUpdate> edit) {
+        var part = network.on(self.id()).filter(_ -> !self.isClustered());
+        part.ifPresent(own -> checkOn(network, own, edit));
+        var forwards = database.read(reader -> ForwardsRepository.of(reader, network.name()));
+        if (forwards.isEmpty()) {
+            return;
+        }
+        var config = edited(network, part.map(network::config).orElse(network.config()), edit);
+        NetworkKeys.check(setup.driver(network.type()), new LocalNetwork(network.name(), config));
+        // `auto` keeps the present subnet
+        config.replaceAll((key, value) ->
+                value.equals(BridgeAddresses.AUTO)
+                        ? network.config().getOrDefault(key, value)
+                        : value);
+        forwards.forEach(forward -> ForwardChecks.demandKept(forward, config));
+    }
+
     /// Asks a member whether its host can carry changed member-specific keys.
-    ///
-    /// @param wanted all keys that the member is to have
-    void checkOn(Definition network, DefinitionPart part, Map<String, String> wanted) {
-        var config = Options.present(wanted);
+    void checkOn(Definition network, DefinitionPart part, UnaryOperator<ConfigUpdate> edit) {
+        var config = edited(network, network.config(part), edit);
         var own = new TreeMap<>(config);
         own.keySet().removeIf(key -> !NetworkKeys.isMemberSpecific(key));
         if (part.stage() != DefinitionStage.CREATED || own.equals(part.config())) {
@@ -42,6 +64,13 @@ final class NetworkChanges {
         } else {
             peers.ask(part.location(), question);
         }
+    }
+
+    private static Map<String, String> edited(
+            Definition network, Map<String, String> config, UnaryOperator<ConfigUpdate> edit) {
+        return new TreeMap<>(
+                Options.present(
+                        edit.apply(new ConfigUpdate(network.description(), config)).config()));
     }
 
     private Done check(CheckHost question) {

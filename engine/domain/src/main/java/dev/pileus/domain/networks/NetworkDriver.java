@@ -49,6 +49,11 @@ public interface NetworkDriver {
         return Set.of();
     }
 
+    /// Returns whether the network is among [#active], which may be slower.
+    default boolean isActive(String name) {
+        return active().contains(name);
+    }
+
     /// Waits a few seconds for stopping instances to detach from an active network.
     ///
     /// @return false if an instance is still attached
@@ -78,6 +83,16 @@ public interface NetworkDriver {
     default List<Lease> leases(String name) {
         return List.of();
     }
+
+    /// Returns whether the driver's networks can have forwards.
+    default boolean hasForwards() {
+        return false;
+    }
+
+    /// Replaces the forwards of an active network. Also called after a NIC has been attached.
+    ///
+    /// @param rules the first that matches applies
+    default void forward(LocalNetwork network, List<ForwardRule> rules) {}
 
     /// Returns the state of the host interface that carries the network; empty if it is missing.
     Optional<NetworkState> state(LocalNetwork network);

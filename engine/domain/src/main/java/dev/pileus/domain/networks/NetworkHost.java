@@ -22,6 +22,8 @@ public final class NetworkHost implements NicNetworks {
             Set.of(
                     "networks",
                     "networks_config",
+                    "networks_forwards",
+                    "networks_nodes",
                     "instances_devices_config",
                     "profiles_devices_config");
 
@@ -65,6 +67,22 @@ public final class NetworkHost implements NicNetworks {
                     leases.plug(driver, local, new Reservation(nic.hardwareAddress(), hostName));
                     return driver.link(local);
                 });
+    }
+
+    @Override
+    public void attached(String project, String name) {
+        applyForwards(project, name);
+    }
+
+    NetworkSetup setup() {
+        return setup;
+    }
+
+    /// Applies the stored forwards of a network to the host.
+    ///
+    /// @return false if this member has not set the network up
+    boolean applyForwards(String project, String name) {
+        return networks.here(project, name).filter(setup::forward).isPresent();
     }
 
     private LocalNetwork bringUp(Network network) {
@@ -122,6 +140,7 @@ public final class NetworkHost implements NicNetworks {
             var completed = networks.withSubnets(network);
             if (up) {
                 bringUp(completed);
+                setup.forward(completed);
                 leases.follow(driver, network.name());
             }
             problems.remove(network.name());

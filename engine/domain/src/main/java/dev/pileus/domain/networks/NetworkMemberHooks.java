@@ -60,6 +60,11 @@ public final class NetworkMemberHooks implements MemberHooks {
     }
 
     @Override
+    public void leave() {
+        networks.setup().deleteAll();
+    }
+
+    @Override
     public Batch arrive(Reader reader, long member, List<MemberConfigKey> values) {
         return networks.join(reader, member, MemberValues.of(NetworkKind.ENTITY, values));
     }

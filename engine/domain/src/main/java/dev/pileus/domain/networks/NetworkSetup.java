@@ -1,9 +1,11 @@
 package dev.pileus.domain.networks;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.api.Network;
 import dev.pileus.database.Database;
 import dev.pileus.domain.ThisMember;
 import dev.pileus.domain.members.MembersReader;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -92,6 +94,30 @@ final class NetworkSetup {
         }
     }
 
+    /// Applies this member's forwards, or those of all members if they share its host.
+    ///
+    /// @return false if this member has not set the network up
+    synchronized boolean forward(Network network) {
+        var driver = driver(network.type());
+        if (!driver.isActive(network.name())) {
+            return false;
+        }
+        var servesAll = sharesHost();
+        var rules = new ArrayList<ForwardRule>();
+        for (var forward : database.read(reader -> ForwardsRepository.of(reader, network.name()))) {
+            try {
+                if (servesAll || forward.location().equals(self.name())) {
+                    rules.addAll(ForwardRules.of(forward, network.config()));
+                }
+            } catch (ApiException e) {
+                // the subnet changed while the forward was created
+                LOG.warn("The forward for {} has no effect: {}", forward.listenAddress(), e.text());
+            }
+        }
+        driver.forward(LocalNetwork.of(network), rules);
+        return true;
+    }
+
     /// Runs a reconciliation while no network is deleted, since it would bring that one up again.
     synchronized void exclusively(Runnable reconciliation) {
         reconciliation.run();
@@ -99,5 +125,10 @@ final class NetworkSetup {
 
     synchronized void delete(String type, String name) {
         driver(type).tearDown(name);
+    }
+
+    /// Removes all networks from the host, when this member leaves its cluster.
+    synchronized void deleteAll() {
+        drivers.forEach(driver -> driver.active().forEach(driver::tearDown));
     }
 }

@@ -14,7 +14,6 @@ import dev.pileus.domain.ThisMember;
 import dev.pileus.domain.Urls;
 import dev.pileus.domain.caller.Caller;
 import dev.pileus.domain.definitions.Definition;
-import dev.pileus.domain.definitions.Definition.DefinitionPart;
 import dev.pileus.domain.definitions.Definition.DefinitionStage;
 import dev.pileus.domain.definitions.Definition.HostTask;
 import dev.pileus.domain.definitions.Definition.NewDefinition;
@@ -68,7 +67,7 @@ public final class NetworksService {
         this.host = host;
         this.events = events;
         this.setup = new NetworkSetup(database, self, host, drivers);
-        this.changes = new NetworkChanges(self, peers, setup);
+        this.changes = new NetworkChanges(database, self, peers, setup);
         this.kind = new NetworkKind(random, uses, setup);
         this.networks = new DefinitionsService(database, kind, self, peers);
         this.views = new NetworkViews(self, kind);
@@ -254,10 +253,7 @@ public final class NetworksService {
     /// @param edit may throw to refuse; called again after a concurrent change
     public void update(String project, String name, UnaryOperator<ConfigUpdate> edit) {
         var scope = scope(project);
-        var present = known(scope, name);
-        if (!self.isClustered()) {
-            present.on(self.id()).ifPresent(part -> checkOn(present, part, edit));
-        }
+        changes.check(known(scope, name), edit);
         networks.update(scope, name, edit);
         publish("network-updated", scope, name);
     }
@@ -269,19 +265,13 @@ public final class NetworksService {
             String project, String name, String member, UnaryOperator<ConfigUpdate> edit) {
         var scope = scope(project);
         var present = known(scope, name);
-        present.on(member).ifPresent(part -> checkOn(present, part, edit));
+        present.on(member).ifPresent(part -> changes.checkOn(present, part, edit));
         networks.updateOn(scope, name, member, edit);
         publish("network-updated", scope, name);
     }
 
     private Definition known(Scope scope, String name) {
         return database.readLatest(reader -> networks.known(reader, scope, name));
-    }
-
-    private void checkOn(
-            Definition network, DefinitionPart part, UnaryOperator<ConfigUpdate> edit) {
-        var wanted = edit.apply(new ConfigUpdate(network.description(), network.config(part)));
-        changes.checkOn(network, part, wanted.config());
     }
 
     /// Registers the handler for other members' questions about this host.

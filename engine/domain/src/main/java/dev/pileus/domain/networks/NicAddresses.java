@@ -13,19 +13,12 @@ import dev.pileus.domain.projects.Projects;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.util.Map;
-import java.util.Optional;
-import java.util.regex.Pattern;
 
 /// Validates a NIC against its managed network: the network is created, and it can lease the NIC's
 /// `ipv4.address` and `ipv6.address`.
 public final class NicAddresses {
     /// The prefix (OUI) of generated MAC addresses.
     public static final String GENERATED_PREFIX = "10:66:6a";
-
-    /// Excludes the short forms, leading zeros and zones that Java would also read.
-    private static final Pattern LITERAL =
-            Pattern.compile(
-                    "((0|[1-9]\\d{0,2})\\.){3}(0|[1-9]\\d{0,2})|[0-9a-fA-F]*:[0-9a-fA-F:]+");
 
     private NicAddresses() {}
 
@@ -37,7 +30,9 @@ public final class NicAddresses {
 
     /// Returns the NIC's address under a key in one spelling; empty if it has no valid one.
     public static String address(Map<String, String> nic, String key) {
-        return parse(nic.getOrDefault(key, "")).map(InetAddress::getHostAddress).orElse("");
+        return IpLiterals.parse(nic.getOrDefault(key, ""))
+                .map(InetAddress::getHostAddress)
+                .orElse("");
     }
 
     /// Rejects a NIC that its network cannot serve.
@@ -59,7 +54,7 @@ public final class NicAddresses {
             var value = nic.getOrDefault(key, "");
             if (!value.isEmpty()) {
                 var address =
-                        parse(value)
+                        IpLiterals.parse(value)
                                 .filter(found ->
                                         (found instanceof Inet6Address) == (family == Family.IPV6))
                                 .orElseThrow(() ->
@@ -108,16 +103,6 @@ public final class NicAddresses {
             throw refused(
                     "IP address \"%s\" is the address of network \"%s\" itself"
                             .formatted(value, network.name()));
-        }
-    }
-
-    private static Optional<InetAddress> parse(String text) {
-        try {
-            return LITERAL.matcher(text).matches()
-                    ? Optional.of(InetAddress.ofLiteral(text))
-                    : Optional.empty();
-        } catch (IllegalArgumentException e) {
-            return Optional.empty();
         }
     }
 

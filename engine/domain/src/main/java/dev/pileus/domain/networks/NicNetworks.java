@@ -14,4 +14,8 @@ public interface NicNetworks {
 
     /// Returns what [#connect] returns, without changing or checking the host.
     Optional<NicLink> link(String project, String network);
+
+    /// Completes the set-up of a network after a NIC has been attached to it; does nothing if it is
+    /// not managed.
+    void attached(String project, String network);
 }

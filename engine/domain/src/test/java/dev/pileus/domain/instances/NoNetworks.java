@@ -16,4 +16,7 @@ final class NoNetworks implements NicNetworks {
     public Optional<NicLink> link(String project, String network) {
         return Optional.empty();
     }
+
+    @Override
+    public void attached(String project, String network) {}
 }

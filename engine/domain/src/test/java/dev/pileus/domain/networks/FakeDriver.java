@@ -14,10 +14,11 @@ import java.util.concurrent.ConcurrentHashMap;
 final class FakeDriver implements NetworkDriver {
     final Map<String, LocalNetwork> up = new ConcurrentHashMap<>();
     List<StaticLease> assigned = List.of();
+    List<ForwardRule> forwarded = List.of();
     boolean permitted = true;
     private final Set<String> plugged = ConcurrentHashMap.newKeySet();
 
-    /// Whether a bridge fails after its interface is created.
+    /// Whether a bridge fails after its interface is created, and forwards fail.
     boolean broken;
 
     HostInterfaces host() {
@@ -82,6 +83,7 @@ final class FakeDriver implements NetworkDriver {
     @Override
     public void tearDown(String name) {
         up.remove(name);
+        forwarded = List.of();
     }
 
     @Override
@@ -107,6 +109,19 @@ final class FakeDriver implements NetworkDriver {
     @Override
     public void unplug(String name, Set<String> hardwareAddresses) {
         plugged.removeAll(hardwareAddresses);
+    }
+
+    @Override
+    public boolean hasForwards() {
+        return true;
+    }
+
+    @Override
+    public void forward(LocalNetwork network, List<ForwardRule> rules) {
+        if (broken) {
+            throw new ApiException(500, "no nft");
+        }
+        forwarded = List.copyOf(rules);
     }
 
     @Override

@@ -3,9 +3,9 @@ package dev.pileus.runtime.network;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Network.NetworkState;
 import dev.pileus.domain.networks.HostInterfaces;
+import dev.pileus.domain.networks.IpLiterals;
 import dev.pileus.runtime.HostFiles;
 import java.net.Inet4Address;
-import java.net.InetAddress;
 import java.net.InterfaceAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
@@ -13,7 +13,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /// Reports the network interfaces of a Linux host and their state.
 public final class LinuxInterfaces implements HostInterfaces {
@@ -24,9 +23,6 @@ public final class LinuxInterfaces implements HostInterfaces {
     private static final long IFF_POINTOPOINT = 0x10;
     private static final Set<String> RUNNING = Set.of("up", "unknown");
     private static final long CAP_NET_ADMIN = 1L << 12;
-
-    /// Two or more groups of an IPv6 address that are zero, with the colons around them.
-    private static final Pattern ZEROS = Pattern.compile("(?:^|:)0(?::0)+(?:$|:)");
 
     private final HostFiles files;
 
@@ -125,17 +121,6 @@ public final class LinuxInterfaces implements HostInterfaces {
         return files.number(folder + "/statistics/" + name).orElse(0);
     }
 
-    /// Formats an address in its short form; Java prints IPv6 with all zero groups and a zone
-    /// suffix.
-    private static String text(InetAddress address) {
-        var text = address.getHostAddress().split("%", 2)[0];
-        return ZEROS.matcher(text)
-                .results()
-                .max(Comparator.comparingInt(zeros -> zeros.end() - zeros.start()))
-                .map(zeros -> text.substring(0, zeros.start()) + "::" + text.substring(zeros.end()))
-                .orElse(text);
-    }
-
     private static NetworkState.Address address(InterfaceAddress found) {
         var address = found.getAddress();
         var scope =
@@ -144,7 +129,7 @@ public final class LinuxInterfaces implements HostInterfaces {
                         : address.isLinkLocalAddress() ? "link" : "global";
         return new NetworkState.Address(
                 address instanceof Inet4Address ? "inet" : "inet6",
-                text(address),
+                IpLiterals.text(address),
                 String.valueOf(found.getNetworkPrefixLength()),
                 scope);
     }

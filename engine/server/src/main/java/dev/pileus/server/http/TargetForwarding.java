@@ -2,6 +2,7 @@ package dev.pileus.server.http;
 
 import dev.pileus.domain.ThisMember;
 import dev.pileus.server.http.RouteTable.RouteHandler;
+import java.util.function.Function;
 
 /// Sends requests with `?target=` to the member they name.
 public final class TargetForwarding {
@@ -24,8 +25,13 @@ public final class TargetForwarding {
     /// Wraps a handler so that requests whose `{name}` segment names another member are forwarded
     /// to it.
     public RouteHandler byName(RouteHandler local) {
+        return by(request -> request.parameter("name"), local);
+    }
+
+    /// Wraps a handler so that requests are forwarded to the member that a function chooses.
+    public RouteHandler by(Function<Request, String> location, RouteHandler local) {
         return request -> {
-            var member = request.parameter("name");
+            var member = location.apply(request);
             return isMeantForUs(member)
                     ? local.handle(request)
                     : forwarder.forward(request, member);

@@ -3,6 +3,7 @@ package dev.pileus.server.instances;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.pileus.domain.networks.ForwardRule;
 import dev.pileus.domain.networks.LocalNetwork;
 import dev.pileus.domain.networks.NetworkDriver;
 import dev.pileus.domain.networks.NetworkKeys;
@@ -12,6 +13,7 @@ import dev.pileus.runtime.network.NetworkDrivers;
 import dev.pileus.testkit.Command;
 import dev.pileus.testkit.RealContainers;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -44,14 +46,25 @@ class NetworkDriverContractIT {
             Map.of(
                     "bridge",
                     Map.of(
-                            "ipv4.address", "10.211.31.1/24",
-                            "ipv4.routing", "false",
-                            "bridge.mtu", "1400",
-                            "bridge.external_interfaces", CARD),
+                            "ipv4.address",
+                            "10.211.31.1/24",
+                            "ipv4.routing",
+                            "false",
+                            "ipv6.address",
+                            "fd42:211:31::1/64",
+                            "ipv6.routing",
+                            "false",
+                            "bridge.mtu",
+                            "1400",
+                            "bridge.external_interfaces",
+                            CARD),
                     "macvlan",
                     Map.of("parent", CARD, "mtu", "1400"),
                     "physical",
                     Map.of("parent", CARD, "mtu", "1400"));
+
+    private static final List<ForwardRule> RULES =
+            List.of(rule("10.211.32.1", "10.211.31.5"), rule("fd42:211:32::1", "fd42:211:31::5"));
 
     private final String type;
     private final LocalNetwork network;
@@ -63,6 +76,16 @@ class NetworkDriverContractIT {
         this.type = type;
         assertThat(SAMPLES).containsKey(type);
         this.network = new LocalNetwork(NAME, SAMPLES.getOrDefault(type, Map.of()));
+    }
+
+    private static ForwardRule rule(String listen, String target) {
+        return new ForwardRule(
+                InetAddress.ofLiteral(listen),
+                InetAddress.ofLiteral(target),
+                "udp",
+                List.of(1, 2),
+                List.of(4, 3),
+                true);
     }
 
     static List<String> types() {
@@ -157,6 +180,11 @@ class NetworkDriverContractIT {
     void leavesNothingAlsoAfterARestartOfTheDaemon() {
         driver.bringUp(network);
         driver.plug(network, new Reservation(MAC, "c1"));
+        if (driver.hasForwards()) {
+            driver.forward(network, RULES);
+            assertThat(Command.of("nft", "list", "ruleset").output())
+                    .contains("10.211.32.1", "fd42:211:32::1");
+        }
         var restarted = driver(folder);
         assertThat(restarted.active()).isEqualTo(driver.active());
         restarted.tearDown(NAME);

@@ -2,6 +2,7 @@ package dev.pileus.runtime.network.bridge;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Network.NetworkState;
+import dev.pileus.domain.networks.ForwardRule;
 import dev.pileus.domain.networks.LocalNetwork;
 import dev.pileus.domain.networks.NetworkDriver;
 import dev.pileus.domain.networks.NicLink;
@@ -26,6 +27,7 @@ public final class BridgeDriver implements NetworkDriver {
     private final HostFiles files;
     private final LinuxInterfaces interfaces;
     private final Path stateDir;
+    private final BridgeForwards forwards = new BridgeForwards();
 
     /// Creates the driver of one member.
     ///
@@ -91,6 +93,7 @@ public final class BridgeDriver implements NetworkDriver {
                 return;
             }
             folder(name).forgetApplied();
+            forwards.forget(name);
         }
         if (!link.isOwn()) {
             link.demandBridge();
@@ -124,11 +127,12 @@ public final class BridgeDriver implements NetworkDriver {
 
     @Override
     public synchronized void tearDown(String name) {
-        if (!isOwn(name)) {
+        if (!isActive(name)) {
             return;
         }
         server(name).stop();
         new BridgeFirewall(name).clear();
+        forwards.clear(name);
         bridgeLink(name).delete();
         folder(name).delete();
     }
@@ -136,7 +140,7 @@ public final class BridgeDriver implements NetworkDriver {
     @Override
     public synchronized Set<String> active() {
         return files.names(LinuxInterfaces.NET).stream()
-                .filter(this::isOwn)
+                .filter(this::isActive)
                 .collect(Collectors.toSet());
     }
 
@@ -152,33 +156,48 @@ public final class BridgeDriver implements NetworkDriver {
 
     @Override
     public synchronized void plug(LocalNetwork network, Reservation nic) {
-        if (isOwn(network.name())) {
+        if (isActive(network.name())) {
             server(network.name()).reserve(nic);
         }
     }
 
     @Override
     public synchronized Set<String> plugged(String name) {
-        return isOwn(name) ? server(name).reserved() : Set.of();
+        return isActive(name) ? server(name).reserved() : Set.of();
     }
 
     @Override
     public synchronized void unplug(String name, Set<String> hardwareAddresses) {
-        if (isOwn(name)) {
+        if (isActive(name)) {
             server(name).release(hardwareAddresses, bridgeLink(name).ipv4Address());
         }
     }
 
     @Override
     public synchronized void assign(String name, List<StaticLease> leases) {
-        if (isOwn(name)) {
+        if (isActive(name)) {
             server(name).assign(leases);
         }
     }
 
     @Override
     public List<Lease> leases(String name) {
-        return isOwn(name) ? server(name).leases() : List.of();
+        return isActive(name) ? server(name).leases() : List.of();
+    }
+
+    @Override
+    public boolean hasForwards() {
+        return true;
+    }
+
+    @Override
+    public synchronized void forward(LocalNetwork network, List<ForwardRule> rules) {
+        if (isActive(network.name())) {
+            forwards.set(network, rules);
+            if (!rules.isEmpty()) {
+                ports(network.name()).enableHairpin();
+            }
+        }
     }
 
     @Override
@@ -186,7 +205,8 @@ public final class BridgeDriver implements NetworkDriver {
         return interfaces.state(network.name());
     }
 
-    private boolean isOwn(String name) {
+    @Override
+    public boolean isActive(String name) {
         return bridgeLink(name).isOwn();
     }
 

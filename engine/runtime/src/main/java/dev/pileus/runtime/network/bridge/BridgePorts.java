@@ -2,15 +2,20 @@ package dev.pileus.runtime.network.bridge;
 
 import static dev.pileus.runtime.network.LinuxInterfaces.NET;
 
+import dev.pileus.api.ApiException;
 import dev.pileus.runtime.HostFiles;
 import dev.pileus.runtime.network.HostCommand;
 import dev.pileus.runtime.network.ParentInterface;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The ports of a bridge: its `bridge.external_interfaces`, and the NICs of instances.
 final class BridgePorts {
+    private static final Logger LOG = LoggerFactory.getLogger(BridgePorts.class);
+
     /// The file that lists the external interfaces, one on each line.
     private static final String RECORD = "ports";
 
@@ -63,9 +68,24 @@ final class BridgePorts {
     }
 
     /// Returns the ports that are not external interfaces.
-    List<String> ofInstances() {
+    private List<String> ofInstances() {
         var external = external();
         return attached().stream().filter(port -> !external.contains(port)).toList();
+    }
+
+    /// Lets the instances' ports receive their own packets, so that an instance reaches itself
+    /// through a forward where the kernel filters bridged traffic.
+    void enableHairpin() {
+        for (var port : ofInstances()) {
+            try {
+                if (!files.flag(NET + port + "/brport/hairpin_mode")) {
+                    host.ip("link", "set", "dev", port, "type", "bridge_slave", "hairpin", "on");
+                }
+            } catch (ApiException e) {
+                // the instance may have stopped meanwhile
+                LOG.debug("No hairpin mode on {}: {}", port, e.text());
+            }
+        }
     }
 
     /// Waits up to 10 seconds for veth ports to disappear. The kernel removes them some time after
