@@ -4,7 +4,7 @@ import dev.pileus.model.request.SettingsRequest;
 import dev.pileus.model.store.UnreadPart.Part;
 import dev.pileus.model.text.Phrase;
 
-/// Finds cluster healing that has nothing to move, and notes that healing fences no member.
+/// Finds cluster healing that has nothing to move, or that fences no member.
 final class HealingCheck implements HealthCheck {
     private static final String KEY = "cluster.healing_threshold";
 
@@ -24,6 +24,9 @@ final class HealingCheck implements HealthCheck {
         }
         boolean shared =
                 run.image().definitions().pools().stream().anyMatch(capabilities::isShared);
+        if (shared && capabilities.fencesMembers()) {
+            return;
+        }
         run.found(
                 shared ? Severity.NOTE : Severity.WARNING,
                 Finding.CLUSTER,

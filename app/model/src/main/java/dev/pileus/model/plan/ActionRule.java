@@ -6,6 +6,8 @@ import dev.pileus.api.Project;
 import dev.pileus.model.server.Capabilities;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -16,7 +18,11 @@ import java.util.TreeMap;
 ///
 /// @param definitions the known pools and networks; for a disk on any other pool the action is
 ///   uncertain
-record ActionRule(ServerRules rules, ClusterDefinitions definitions, Capabilities capabilities) {
+record ActionRule(
+        ServerRules rules,
+        ClusterDefinitions definitions,
+        Capabilities capabilities,
+        List<Instance> instances) {
     static final String STATEFUL_MIGRATION = "migration.stateful";
 
     private static final String AUTO = "auto";
@@ -26,7 +32,11 @@ record ActionRule(ServerRules rules, ClusterDefinitions definitions, Capabilitie
             Set.of("cloud-init:config", "agent:config", "tmpfs:", "tmpfs-overlay:");
 
     ActionRule(ClusterImage image) {
-        this(ServerRules.of(image.server()), image.definitions(), Capabilities.of(image.server()));
+        this(
+                ServerRules.of(image.server()),
+                image.definitions(),
+                Capabilities.of(image.server()),
+                image.instances());
     }
 
     record Decision(EvacuationAction action, Reason why) {}
@@ -58,6 +68,11 @@ record ActionRule(ServerRules rules, ClusterDefinitions definitions, Capabilitie
                 .entrySet().stream()
                         .flatMap(device ->
                                 tie(instance.project(), device.getKey(), device.getValue())
+                                        .or(() ->
+                                                volumeInUse(
+                                                        instance,
+                                                        device.getKey(),
+                                                        device.getValue()))
                                         .stream())
                         .findFirst();
     }
@@ -107,6 +122,34 @@ record ActionRule(ServerRules rules, ClusterDefinitions definitions, Capabilitie
             case "nic" -> nicTie(project, name, device);
             default -> tied(name, type, Reason.Tie.HARDWARE);
         };
+    }
+
+    private Optional<Reason> volumeInUse(Instance instance, String name, Map<String, String> disk) {
+        if (text(disk, "source").isEmpty()
+                || definitions
+                        .pool(text(disk, "pool"))
+                        .filter(capabilities::keepsVolumeUsersTogether)
+                        .isEmpty()) {
+            return Optional.empty();
+        }
+        var volume = volume(instance, disk);
+        boolean used =
+                instances.stream()
+                        .filter(other ->
+                                other.isUp() && other.location().equals(instance.location()))
+                        .filter(other -> !InstanceKey.of(other).equals(InstanceKey.of(instance)))
+                        .anyMatch(other ->
+                                other.expandedDevices().values().stream()
+                                        .anyMatch(device -> volume(other, device).equals(volume)));
+        return used ? tied(name, "disk", Reason.Tie.VOLUME_IN_USE) : Optional.empty();
+    }
+
+    /// Returns the pool, project and name of the volume that a device names.
+    private List<String> volume(Instance instance, Map<String, String> device) {
+        return List.of(
+                text(device, "pool"),
+                definitions.home(instance.project(), "features.storage.volumes"),
+                text(device, "source"));
     }
 
     private Optional<Reason> nicTie(String project, String name, Map<String, String> nic) {

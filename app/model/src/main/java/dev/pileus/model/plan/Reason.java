@@ -38,6 +38,8 @@ public sealed interface Reason {
         HOST_PATH,
         /// A volume of a pool that is not shared.
         LOCAL_VOLUME,
+        /// A volume that only one member at a time can mount, and that another instance runs on.
+        VOLUME_IN_USE,
         /// A host interface that the server does not manage.
         UNMANAGED_NETWORK
     }

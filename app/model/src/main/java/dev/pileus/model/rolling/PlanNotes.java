@@ -24,7 +24,11 @@ record PlanNotes(RollingRequest request, ClusterImage image, String socketMember
         var texts = new ArrayList<Phrase>();
         int healing = FailureImpact.of(image, List.of()).healing();
         if (healing > 0 && (job.updates() || job == Job.COMMAND_IN_PLACE)) {
-            texts.add(Phrase.of("rollingrun.caution.healing", Duration.ofSeconds(healing)));
+            var after = Duration.ofSeconds(healing);
+            texts.add(
+                    image.capabilities().fencesMembers()
+                            ? Phrase.of("rollingrun.caution.healingFences", after)
+                            : Phrase.of("rollingrun.caution.healing", after));
         }
         if (job.updates()) {
             texts.add(Phrase.of("rollingrun.caution.update"));

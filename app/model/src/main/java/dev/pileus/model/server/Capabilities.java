@@ -202,6 +202,18 @@ public final class Capabilities {
         return server.product() == Product.INCUS && server.has("disk_io_bus_cache_filesystem");
     }
 
+    /// Returns whether a member's access to shared storage is revoked before its instances start
+    /// elsewhere.
+    public boolean fencesMembers() {
+        return isOurEngine();
+    }
+
+    /// Returns whether an evacuation stops, instead of moving, running instances that share a
+    /// volume of this pool, which only one member at a time can mount.
+    public boolean keepsVolumeUsersTogether(StoragePool pool) {
+        return isOurEngine() && pool.driver().equals("ceph");
+    }
+
     /// Returns whether rebalancing restarts containers, instead of migrating virtual machines live.
     public boolean rebalancesContainers() {
         return isOurEngine();

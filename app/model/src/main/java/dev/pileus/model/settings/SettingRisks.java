@@ -99,14 +99,7 @@ public record SettingRisks(ClusterImage image, List<SettingChange> changes) {
         if (!silent.isEmpty()) {
             risks.add(remark(Tone.DANGER, "healsNow", Phrase.firstOf(silent, NAMED, ", ")));
         }
-        risks.add(
-                mayHaveSharedPool()
-                        ? remark(
-                                Tone.CAUTION,
-                                image.capabilities().pingsBeforeHealing()
-                                        ? "pingOnly"
-                                        : "noFencing")
-                        : remark(Tone.CAUTION, "noSharedPool"));
+        risks.add(mayHaveSharedPool() ? fencing() : remark(Tone.CAUTION, "noSharedPool"));
         if (seconds < SLOW_REBOOT) {
             risks.add(remark(Tone.CAUTION, "slowReboot", seconds));
         }
@@ -114,6 +107,14 @@ public record SettingRisks(ClusterImage image, List<SettingChange> changes) {
             risks.add(remark(Tone.NEUTRAL, "healsLater", seconds));
         }
         return risks;
+    }
+
+    private Remark fencing() {
+        var server = image.capabilities();
+        if (server.fencesMembers()) {
+            return remark(Tone.NEUTRAL, "fences");
+        }
+        return remark(Tone.CAUTION, server.pingsBeforeHealing() ? "pingOnly" : "noFencing");
     }
 
     private boolean mayHaveSharedPool() {

@@ -39,6 +39,7 @@ public final class MobilityTexts {
                     switch (tie) {
                         case HARDWARE -> Phrase.of("plan.why.tie.hardware", device, type);
                         case HOST_PATH -> Phrase.of("plan.why.tie.hostPath", device, type);
+                        case VOLUME_IN_USE -> Phrase.of("plan.why.tie.volumeInUse", device, type);
                         case LOCAL_VOLUME -> Phrase.of("plan.why.tie.localVolume", device, type);
                         case UNMANAGED_NETWORK ->
                                 Phrase.of("plan.why.tie.unmanagedNetwork", device, type);

@@ -275,6 +275,14 @@ class ClusterChecksTest {
     }
 
     @Test
+    void healingOfOurEngineFences() {
+        var ours = new HealthScene(Software.PILEUS, "m1", "m2", "m3");
+        ours.scene.config("cluster.healing_threshold", "60");
+        ours.pools.add(HealthScene.pool("remote", "ceph", "Created"));
+        assertThat(ours.outcome(CheckCode.HEALING)).isEqualTo("passed");
+    }
+
+    @Test
     void metricsOpen() {
         var code = CheckCode.METRICS_OPEN;
         assertThat(cluster.outcome(code)).isEqualTo("passed");

@@ -175,6 +175,23 @@ class ActionRuleTest {
         return rule(software).crashes(guest.instance());
     }
 
+    @Test
+    void ourEngineStopsInstancesThatRunOnOneBlockVolume() {
+        var first =
+                Guest.running("c1")
+                        .on("m1")
+                        .device("data", "type=disk", "pool=remote", "source=v", "path=/v");
+        var second =
+                Guest.running("c2")
+                        .on("m1")
+                        .device("d", "type=disk", "pool=remote", "source=v", "path=/w");
+        var scene = Scene.of(Software.PILEUS, "m1").pool("remote", "ceph").add(first);
+        assertThat(new ActionRule(scene.image()).firstTie(first.instance())).isEmpty();
+
+        assertThat(new ActionRule(scene.add(second).image()).firstTie(first.instance()))
+                .contains(tie("data", "disk", Tie.VOLUME_IN_USE));
+    }
+
     private static ActionRule.Decision decide(Software software, Guest guest, EvacuationMode mode) {
         return rule(software).decide(guest.instance(), mode);
     }

@@ -124,6 +124,20 @@ class SettingsRequestTest {
     }
 
     @Test
+    void saysThatOurEngineFences() {
+        var ours =
+                Scene.of(Software.PILEUS, "m1")
+                        .extension("cluster_healing")
+                        .pool("remote", "ceph")
+                        .image();
+        var request = SettingsRequest.of(ours, "cluster.healing_threshold", "900");
+
+        assertThat(said(request.plan(ours, PlanningContext.of("")).cautions()))
+                .contains("first revokes")
+                .doesNotContain("twice");
+    }
+
+    @Test
     void saysWhatRebalancingMoves() {
         var ours = Scene.of(Software.PILEUS, "m1").extension("cluster_rebalance").image();
         var request = SettingsRequest.of(ours, "cluster.rebalance.interval", "15");
