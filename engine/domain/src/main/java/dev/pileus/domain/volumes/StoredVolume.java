@@ -36,36 +36,6 @@ public record StoredVolume(
         snapshots = List.copyOf(snapshots);
     }
 
-    /// Creates a volume of a pool that is not shared.
-    public StoredVolume(
-            long id,
-            String pool,
-            String project,
-            String name,
-            long member,
-            String location,
-            String description,
-            Map<String, String> config,
-            Instant createdAt,
-            List<StoredVolumeSnapshot> snapshots,
-            boolean whole,
-            long revision) {
-        this(
-                id,
-                pool,
-                project,
-                name,
-                member,
-                location,
-                description,
-                config,
-                createdAt,
-                snapshots,
-                whole,
-                revision,
-                false);
-    }
-
     /// Returns whether the member with this ID can use the volume.
     public boolean isOn(long other) {
         return shared || member == other;
@@ -138,7 +108,8 @@ public record StoredVolume(
                 createdAt,
                 snapshots,
                 whole,
-                revision);
+                revision,
+                shared);
     }
 
     /// Returns a copy with other snapshots.

@@ -473,7 +473,8 @@ public final class VolumeCreation {
                 time.instant(),
                 List.of(),
                 false,
-                0);
+                0,
+                false);
     }
 
     /// Finds the volume that a request copies.
