@@ -29,7 +29,7 @@ final class BackupWiring {
     private final ImageAndVolumeWiring storage;
     private final ExportService exports;
     private final ImportService imports;
-    private final BackupsService backups;
+    final BackupsService backups;
 
     /// @param delivery transfers imported instances to other members
     BackupWiring(

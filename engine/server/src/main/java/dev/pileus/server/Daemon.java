@@ -249,7 +249,12 @@ public final class Daemon implements AutoCloseable {
         routes.add(backups.routes(forwarder));
         routes.addAll(storage.routes(forwarding, forwarder, instances, uploads));
         routes.addAll(
-                instances.routes(forwarder, moves.moves(), moves.shared.offlineMoves, uploads));
+                instances.routes(
+                        forwarder,
+                        moves.moves(),
+                        moves.shared.offlineMoves,
+                        backups.backups,
+                        uploads));
         routes.addAll(
                 clusterWiring.routes(
                         moves.evacuations(),

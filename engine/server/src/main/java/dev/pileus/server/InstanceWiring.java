@@ -1,6 +1,7 @@
 package dev.pileus.server;
 
 import dev.pileus.domain.KeyedLocks;
+import dev.pileus.domain.backups.BackupsService;
 import dev.pileus.domain.config.ConfigValues;
 import dev.pileus.domain.evacuation.OfflineMoveService;
 import dev.pileus.domain.guest.GuestApiService;
@@ -241,12 +242,13 @@ final class InstanceWiring implements AutoCloseable {
             Forwarder forwarder,
             MoveService moves,
             OfflineMoveService offlineMoves,
+            BackupsService stored,
             BackupUploads backups) {
         var homes = homes(forwarder);
         var routes = new ArrayList<>(access.routes(homes));
         routes.add(
                 new InstanceRoutes(
-                        lists, instances, moves, offlineMoves, powers, snapshots, homes));
+                        lists, instances, moves, offlineMoves, powers, snapshots, stored, homes));
         routes.add(new NetworkLeaseRoutes(networks.leases(), instances));
         routes.add(
                 new InstanceCreationRoutes(

@@ -193,7 +193,11 @@ public final class TarCheck {
         } else {
             try (var tool = HostPipe.from(file, compression.unpacker())) {
                 read(tool.output());
-                tool.demandSuccess(400);
+                try {
+                    tool.demandSuccess(400);
+                } catch (ApiException e) {
+                    throw new IOException(e.text(), e);
+                }
             }
         }
     }

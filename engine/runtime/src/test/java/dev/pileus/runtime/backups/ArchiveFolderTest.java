@@ -105,6 +105,21 @@ class ArchiveFolderTest {
     }
 
     @Test
+    void anArchiveWithoutItsChecksumIsRefused() throws Exception {
+        var bytes = new ByteArrayOutputStream();
+        var archives = new ArchiveFolder(folder, 0);
+        try (var archive = archives.write(bytes, "gzip")) {
+            archive.addText(ArchiveKind.INDEX, "name: v1", Instant.EPOCH);
+            archive.finish();
+        }
+        try (var upload =
+                archives.receive(
+                        new ByteArrayInputStream(bytes.toByteArray(), 0, bytes.size() - 8))) {
+            assertThatThrownBy(upload::inspect).hasMessageContaining("damaged or cut off: gzip");
+        }
+    }
+
+    @Test
     void reportsWhyCompressedOutputCannotBeWritten() throws Exception {
         var noise = new byte[1 << 20];
         new Random(1).nextBytes(noise);

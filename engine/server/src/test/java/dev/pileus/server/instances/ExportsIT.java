@@ -146,6 +146,7 @@ class ExportsIT {
         assertThat(cluster.client("query", "/1.0/instances/c2/backups?recursion=1"))
                 .contains("\"name\": \"kept\"", "\"instance_only\": true")
                 .doesNotContain("late");
+        assertThat(cluster.client("info", "c2")).contains("Backups:", "kept");
         var fetched = folder.resolve("fetched");
         curl("-o", fetched.toString(), "http://localhost/1.0/instances/c2/backups/kept/export");
         assertThat(fetched).hasSameBinaryContentAs(stored().getFirst());

@@ -1,11 +1,15 @@
 package dev.pileus.server.http.routes;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.api.Backup;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Instance.InstancePost;
 import dev.pileus.api.InstanceState.InstanceStateChange;
 import dev.pileus.api.InstanceUpdate;
+import dev.pileus.api.Json;
 import dev.pileus.domain.Urls;
+import dev.pileus.domain.backups.BackupOwner;
+import dev.pileus.domain.backups.BackupsService;
 import dev.pileus.domain.evacuation.OfflineMoveService;
 import dev.pileus.domain.instances.InstanceLists;
 import dev.pileus.domain.instances.InstanceLists.RecursionDepth;
@@ -20,6 +24,8 @@ import dev.pileus.server.http.Listing;
 import dev.pileus.server.http.Request;
 import dev.pileus.server.http.RouteTable;
 import dev.pileus.server.http.Routes;
+import java.util.List;
+import tools.jackson.databind.node.ObjectNode;
 
 /// `/1.0/instances`: lists instances, and reads or changes one on the member that hosts it.
 public final class InstanceRoutes implements Routes {
@@ -32,6 +38,7 @@ public final class InstanceRoutes implements Routes {
     private final OfflineMoveService offlineMoves;
     private final PowerService power;
     private final SnapshotsService snapshots;
+    private final BackupsService backups;
     private final InstanceForwarding homes;
 
     public InstanceRoutes(
@@ -41,6 +48,7 @@ public final class InstanceRoutes implements Routes {
             OfflineMoveService offlineMoves,
             PowerService power,
             SnapshotsService snapshots,
+            BackupsService backups,
             InstanceForwarding homes) {
         this.lists = lists;
         this.instances = instances;
@@ -48,6 +56,7 @@ public final class InstanceRoutes implements Routes {
         this.offlineMoves = offlineMoves;
         this.power = power;
         this.snapshots = snapshots;
+        this.backups = backups;
         this.homes = homes;
     }
 
@@ -102,7 +111,14 @@ public final class InstanceRoutes implements Routes {
                         request.wantsObjects()
                                 ? RecursionDepth.EVERYTHING
                                 : RecursionDepth.OBJECTS);
-        return ApiResponse.editable(shown, shown.writable());
+        var stored =
+                request.wantsObjects() ? backups.list(BackupOwner.of(instance)) : List.<Backup>of();
+        if (stored.isEmpty()) {
+            return ApiResponse.editable(shown, shown.writable());
+        }
+        ObjectNode whole = Json.mapper().valueToTree(shown);
+        whole.set("backups", Json.mapper().valueToTree(stored));
+        return ApiResponse.editable(whole, shown.writable());
     }
 
     private ApiResponse replace(Request request, StoredInstance instance) {
