@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
-import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,8 +37,10 @@ public final class BackupCalls {
     private static final Duration CLEAN_UP = Duration.ofSeconds(10);
 
     private final Calls calls;
+    private final InstantSource time;
 
-    BackupCalls(Calls calls) {
+    BackupCalls(Calls calls, InstantSource time) {
+        this.time = time;
         this.calls = calls;
     }
 
@@ -172,7 +174,7 @@ public final class BackupCalls {
         var wanted =
                 new NewBackup(
                         name,
-                        Instant.now().plus(EXPIRY),
+                        time.instant().plus(EXPIRY),
                         alone,
                         alone,
                         alone,

@@ -1,6 +1,7 @@
 package dev.pileus.client;
 
 import dev.pileus.client.EventStream.EventReceiver;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 
@@ -89,7 +90,7 @@ public sealed class ServerApi permits ServerClient {
     }
 
     public final BackupCalls backups() {
-        return new BackupCalls(calls);
+        return new BackupCalls(calls, InstantSource.system());
     }
 
     public final NetworkCalls networks() {
