@@ -9,12 +9,16 @@ import dev.pileus.domain.backups.ArchiveKind;
 import dev.pileus.domain.backups.DiskIdMap;
 import dev.pileus.domain.backups.DiskIdMap.Range;
 import dev.pileus.runtime.HostProgram;
+import dev.pileus.runtime.posix.PathHandle;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -24,8 +28,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ArchiveFolderTest {
     private static final String VOLUME = ArchiveKind.VOLUME.current();
+    private static final String CAPABILITY = "security.capability";
+    private static final String ACL = "system.posix_acl_access";
     private static final String CENSUS =
-            "find . -printf '%P %y %m %U:%G %n %l %T@\\n' | LC_ALL=C sort; find . -type f -exec cksum {} + | LC_ALL=C sort; getfattr -d -e hex twin";
+            "find . -printf '%P %y %m %U:%G %n %l %T@\\n' | LC_ALL=C sort; find . -type f -exec cksum {} + | LC_ALL=C sort";
 
     @TempDir Path folder;
     @TempDir Path source;
@@ -42,8 +48,8 @@ class ArchiveFolderTest {
                 """
                 mkdir -p d/$(printf %0200d 1); echo text > d/file; ln d/file twin; ln -s ./d/file link
                 echo odd > "$(printf 'n\\377')"; truncate -s 8M holes; echo end >> holes; mkfifo pipe; chmod 750 .
-                setfattr -n user.bytes -v 0x0a00ff3d twin
                 """);
+        set(source, "twin", "user.bytes", "0a00ff3d");
         var before = shell(source, CENSUS);
         try (var archive = archives.write(bytes, algorithm)) {
             archive.addText(ArchiveKind.INDEX, "name: v1", Instant.EPOCH);
@@ -61,6 +67,7 @@ class ArchiveFolderTest {
             assertThat(shell(target, CENSUS)).isEqualTo(shell(source, CENSUS));
             upload.extract(snapshot, target, DiskIdMap.NONE);
             assertThat(shell(target, CENSUS)).isEqualTo(before);
+            assertThat(get(target, "twin", "user.bytes")).isEqualTo("0a00ff3d");
         }
         assertThat(bytes.size()).isLessThan(1 << 20);
         assertThat(folder).isEmptyDirectory();
@@ -74,9 +81,15 @@ class ArchiveFolderTest {
                 """
                 touch program other; ln program twin; ln -s program link; mkfifo pipe
                 chown -h 1000000:1000000 . link pipe; chown 3000005:1000007 program; chmod 6755 program
-                setfattr -n security.capability -v 0x010000030020000000000000000000000000000040420f00 program
-                setfattr -n system.posix_acl_access -v 0x0200000001000600ffffffff0200040045420f0004000400ffffffff10000400ffffffff20000400ffffffff other
                 """);
+
+        // cap_net_raw for the root user 1000000, and read access for the user 1000005
+        set(source, "program", CAPABILITY, "010000030020000000000000000000000000000040420f00");
+        set(
+                source,
+                "other",
+                ACL,
+                "0200000001000600ffffffff0200040045420f0004000400ffffffff10000400ffffffff20000400ffffffff");
 
         OwnerShift.undo(
                 source, new DiskIdMap(List.of(new Range(true, true, 1_000_000, 0, 1_000_000_000))));
@@ -85,8 +98,8 @@ class ArchiveFolderTest {
                         shell(source, "stat -c '%u:%g' . link pipe other; stat -c '%u:%g %a' twin")
                                 .lines())
                 .containsExactly("0:0", "0:0", "0:0", "0:0", "2000005:7 6755");
-        assertThat(shell(source, "getfattr -e hex -d -m - program other"))
-                .contains("security.capability=0x0100000200200000", "0200040005000000");
+        assertThat(get(source, "program", CAPABILITY)).startsWith("0100000200200000");
+        assertThat(get(source, "other", ACL)).contains("0200040005000000");
     }
 
     @Test
@@ -166,6 +179,29 @@ class ArchiveFolderTest {
         try (var upload =
                 new ArchiveFolder(folder, 0).receive(new ByteArrayInputStream(new byte[0]))) {
             assertThatThrownBy(upload::inspect).hasMessageContaining("must be a tarball");
+        }
+    }
+
+    private static void set(Path directory, String file, String attribute, String hex)
+            throws IOException {
+        try (var parent = PathHandle.at(directory);
+                var child = parent.child(file)) {
+            child.attributes()
+                    .set(
+                            attribute,
+                            new String(HexFormat.of().parseHex(hex), StandardCharsets.ISO_8859_1));
+        }
+    }
+
+    private static String get(Path directory, String file, String attribute) throws IOException {
+        try (var parent = PathHandle.at(directory);
+                var child = parent.child(file)) {
+            return HexFormat.of()
+                    .formatHex(
+                            child.attributes()
+                                    .get(attribute)
+                                    .orElseThrow()
+                                    .getBytes(StandardCharsets.ISO_8859_1));
         }
     }
 
