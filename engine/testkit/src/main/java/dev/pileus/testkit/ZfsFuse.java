@@ -24,6 +24,7 @@ final class ZfsFuse implements AutoCloseable {
     /// Runs the daemon until the input ends, which it also does when the JVM is killed.
     private static final String SUPERVISOR =
             """
+            trap : HUP INT TERM
             timeout --kill-after=60 3600 "$1" --no-daemon --no-kstat-mount --enable-xattr </dev/null &
             read -r _
             kill $!
