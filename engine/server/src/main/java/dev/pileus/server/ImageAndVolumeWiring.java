@@ -22,9 +22,12 @@ import dev.pileus.domain.storage.LocalPools;
 import dev.pileus.domain.transfer.DifferencePulls;
 import dev.pileus.domain.volumes.CustomVolumeRefresh;
 import dev.pileus.domain.volumes.CustomVolumes;
+import dev.pileus.domain.volumes.IncompleteVolumes;
+import dev.pileus.domain.volumes.VolumeCopying;
 import dev.pileus.domain.volumes.VolumeCreation;
 import dev.pileus.domain.volumes.VolumeMemberHooks;
 import dev.pileus.domain.volumes.VolumeRecovery;
+import dev.pileus.domain.volumes.VolumeRelocation;
 import dev.pileus.domain.volumes.VolumeSender;
 import dev.pileus.domain.volumes.VolumeSnapshotsService;
 import dev.pileus.domain.volumes.VolumesService;
@@ -62,6 +65,7 @@ final class ImageAndVolumeWiring {
     final CustomVolumes places;
     final KeyedLocks work = new KeyedLocks();
     final VolumeCreation creation;
+    private final VolumeRelocation relocation;
     final VolumeSnapshotsService snapshots;
     private final VolumeSender sender;
     final DifferencePulls pulls;
@@ -107,18 +111,29 @@ final class ImageAndVolumeWiring {
         volumes = new VolumesService(base.global, base.here, places, work, base.events);
 
         sender = new VolumeSender(base.global, base.here, places, work);
-        creation =
-                new VolumeCreation(
+        var incomplete =
+                new IncompleteVolumes(base.global, base.here, places, work, base.events, time);
+        creation = new VolumeCreation(incomplete, places);
+        var copying =
+                new VolumeCopying(
                         base.global,
                         base.here,
+                        incomplete,
                         places,
                         work,
                         sender,
                         peers,
                         pulls::pull,
+                        base.operations);
+        relocation =
+                new VolumeRelocation(
+                        base.global,
+                        base.here,
+                        incomplete,
+                        places,
+                        work,
                         base.operations,
-                        base.events,
-                        time);
+                        base.events);
         snapshots =
                 new VolumeSnapshotsService(
                         base.global,
@@ -136,7 +151,7 @@ final class ImageAndVolumeWiring {
                         base.events,
                         work,
                         places,
-                        creation,
+                        copying,
                         pulls);
         recovery = new VolumeRecovery(base.global, base.here, places, work, snapshots, time);
     }
@@ -200,7 +215,15 @@ final class ImageAndVolumeWiring {
                                         publishing::publish)),
                         imageUpdates),
                 new ImageAliasRoutes(aliases, images),
-                new VolumeRoutes(volumes, creation, refresh, snapshots, homes, forwarding, backups),
+                new VolumeRoutes(
+                        volumes,
+                        creation,
+                        relocation,
+                        refresh,
+                        snapshots,
+                        homes,
+                        forwarding,
+                        backups),
                 new VolumeSnapshotRoutes(volumes, snapshots, homes));
     }
 }

@@ -38,7 +38,7 @@ public final class CustomVolumeRefresh {
     private final EventHub events;
     private final KeyedLocks work;
     private final CustomVolumes places;
-    private final VolumeCreation creation;
+    private final VolumeCopying copying;
     private final DifferencePulls pulls;
 
     public CustomVolumeRefresh(
@@ -48,7 +48,7 @@ public final class CustomVolumeRefresh {
             EventHub events,
             KeyedLocks work,
             CustomVolumes places,
-            VolumeCreation creation,
+            VolumeCopying copying,
             DifferencePulls pulls) {
         this.database = database;
         this.here = here;
@@ -56,7 +56,7 @@ public final class CustomVolumeRefresh {
         this.events = events;
         this.work = work;
         this.places = places;
-        this.creation = creation;
+        this.copying = copying;
         this.pulls = pulls;
     }
 
@@ -84,7 +84,7 @@ public final class CustomVolumeRefresh {
     public Operation copy(String pool, String project, NewVolume wanted) {
         return existing(pool, project, wanted)
                 .map(volume -> refreshing(volume, project, wanted.source()))
-                .orElseGet(() -> creation.copy(pool, project, wanted));
+                .orElseGet(() -> copying.copy(pool, project, wanted));
     }
 
     private Optional<StoredVolume> existing(String pool, String project, NewVolume wanted) {
@@ -104,7 +104,7 @@ public final class CustomVolumeRefresh {
         if (!wanted.project().isEmpty()) {
             Caller.demandUse(wanted.project());
         }
-        var source = creation.source(project, wanted);
+        var source = copying.source(project, wanted);
         if (source.id() == volume.id()) {
             throw new ApiException(400, "A storage volume cannot be refreshed from itself");
         }
@@ -126,7 +126,7 @@ public final class CustomVolumeRefresh {
     private void refresh(Held held, StoredVolume source, NewVolume.Source wanted)
             throws InterruptedException {
         var volume = resident(held.row());
-        var snapshot = VolumeCreation.snapshot(wanted);
+        var snapshot = VolumeCopying.snapshot(wanted);
         var selection =
                 wanted.volumeOnly() || !snapshot.isEmpty()
                         ? SnapshotSelection.<StoredVolumeSnapshot>none()

@@ -35,12 +35,12 @@ import dev.pileus.domain.placement.PlacementService;
 import dev.pileus.domain.storage.LocalPools;
 import dev.pileus.domain.storage.SharedOrphans;
 import dev.pileus.domain.volumes.CustomVolumes;
+import dev.pileus.domain.volumes.IncompleteVolumes;
 import dev.pileus.domain.volumes.SharedPoolUpkeep;
 import dev.pileus.domain.volumes.StoredVolume;
 import dev.pileus.domain.volumes.VolumeCreation;
 import dev.pileus.domain.volumes.VolumeCustody;
 import dev.pileus.domain.volumes.VolumeRecovery;
-import dev.pileus.domain.volumes.VolumeSender;
 import dev.pileus.domain.volumes.VolumeSnapshotsService;
 import dev.pileus.domain.volumes.VolumesService;
 import dev.pileus.domain.warnings.WarningsService;
@@ -112,18 +112,8 @@ public final class SharedPoolMember {
                         clock.withZone(ZoneOffset.UTC));
         creation =
                 new VolumeCreation(
-                        database,
-                        here,
-                        places,
-                        locks,
-                        new VolumeSender(database, here, places, locks),
-                        peers,
-                        (_, _, _) -> {
-                            throw new AssertionError("No test here copies snapshots");
-                        },
-                        operations,
-                        events,
-                        clock);
+                        new IncompleteVolumes(database, here, places, locks, events, clock),
+                        places);
         volumeRecovery = new VolumeRecovery(database, here, places, locks, snapshots, clock);
         custody =
                 new VolumeCustody(

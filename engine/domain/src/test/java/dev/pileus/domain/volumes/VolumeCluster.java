@@ -45,6 +45,8 @@ final class VolumeCluster implements AutoCloseable {
     final class One {
         final VolumesService volumes;
         final VolumeCreation creation;
+        final VolumeCopying copying;
+        final VolumeRelocation relocation;
         final VolumeSnapshotsService snapshots;
         final CustomVolumes places;
         final VolumeSender sender;
@@ -68,10 +70,13 @@ final class VolumeCluster implements AutoCloseable {
             volumes = new VolumesService(database, here, places, work, events);
             sender = new VolumeSender(database, here, places, work);
             sender.answer(peers.handlers(here.name()));
-            creation =
-                    new VolumeCreation(
+            var incomplete = new IncompleteVolumes(database, here, places, work, events, clock);
+            creation = new VolumeCreation(incomplete, places);
+            copying =
+                    new VolumeCopying(
                             database,
                             here,
+                            incomplete,
                             places,
                             work,
                             sender,
@@ -79,9 +84,10 @@ final class VolumeCluster implements AutoCloseable {
                             (_, _, _) -> {
                                 throw new AssertionError("These pools are not copy-on-write");
                             },
-                            operations,
-                            events,
-                            clock);
+                            operations);
+            relocation =
+                    new VolumeRelocation(
+                            database, here, incomplete, places, work, operations, events);
             snapshots =
                     new VolumeSnapshotsService(
                             database,

@@ -42,8 +42,8 @@ class VolumeCopiesTest {
         m1.end(m1.snapshots.create(volume, new NewVolumeSnapshot("", "", null)));
         m1.write(volume, "two");
 
-        var whole = m2.end(m2.creation.copy("p2", "default", copy("w", "v", "m1", false)));
-        var once = m2.end(m2.creation.copy("p2", "default", copy("x", "v/snap0", "m1", true)));
+        var whole = m2.end(m2.copying.copy("p2", "default", copy("w", "v", "m1", false)));
+        var once = m2.end(m2.copying.copy("p2", "default", copy("x", "v/snap0", "m1", true)));
 
         assertThat(whole.err() + once.err()).isEmpty();
         var copied = m2.volumes.find("p2", "default", "w", "");
@@ -54,7 +54,7 @@ class VolumeCopiesTest {
         assertRefused(
                 404,
                 "Storage volume snapshot not found",
-                () -> m2.creation.copy("p2", "default", copy("y", "v/nope", "m1", true)));
+                () -> m2.copying.copy("p2", "default", copy("y", "v/nope", "m1", true)));
     }
 
     @Test
@@ -62,7 +62,7 @@ class VolumeCopiesTest {
         var volume = m1.creation.create("p1", "default", empty("v"));
         cluster.run(
                 "INSERT INTO storage_volumes_snapshots (storage_volume_id, name, creation_date) SELECT id, 'lost', '2026-01-01T00:00:00Z' FROM storage_volumes");
-        var operation = m1.end(m1.creation.copy("p2", "default", copy("w", "v", "m1", false)));
+        var operation = m1.end(m1.copying.copy("p2", "default", copy("w", "v", "m1", false)));
         assertThat(operation.err()).isEqualTo("The files are missing");
         assertThat(m1.volumes.list("p2", "default", "")).isEmpty();
         assertThat(m1.path("p2", "default", "w")).doesNotExist();
@@ -95,7 +95,7 @@ class VolumeCopiesTest {
                                 400,
                                 "The storage volume is still being made",
                                 () -> m1.volumes.find("p2", "default", "w", ""));
-        assertThat(m1.end(m1.creation.copy("p2", "default", copy("w", "v", "m1", false))).err())
+        assertThat(m1.end(m1.copying.copy("p2", "default", copy("w", "v", "m1", false))).err())
                 .isEmpty();
         assertThat(m1.volumes.find("p2", "default", "w", "").whole()).isTrue();
 
@@ -128,7 +128,7 @@ class VolumeCopiesTest {
         var copying = cluster.one(member);
 
         var operation =
-                copying.end(copying.creation.copy("p2", "default", copy("w", "v", "m1", false)));
+                copying.end(copying.copying.copy("p2", "default", copy("w", "v", "m1", false)));
 
         assertThat(operation.err()).isEmpty();
         var copied = copying.volumes.find("p2", "default", "w", "");
@@ -147,7 +147,7 @@ class VolumeCopiesTest {
                 400,
                 "Storage pool \"p1\" cannot limit the size of a volume: driver \"dir\" has no quotas",
                 () ->
-                        m1.creation.copy(
+                        m1.copying.copy(
                                 "p1",
                                 "default",
                                 wanted("w", "custom", "", Map.of("size", "1GiB"), source)));

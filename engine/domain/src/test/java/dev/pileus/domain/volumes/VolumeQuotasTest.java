@@ -69,7 +69,7 @@ class VolumeQuotasTest {
 
         assertThat(
                         m1.end(
-                                        m1.creation.move(
+                                        m1.relocation.move(
                                                 "default",
                                                 volume,
                                                 new VolumePost("w", "p1", "", false)))

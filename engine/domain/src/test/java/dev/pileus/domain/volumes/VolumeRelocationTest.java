@@ -43,7 +43,7 @@ class VolumeRelocationTest {
         m1.end(m1.snapshots.create(volume, new NewVolumeSnapshot("s", "", null)));
         volume = m1.volumes.rename(m1.volumes.find("p1", "default", "v", ""), "w");
         var operation =
-                m1.end(m1.creation.move("default", volume, new VolumePost("x", "p2", "", false)));
+                m1.end(m1.relocation.move("default", volume, new VolumePost("x", "p2", "", false)));
 
         assertThat(operation.err()).isEmpty();
         assertThat(m1.volumes.list("p1", "default", "")).isEmpty();
@@ -59,8 +59,8 @@ class VolumeRelocationTest {
         var volume = m1.creation.create("p1", "default", empty("v"));
         m1.write(volume, "one");
         var wanted = new VolumePost("x", "p2", "", false);
-        var first = m1.creation.move("default", volume, wanted);
-        assertThatThrownBy(() -> m1.creation.move("default", volume, wanted))
+        var first = m1.relocation.move("default", volume, wanted);
+        assertThatThrownBy(() -> m1.relocation.move("default", volume, wanted))
                 .isInstanceOf(ApiException.class);
         assertRefused(
                 409,
@@ -82,7 +82,7 @@ class VolumeRelocationTest {
                     cluster.attach();
                 };
         var wanted = new VolumePost("x", "p2", "", false);
-        assertThat(m1.end(m1.creation.move("default", volume, wanted)).err())
+        assertThat(m1.end(m1.relocation.move("default", volume, wanted)).err())
                 .isEqualTo("The storage volume is still in use");
         assertThat(m1.path(volume).resolve("f")).hasContent("one");
         assertThat(m1.volumes.list("p2", "default", "")).isEmpty();
@@ -97,7 +97,7 @@ class VolumeRelocationTest {
         assertRefused(
                 403,
                 "Project \"default\" does not allow the storage pool \"p2\"",
-                () -> m1.creation.move("default", volume, new VolumePost("x", "p2", "", false)));
+                () -> m1.relocation.move("default", volume, new VolumePost("x", "p2", "", false)));
     }
 
     @Test
@@ -109,7 +109,7 @@ class VolumeRelocationTest {
         assertRefused(
                 403,
                 "Project \"web\" does not allow the storage pool \"p1\"",
-                () -> m1.creation.move("default", volume, new VolumePost("x", "", "web", false)));
+                () -> m1.relocation.move("default", volume, new VolumePost("x", "", "web", false)));
     }
 
     @Test
@@ -127,7 +127,7 @@ class VolumeRelocationTest {
                 "not authorized",
                 () ->
                         guest.call(() ->
-                                m1.creation.move(
+                                m1.relocation.move(
                                         "shop", volume, new VolumePost("v", "", "web", false))));
     }
 
@@ -141,7 +141,7 @@ class VolumeRelocationTest {
                     recoverInAnotherThread();
                 };
         var wanted = new VolumePost("x", "p2", "", false);
-        assertThat(m1.end(m1.creation.move("default", volume, wanted)).err()).isEmpty();
+        assertThat(m1.end(m1.relocation.move("default", volume, wanted)).err()).isEmpty();
         var moved = m1.volumes.find("p2", "default", "x", "");
         assertThat(m1.path(moved).resolve("f")).hasContent("one");
     }

@@ -9,6 +9,7 @@ import dev.pileus.api.StorageVolume.VolumeUpdate;
 import dev.pileus.domain.volumes.CustomVolumeRefresh;
 import dev.pileus.domain.volumes.StoredVolume;
 import dev.pileus.domain.volumes.VolumeCreation;
+import dev.pileus.domain.volumes.VolumeRelocation;
 import dev.pileus.domain.volumes.VolumeSnapshotsService;
 import dev.pileus.domain.volumes.VolumesService;
 import dev.pileus.server.http.Access;
@@ -30,6 +31,7 @@ public final class VolumeRoutes implements Routes {
 
     private final VolumesService volumes;
     private final VolumeCreation creation;
+    private final VolumeRelocation relocation;
     private final CustomVolumeRefresh refresh;
     private final VolumeSnapshotsService snapshots;
     private final VolumeForwarding homes;
@@ -39,6 +41,7 @@ public final class VolumeRoutes implements Routes {
     public VolumeRoutes(
             VolumesService volumes,
             VolumeCreation creation,
+            VolumeRelocation relocation,
             CustomVolumeRefresh refresh,
             VolumeSnapshotsService snapshots,
             VolumeForwarding homes,
@@ -46,6 +49,7 @@ public final class VolumeRoutes implements Routes {
             BackupUploads backups) {
         this.volumes = volumes;
         this.creation = creation;
+        this.relocation = relocation;
         this.refresh = refresh;
         this.snapshots = snapshots;
         this.homes = homes;
@@ -160,7 +164,7 @@ public final class VolumeRoutes implements Routes {
             var renamed = volumes.rename(volume, wanted.name());
             return ApiResponse.created(volumes.url(renamed));
         }
-        return ApiResponse.accepted(creation.move(request.project(), volume, wanted));
+        return ApiResponse.accepted(relocation.move(request.project(), volume, wanted));
     }
 
     private ApiResponse delete(Request request, StoredVolume volume) {

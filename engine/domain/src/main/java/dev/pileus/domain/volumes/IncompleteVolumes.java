@@ -1,0 +1,152 @@
+package dev.pileus.domain.volumes;
+
+import dev.pileus.api.ApiException;
+import dev.pileus.api.StorageVolume.NewVolume;
+import dev.pileus.database.Batch;
+import dev.pileus.database.Database;
+import dev.pileus.database.Decision;
+import dev.pileus.database.Reader;
+import dev.pileus.domain.KeyedLocks;
+import dev.pileus.domain.KeyedLocks.Held;
+import dev.pileus.domain.ThisMember;
+import dev.pileus.domain.events.EventHub;
+import dev.pileus.domain.events.LifecycleEvent;
+import dev.pileus.domain.members.MembersReader;
+import dev.pileus.domain.projects.ProjectRoom;
+import dev.pileus.domain.projects.Projects;
+import dev.pileus.domain.storage.PoolFeature;
+import dev.pileus.domain.storage.VolumeMoves;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/// Stores the rows of this member's custom volumes that have no files yet. A row reserves the name,
+/// and is deleted again if the files cannot be created. Thread-safe.
+public final class IncompleteVolumes {
+    private final Database database;
+    private final ThisMember here;
+    private final CustomVolumes places;
+    private final KeyedLocks work;
+    private final EventHub events;
+    private final InstantSource time;
+    private final VolumeMoves moves;
+
+    public IncompleteVolumes(
+            Database database,
+            ThisMember here,
+            CustomVolumes places,
+            KeyedLocks work,
+            EventHub events,
+            InstantSource time) {
+        this.database = database;
+        this.here = here;
+        this.places = places;
+        this.work = work;
+        this.events = events;
+        this.time = time;
+        this.moves = new VolumeMoves(database);
+    }
+
+    /// Creates the files under the volume's lock and marks it complete, or else deletes it.
+    void fill(StoredVolume volume, KeyedLocks.Job<RuntimeException> filling) {
+        try {
+            work.alone(
+                    volume.id(),
+                    held -> {
+                        try {
+                            filling.run(held);
+                            database.change(reader ->
+                                    VolumesRepository.whole(VolumesService.again(reader, volume)));
+                        } catch (RuntimeException | InterruptedException e) {
+                            undo(held, volume);
+                            throw e;
+                        }
+                    });
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ApiException(500, "Interrupted");
+        }
+        events.publish(
+                LifecycleEvent.of("storage-volume-created", volume.url(here.isClustered()))
+                        .in(volume.project()));
+    }
+
+    private void undo(Held held, StoredVolume volume) {
+        if (places.of(volume).has(PoolFeature.SHARED)) {
+            // throws if another member has taken over, and may have given the name to a new volume
+            var _ = database.readLatest(reader -> VolumesService.again(reader, volume));
+        }
+        places.incoming(volume).delete();
+        moves.remove(
+                held,
+                places.of(volume),
+                reader -> VolumesRepository.delete(VolumesService.again(reader, volume)));
+    }
+
+    /// Inserts the row of a volume that has no files yet, and returns it as stored.
+    StoredVolume insert(Function<Reader, StoredVolume> drawing, Map<String, String> sourceConfig) {
+        return insert(drawing, sourceConfig, 0);
+    }
+
+    /// @param replaced the row ID of the volume that moves into the new row's place
+    StoredVolume insert(
+            Function<Reader, StoredVolume> drawing,
+            Map<String, String> sourceConfig,
+            long replaced) {
+        var draft =
+                database.decide(reader -> {
+                    var drawn = drawing.apply(reader);
+                    return new Decision<>(
+                            Batch.builder()
+                                    .add(MembersReader.staying(reader, drawn.member()))
+                                    .add(
+                                            VolumeRules.checkSize(
+                                                    reader, sourceConfig, drawn, replaced))
+                                    .add(VolumesRepository.insert(drawn))
+                                    .build(),
+                            drawn);
+                });
+        return database.readLatest(reader -> VolumesService.again(reader, draft));
+    }
+
+    static StoredVolume demandRoom(Reader reader, StoredVolume draft) {
+        VolumesService.demandFree(reader, draft);
+        ProjectRoom.demand(reader, draft.project());
+        return draft;
+    }
+
+    StoredVolume draft(Reader reader, String pool, String project, NewVolume wanted) {
+        Volumes.demandPool(reader, pool);
+        Projects.known(reader, project).demandPool(pool);
+        return unfilled(
+                pool,
+                Volumes.owner(reader, project),
+                wanted.name(),
+                wanted.description(),
+                VolumeRules.withDefaults(reader, pool, wanted.config()));
+    }
+
+    /// Returns an unsaved, incomplete volume on this member.
+    StoredVolume unfilled(
+            String pool,
+            String owner,
+            String name,
+            String description,
+            Map<String, String> config) {
+        return new StoredVolume(
+                0,
+                pool,
+                owner,
+                name,
+                here.id(),
+                here.name(),
+                description,
+                config,
+                time.instant(),
+                List.of(),
+                false,
+                0,
+                false);
+    }
+}
