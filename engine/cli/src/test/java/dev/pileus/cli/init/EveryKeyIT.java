@@ -53,6 +53,10 @@ class EveryKeyIT {
     private static final String DEFAULT = "default";
     private static final String BRIDGE = "pltbr8";
     private static final String LINK = "pltlink8";
+
+    /// The parent of macvlan and physical networks, which no bridge advertises addresses to.
+    private static final String CARD = "pltcard8";
+
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final Map<String, Map<String, String>> ROOT =
             Map.of("root", Map.of("type", "disk", "path", "/", "pool", DEFAULT));
@@ -73,6 +77,7 @@ class EveryKeyIT {
         daemon = Daemon.start(DaemonOptions.in(folder.resolve("m1")));
         server = ServerClient.open(ClientSettings.unix(daemon.socket()));
         Command.of("ip", "link", "add", LINK, "type", "veth", "peer", "name", LINK + "b").output();
+        Command.of("ip", "link", "add", CARD, "type", "veth", "peer", "name", CARD + "b").output();
         preseed(
                 """
                 config: {core.https_address: "%s"}
@@ -101,6 +106,7 @@ class EveryKeyIT {
             daemon.close();
             own.close();
             Command.of("ip", "link", "delete", LINK).output();
+            Command.of("ip", "link", "delete", CARD).output();
         }
     }
 
@@ -319,6 +325,7 @@ class EveryKeyIT {
         var value =
                 sample.replace("{self}", self)
                         .replace("{link}", LINK)
+                        .replace("{card}", CARD)
                         .replace("{own}", "127.0.0.1:" + own.getLocalPort());
         if (value.contains("{free}")) {
             return value.replace("{free}", "127.0.0.1:" + FreePorts.free());

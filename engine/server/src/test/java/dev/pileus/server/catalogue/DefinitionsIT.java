@@ -74,12 +74,22 @@ class DefinitionsIT {
         cluster.incus("network", "create", "br7", "ipv6.address=none");
         var address = cluster.clientAt("m3", "network", "get", "br7", "ipv4.address");
         assertThat(address).matches("10\\.\\d+\\.\\d+\\.1/24");
-        cluster.incus(
-                "network", "set", "br7", "bridge.external_interfaces", "eth9", "--target", "m2");
+        refused(
+                "the host has no interface \"pltnone9\"",
+                () ->
+                        cluster.incus(
+                                "network",
+                                "set",
+                                "br7",
+                                "bridge.external_interfaces=pltnone9",
+                                "--target",
+                                "m2"));
+        cluster.incus("network", "set", "br7", "bgp.ipv4.nexthop", "192.0.2.9", "--target", "m2");
         assertThat(cluster.incus("network", "show", "br7", "--target", "m2"))
-                .contains("bridge.external_interfaces: eth9", address);
+                .contains("bgp.ipv4.nexthop: 192.0.2.9", address)
+                .doesNotContain("pltnone9");
         assertThat(cluster.incus("query", "/1.0/cluster"))
-                .contains("\\\"bridge.external_interfaces\\\" property for network \\\"br7\\\"");
+                .contains("\\\"bgp.ipv4.nexthop\\\" property for network \\\"br7\\\"");
         cluster.incus("network", "delete", "br7");
         refused("Network not found", () -> cluster.clientAt("m2", "network", "show", "br7"));
     }
