@@ -87,7 +87,7 @@ public final class BridgeDriver implements NetworkDriver {
         var name = wanted.name();
         var link = bridgeLink(name);
         if (!link.exists()) {
-            ports(name).demandUsable(wanted.ports());
+
             if (!link.create()) {
                 // another member on this host created it first
                 return;
@@ -111,7 +111,7 @@ public final class BridgeDriver implements NetworkDriver {
         var server = server(name);
         var folder = folder(name);
         server.check(wanted);
-        ports(name).demandUsable(wanted.ports());
+
         folder.forgetApplied();
         server.stop();
         // leases survive unless the IPv4 configuration has changed
