@@ -269,7 +269,7 @@ class EveryKeyIT {
         for (var sample : KeySamples.devices()) {
             var keys = new TreeMap<>(sample);
             keys.replaceAll((key, value) -> filled(value));
-            devices.put("d" + devices.size(), keys);
+            devices.put("/".equals(keys.get("path")) ? "root" : "d" + devices.size(), keys);
         }
         var preseed =
                 Json.mapper()
@@ -316,7 +316,7 @@ class EveryKeyIT {
             var samples = KeySamples.of(key);
             config.put(KeySamples.name(key), filled(samples.get(round % samples.size())));
         }
-        // the pools of this test have no quotas; QuotasIT sends these keys
+        // the pools of this test have no quotas; StorageScenario sets sizes
         config.keySet().removeIf(key -> key.matches("size|volume\\.size|limits\\.disk.*"));
         return config;
     }
