@@ -102,8 +102,9 @@ final class PoolKind implements DefinitionKind {
     @Override
     public Map<String, String> completeChange(
             Reader reader, Map<String, String> present, Map<String, String> wanted) {
-        PoolOptions.checkGlobalChange(present, wanted);
-        return wanted;
+        var completed = PoolOptions.withChosenKeys(present, wanted);
+        PoolOptions.checkGlobalChange(present, completed);
+        return completed;
     }
 
     @Override

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 /// The keys of pools (contract 13.1).
 final class PoolOptions {
     static final String SOURCE = "source";
+    private static final String ID = "volatile.pool.id";
 
     /// The same for all drivers, as on stock servers, whose clients ask for these keys per member.
     private static final Set<String> MEMBER_SPECIFIC =
@@ -61,6 +62,21 @@ final class PoolOptions {
         if (wanted.isEmpty() || Sizes.bytes(wanted) < Sizes.bytes(present)) {
             throw new ApiException(400, "Pool cannot be shrunk");
         }
+    }
+
+    /// Adds the keys that cannot change to a request that lacks the pool's ID. Such a request, a
+    /// repeated creation or a preseed, was written without knowing what the server has chosen.
+    static Map<String, String> withChosenKeys(
+            Map<String, String> present, Map<String, String> wanted) {
+        if (!present.containsKey(ID) || wanted.containsKey(ID)) {
+            return wanted;
+        }
+        var completed = new TreeMap<>(present);
+        completed
+                .keySet()
+                .removeIf(key -> isMemberSpecific(key) || CHANGEABLE.matcher(key).matches());
+        completed.putAll(wanted);
+        return completed;
     }
 
     /// Rejects a change of a created pool's global keys that would cut it off from its data.

@@ -1,5 +1,6 @@
 package dev.pileus.domain.storage;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -37,5 +38,22 @@ class PoolOptionsTest {
                         PoolOptions.checkGlobalChange(
                                 Map.of("user.a", "b"),
                                 Map.of("volume.size", "1GiB", "btrfs.mount_options", "noatime")));
+    }
+
+    @Test
+    void aRepeatedRequestKeepsWhatTheServerHasChosen() {
+        var stored = Map.of("volatile.pool.id", "7", "ceph.osd.pool_name", "a", "user.old", "x");
+
+        assertThat(PoolOptions.withChosenKeys(stored, Map.of("user.new", "y")))
+                .isEqualTo(
+                        Map.of(
+                                "volatile.pool.id",
+                                "7",
+                                "ceph.osd.pool_name",
+                                "a",
+                                "user.new",
+                                "y"));
+        assertThat(PoolOptions.withChosenKeys(stored, Map.of("volatile.pool.id", "7")))
+                .containsOnlyKeys("volatile.pool.id");
     }
 }
