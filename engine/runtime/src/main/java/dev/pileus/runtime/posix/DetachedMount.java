@@ -39,6 +39,13 @@ final class DetachedMount {
             return mount;
         } catch (IOException e) {
             mount.close();
+            if (users != 0
+                    && e instanceof ErrnoException refusal
+                    && refusal.errno() == ErrnoException.EINVAL) {
+                throw new IOException(
+                        "its file system has no idmapped mounts, so only instances with security.privileged=true can use it",
+                        e);
+            }
             throw e;
         }
     }
