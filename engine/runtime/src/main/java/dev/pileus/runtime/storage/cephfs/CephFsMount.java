@@ -20,10 +20,11 @@ record CephFsMount(CephClient client, CephFsKeys keys, String directory, Path po
     private static final StorageTool MOUNT = new StorageTool("mount", "mount");
     private static final StorageTool UMOUNT = new StorageTool("umount", "mount");
 
-    /// The errors of a client whose process has died, or that Ceph has blocklisted.
+    /// The errors of a client whose process has died, or that Ceph has blocklisted. A blocklisted
+    /// `ceph-fuse` reports every file as missing, even its root.
     private static final Pattern DEAD =
             Pattern.compile(
-                    "not connected|endpoint shutdown|connection abort|Permission denied|Input/output error|Stale file handle");
+                    "No such file|not connected|endpoint shutdown|connection abort|Permission denied|Input/output error|Stale file handle");
 
     boolean isMounted() {
         return MountPoints.isMounted(point);

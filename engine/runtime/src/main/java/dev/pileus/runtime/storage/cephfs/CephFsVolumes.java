@@ -58,7 +58,11 @@ final class CephFsVolumes extends MountedVolumes {
 
     @Override
     public boolean exists(VolumeName volume) {
-        return files.exists(mount(volume));
+        if (files.exists(mount(volume))) {
+            return true;
+        }
+        pool.confirmAbsences();
+        return false;
     }
 
     @Override
@@ -70,11 +74,10 @@ final class CephFsVolumes extends MountedVolumes {
 
     /// Leaves out the snapshots of parent directories, whose names start with an underscore.
     private List<Path> snapshotsIn(List<Path> folders) {
-        return files
-                .list(folders.stream().map(folder -> folder.resolve(SNAPSHOTS)).toList())
-                .stream()
-                .filter(snapshot -> !name(snapshot).startsWith("_"))
-                .toList();
+        var snapshots =
+                files.list(folders.stream().map(folder -> folder.resolve(SNAPSHOTS)).toList());
+        pool.confirmAbsences();
+        return snapshots.stream().filter(snapshot -> !name(snapshot).startsWith("_")).toList();
     }
 
     @Override

@@ -18,13 +18,7 @@ record MemberClients(CephClient client, CephFsKeys keys) {
     /// capabilities.
     void register(long id) {
         var address =
-                client.query(
-                                CEPH,
-                                "tell",
-                                "mds." + keys.fileSystem() + ":0",
-                                "session",
-                                "ls",
-                                "id=" + id)
+                client.query(CEPH, "tell", "mds." + keys.fileSystem() + ":0", "session", "ls")
                         .valueStream()
                         .filter(session -> session.path("id").asLong(-1) == id)
                         .map(session ->

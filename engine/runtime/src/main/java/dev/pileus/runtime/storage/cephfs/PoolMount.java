@@ -1,5 +1,6 @@
 package dev.pileus.runtime.storage.cephfs;
 
+import dev.pileus.api.ApiException;
 import dev.pileus.runtime.storage.PathLocks;
 import java.nio.file.Path;
 import java.util.Set;
@@ -32,6 +33,15 @@ record PoolMount(CephFsMount mount, MemberClients clients) {
                         REGISTERED.add(mount.point());
                     }
                 });
+    }
+
+    /// Confirms that files which were just reported as missing are so; 500 if the client was
+    /// fenced.
+    void confirmAbsences() {
+        if (!mount.isAlive()) {
+            throw new ApiException(
+                    500, "This member has lost its connection to the CephFS; try again");
+        }
     }
 
     boolean isConnected() {
