@@ -47,7 +47,7 @@ public final class Blocklist {
     /// Adds a client. An OSD rejects it once it has the new map, which it fetches at the latest
     /// before it serves a client that connects from now on.
     public void add(String address) {
-        var seconds = Duration.between(Instant.now(), END).toSeconds();
+        var seconds = Duration.between(client.host().clock().instant(), END).toSeconds();
         client.run(CEPH, "osd", "blocklist", "add", clientAddress(address), Long.toString(seconds));
     }
 

@@ -34,9 +34,7 @@ public record CephClient(CephHost host, String cluster, String user) {
     public static final ValueRule PLACEMENT_GROUPS =
             ValueRule.matching(Pattern.compile("([1-9]\\d{0,4})?"));
 
-    private static final Pattern TIMED_OUT =
-            Pattern.compile(
-                    "Connection timed out|[Tt]imed out after|RADOS timed out|connection interrupted or timed out");
+    private static final Pattern TIMED_OUT = Pattern.compile("timed out");
 
     /// Returns the client that a pool's keys `DRIVER.cluster_name` and `DRIVER.user.name` name.
     public static CephClient of(CephHost host, String driver, Map<String, String> config) {

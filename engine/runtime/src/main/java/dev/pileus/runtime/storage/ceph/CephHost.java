@@ -7,9 +7,11 @@ import dev.pileus.runtime.storage.StorageTool;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
@@ -17,8 +19,9 @@ import java.util.stream.Stream;
 ///
 /// @param environment variables that the programs get on top of the daemon's
 /// @param patience how long Ceph may take to answer one request
-public record CephHost(Map<String, String> environment, Duration patience) {
-    public static final CephHost DEFAULT = new CephHost(Map.of(), Duration.ofSeconds(30));
+public record CephHost(Map<String, String> environment, Duration patience, InstantSource clock) {
+    public static final CephHost DEFAULT =
+            new CephHost(Map.of(), Duration.ofSeconds(30), InstantSource.system());
 
     /// The limit for work that grows with the size of a volume.
     public static final Duration LONG_WORK = Duration.ofHours(12);
@@ -71,8 +74,13 @@ public record CephHost(Map<String, String> environment, Duration patience) {
         if (ended.well()) {
             return ended.output();
         }
+        // Ceph's programs mix lines of their log, which start with the time, into their errors
+        var plain = ended.errors().replaceAll("(?m)^\\d{4}-\\d\\d-\\d\\dT.*\\n?", "").strip();
         throw new ApiException(
-                500, "%s failed: %s".formatted(tool.program(), ended.errors().strip()));
+                500,
+                "%s failed: %s"
+                        .formatted(
+                                tool.program(), plain.isEmpty() ? ended.errors().strip() : plain));
     }
 
     ApiException silence(StorageTool tool) {
@@ -89,10 +97,8 @@ public record CephHost(Map<String, String> environment, Duration patience) {
             if (System.nanoTime() - start > limit.toNanos()) {
                 return condition.getAsBoolean();
             }
-            try {
-                Thread.sleep(pause);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
+            LockSupport.parkNanos(Duration.ofMillis(pause).toNanos());
+            if (Thread.currentThread().isInterrupted()) {
                 throw new ApiException(500, "Interrupted while waiting for Ceph");
             }
         }

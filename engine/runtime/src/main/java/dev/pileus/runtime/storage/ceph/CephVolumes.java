@@ -27,6 +27,7 @@ final class CephVolumes extends MountedVolumes {
 
     private static final long BLOCK = 8192;
     private static final long SMALLEST = 8 << 20;
+    private static final long SMALLEST_CLONE = 1 << 30;
 
     private final CephKeys keys;
     private final RbdImages images;
@@ -228,9 +229,21 @@ final class CephVolumes extends MountedVolumes {
     @Override
     public void resize(VolumeName volume, long bytes) {
         if (bytes > 0) {
+            demandRoomForJournal(volume, bytes);
             new ImageResizer(images, mounts, names.image(volume), path(volume))
                     .resize(rounded(bytes));
             outdateClonedState(volume);
+        }
+    }
+
+    /// Refuses to make a new clone of an image very small, since it would keep the image's large
+    /// journal. The image is then unpacked into a volume of that size.
+    private void demandRoomForJournal(VolumeName volume, long bytes) {
+        if (volume.isTemporary() && bytes < SMALLEST_CLONE) {
+            var clone = images.known(names.image(volume));
+            if (bytes < clone.size() && clone.parent().endsWith("@" + ImageNames.READONLY)) {
+                throw new ApiException(400, "A clone of an image cannot be made smaller than 1GiB");
+            }
         }
     }
 

@@ -121,9 +121,17 @@ final class FuseMapper implements ImageMapper {
         process(state).ifPresent(ProcessHandle::destroyForcibly);
     }
 
-    /// Detaches the loop device, which the kernel defers while it is in use.
+    @Override
+    public void tieToMount(Path state) {
+        detach(state);
+    }
+
+    /// Detaches the loop device, which the kernel defers while it is in use. Never does so twice,
+    /// since the device may by then serve another program.
     private void detach(Path state) {
         loop(state)
+                .filter(device ->
+                        !kernel.flag("/sys/block/" + device.getFileName() + "/loop/autoclear"))
                 .ifPresent(device ->
                         host.attempt(
                                 LOSETUP, List.of("--detach", device.toString()), host.patience()));

@@ -18,6 +18,9 @@ interface ImageMapper {
     /// Returns the block device of a connected image, and creates it if necessary.
     Path device(Path state);
 
+    /// Lets a mounted device end with its last user, so that it cannot outlast a mount namespace.
+    default void tieToMount(Path state) {}
+
     /// Changes the size of a connected image and of its device.
     void resize(String image, Path state, long bytes);
 

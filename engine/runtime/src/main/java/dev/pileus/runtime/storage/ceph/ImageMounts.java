@@ -54,7 +54,7 @@ final class ImageMounts {
                 point,
                 mapping -> {
                     if (!MountPoints.isMounted(point)) {
-                        mountDevice(mapping.device(), point, options);
+                        mountDevice(mapping, point, options);
                     }
                 });
     }
@@ -147,7 +147,7 @@ final class ImageMounts {
         StateFiles.delete(point);
         if (!mapping.disconnect()) {
             if (mounted && usable) {
-                mountDevice(mapping.device(), point, options);
+                mountDevice(mapping, point, options);
             }
             throw inUse(point);
         }
@@ -183,7 +183,7 @@ final class ImageMounts {
             mapping.record();
             images.clone(snapshot, image);
             mapping.connect();
-            mountDevice(mapping.device(), point, "ro");
+            mountDevice(mapping, point, "ro");
             return view;
         } catch (RuntimeException e) {
             view.close();
@@ -252,7 +252,8 @@ final class ImageMounts {
                 });
     }
 
-    private void mountDevice(Path device, Path point, String chosen) {
+    private void mountDevice(Mapping mapping, Path point, String chosen) {
+        var device = mapping.device();
         var type = BlockFileSystem.of(device);
         MountPoints.create(point);
         CephHost.output(
@@ -267,6 +268,7 @@ final class ImageMounts {
                                 device.toString(),
                                 point.toString()),
                         FLUSHED_WITHIN));
+        mapping.tieToMount();
     }
 
     private void quietly(String image, Runnable release) {

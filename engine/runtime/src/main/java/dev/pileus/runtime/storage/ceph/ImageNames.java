@@ -58,7 +58,8 @@ record ImageNames(String filesystem) {
     /// Returns whether an image holds nothing that a user has stored.
     static boolean isDisposable(String image) {
         return image.startsWith(VIEW)
-                || image.matches("image_.*|(container|custom)_\\.(incoming|snapshot)\\.\\d+");
+                || image.matches(
+                        "image_(\\p{XDigit}{64}|\\.[a-z]+\\.\\d+)_\\w+|(container|custom)_\\.(incoming|snapshot)\\.\\d+");
     }
 
     private static String prefix(VolumeName.Kind kind) {

@@ -103,7 +103,7 @@ final class Mapping {
         if (watchers.size() == 1 && mapper.isConnected(state)) {
             var cookie = new ImageHolder(member(), watchers.getFirst()).cookie();
             StateFiles.write(state.resolve(LOCK), id + "\n" + cookie);
-            if (images.lock(id).acquire(cookie, hostName()).cookie().equals(cookie)) {
+            if (images.lock(id).acquire(cookie, hostName())) {
                 return true;
             }
         }
@@ -138,6 +138,10 @@ final class Mapping {
 
     Path device() {
         return mapper.device(state);
+    }
+
+    void tieToMount() {
+        mapper.tieToMount(state);
     }
 
     void resize(long bytes) {

@@ -105,7 +105,7 @@ final class OsdPool {
         }
         CephHost.output(RBD, ended);
         other.ifPresent(claim::release);
-        if (!claim.acquire(keys.id(), "owner of the OSD pool").cookie().equals(keys.id())) {
+        if (!claim.acquire(keys.id(), "owner of the OSD pool")) {
             throw taken();
         }
     }
@@ -192,7 +192,7 @@ final class OsdPool {
     }
 
     private boolean isOwn(RadosLock lock) {
-        return lock.holder().filter(holder -> holder.cookie().equals(keys.id())).isPresent();
+        return lock.isHeldBy(keys.id());
     }
 
     private String marker() {

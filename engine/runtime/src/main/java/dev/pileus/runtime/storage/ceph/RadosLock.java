@@ -11,30 +11,30 @@ record RadosLock(CephClient client, String pool, String object, String name) {
     /// @param cookie identifies the holder
     record Holder(String locker, String cookie, String description) {}
 
-    /// Takes the lock if it is free, and returns its holder, which has this cookie on success.
-    Holder acquire(String cookie, String description) {
-        while (true) {
-            var ended =
-                    client.attempt(
-                            RADOS,
-                            "-p",
-                            pool,
-                            "lock",
-                            "get",
-                            object,
-                            name,
-                            "--lock-cookie",
-                            cookie,
-                            "--lock-description",
-                            description);
-            if (!ended.errors().contains("failed locking: (16)")) {
-                CephHost.output(RADOS, ended);
-            }
-            var holder = holder();
-            if (holder.isPresent()) {
-                return holder.get();
-            }
+    /// Takes the lock if it is free, and returns whether it is held under this cookie.
+    boolean acquire(String cookie, String description) {
+        var ended =
+                client.attempt(
+                        RADOS,
+                        "-p",
+                        pool,
+                        "lock",
+                        "get",
+                        object,
+                        name,
+                        "--lock-cookie",
+                        cookie,
+                        "--lock-description",
+                        description);
+        if (ended.errors().contains("failed locking: (16)")) {
+            return isHeldBy(cookie);
         }
+        CephHost.output(RADOS, ended);
+        return true;
+    }
+
+    boolean isHeldBy(String cookie) {
+        return holder().filter(holder -> holder.cookie().equals(cookie)).isPresent();
     }
 
     Optional<Holder> holder() {

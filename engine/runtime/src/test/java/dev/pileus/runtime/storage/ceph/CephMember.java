@@ -47,7 +47,9 @@ public record CephMember(PoolDriver driver, Path stateDir, Map<String, String> c
         var own = new TreeMap<>(config);
         own.put(PoolDriver.MEMBER, Integer.toString(IDS.incrementAndGet()));
         return new CephMember(
-                drivers.apply(stateDir, new CephHost(ceph.clientEnvironment(), patience)),
+                drivers.apply(
+                        stateDir,
+                        new CephHost(ceph.clientEnvironment(), patience, CephHost.DEFAULT.clock())),
                 stateDir,
                 own);
     }

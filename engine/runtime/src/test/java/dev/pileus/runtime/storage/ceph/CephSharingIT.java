@@ -5,14 +5,15 @@ import static dev.pileus.runtime.storage.ceph.CephMember.together;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.pileus.domain.storage.VolumeName;
 import dev.pileus.domain.storage.VolumeSettings;
 import dev.pileus.testkit.CephCluster;
 import dev.pileus.testkit.RealCeph;
+import dev.pileus.trust.files.DirectoryMounts;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -108,16 +109,8 @@ class CephSharingIT {
         m1.volumes().create(DISK, SMALL);
         store(m1.volumes().mount(DISK).resolve("f"), "synced");
         var address =
-                new RbdImages(
-                                CephClient.of(
-                                        new CephHost(
-                                                ceph.clientEnvironment(), Duration.ofMinutes(1)),
-                                        "ceph",
-                                        Map.of()),
-                                "crashed",
-                                List.of())
-                        .watchers("container_c1")
-                        .getFirst();
+                ceph.run("rbd", "status", "crashed/container_c1")
+                        .replaceFirst("(?s).*watcher=(\\S+).*", "$1");
 
         m1.clients().forEach(ProcessHandle::destroyForcibly);
         // makes Ceph forget the client now instead of after 30 s
@@ -129,6 +122,21 @@ class CephSharingIT {
         assertThat(m1.traces()).isEmpty();
         assertThat(m2.volumes().mount(DISK).resolve("f")).hasContent("synced");
         m2.leave();
+    }
+
+    @Test
+    void loopDeviceEndsWithItsMount() throws IOException {
+        var m1 = first("vanished").create();
+        m1.volumes().create(DISK, SMALL);
+        var point = m1.volumes().mount(DISK);
+
+        ceph.run("umount", point.toString());
+
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() ->
+                        assertThat(new DirectoryMounts(m1.stateDir()).loopDevices()).isEmpty());
+        m1.volumes().tidy();
+        assertThat(m1.traces()).isEmpty();
     }
 
     @Test
