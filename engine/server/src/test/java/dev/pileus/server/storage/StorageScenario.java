@@ -15,6 +15,7 @@ import dev.pileus.trust.files.DirectoryMounts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -38,6 +39,11 @@ abstract class StorageScenario {
 
     /// Returns what the driver promises; the steps that need more are left out.
     abstract Set<PoolFeature> features();
+
+    /// Returns additional environment variables of the daemons.
+    Map<String, String> environment() {
+        return Map.of();
+    }
 
     /// Starts what the driver needs besides the cluster. The result is closed before the cluster.
     AutoCloseable prepare(PileusCluster started) {
@@ -63,7 +69,9 @@ abstract class StorageScenario {
 
     @BeforeEach
     final void startCluster() {
-        cluster = PileusCluster.start(ClusterOptions.size(3).inNamespaces());
+        cluster =
+                PileusCluster.start(
+                        ClusterOptions.size(3).inNamespaces().environment(environment()));
     }
 
     @AfterEach
