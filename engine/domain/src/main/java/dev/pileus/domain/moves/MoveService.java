@@ -6,7 +6,6 @@ import dev.pileus.api.Instance.InstancePost;
 import dev.pileus.api.NewInstance;
 import dev.pileus.api.Operation;
 import dev.pileus.database.Database;
-import dev.pileus.database.Reader;
 import dev.pileus.domain.KeyedLocks;
 import dev.pileus.domain.KeyedLocks.Held;
 import dev.pileus.domain.ThisMember;
@@ -30,9 +29,7 @@ import dev.pileus.domain.peers.Peers;
 import dev.pileus.domain.placement.Placement.PlacementNeeds;
 import dev.pileus.domain.placement.Placement.PlacementTarget;
 import dev.pileus.domain.placement.PlacementService;
-import dev.pileus.domain.projects.Feature;
 import dev.pileus.domain.projects.Projects;
-import dev.pileus.domain.volumes.Volumes;
 import dev.pileus.scriptlet.PlacementRequest;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -40,7 +37,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 
 /// Moves instances from this member to others on request (contract 15.4). Invalid requests fail
 /// with [ApiException]. Safe for use by many threads.
@@ -323,42 +319,6 @@ public final class MoveService implements InstanceDelivery {
         @Override
         public Duration timeout() {
             return Duration.ofDays(1);
-        }
-    }
-
-    /// Checks custom volumes, which do not migrate with an instance.
-    private static final class LocalVolumes {
-        private LocalVolumes() {}
-
-        /// Checks that the target member has every custom volume that the instance requires.
-        ///
-        /// @throws ApiException 400 if one is missing
-        static void demandOn(Reader reader, StoredInstance instance, Member home) {
-            var owner = Projects.owner(reader, instance.project(), Feature.STORAGE_VOLUMES).name();
-            new TreeMap<>(instance.expandedDevices())
-                    .forEach((name, keys) -> {
-                        var pool = keys.getOrDefault("pool", "");
-                        var source = keys.getOrDefault("source", "");
-                        if (isVolume(keys)
-                                && Volumes.all(reader).stream()
-                                        .noneMatch(volume ->
-                                                volume.isOn(home.id())
-                                                        && volume.pool().equals(pool)
-                                                        && volume.project().equals(owner)
-                                                        && volume.name().equals(source))) {
-                            throw new ApiException(
-                                    400,
-                                    "Storage volume \"%s\" for disk \"%s\" is not on member \"%s\""
-                                            .formatted(source, name, home.name()));
-                        }
-                    });
-        }
-
-        private static boolean isVolume(Map<String, String> keys) {
-            return "disk".equals(keys.get("type"))
-                    && !keys.getOrDefault("pool", "").isEmpty()
-                    && !keys.getOrDefault("source", "").isEmpty()
-                    && !"false".equals(keys.get("required"));
         }
     }
 }

@@ -5,19 +5,14 @@ import dev.pileus.runtime.posix.EntryStatus.Version;
 import dev.pileus.runtime.posix.ErrnoException;
 import dev.pileus.runtime.posix.PathHandle;
 import dev.pileus.runtime.transfer.HardLinks.FirstName;
-import dev.pileus.runtime.transfer.TreeIndex.Chunk;
 import dev.pileus.runtime.transfer.TreeIndex.Entry;
 import dev.pileus.runtime.transfer.TreeIndex.IndexReader;
 import dev.pileus.runtime.transfer.TreeIndex.IndexWriter;
 import dev.pileus.runtime.transfer.TreeIndex.Kind;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -28,16 +23,13 @@ import org.jspecify.annotations.Nullable;
 /// true of the receiver however the tree changes meanwhile. One thread creates, runs and closes it.
 final class TreeComparison implements AutoCloseable {
     private static final long KEEP_ALIVE_NANOS = TimeUnit.SECONDS.toNanos(2);
-    private static final byte[] ZEROS = new byte[Wire.CHUNK];
 
     private final @Nullable IndexReader base;
     private final DifferenceWriter difference;
     private final IndexWriter index;
     private final Trust trust;
 
-    private final Arena arena = Arena.ofConfined();
-    private final MemorySegment buffer = arena.allocate(Wire.CHUNK);
-    private final byte[] bytes = new byte[Wire.CHUNK];
+    private final ChunkComparison chunks;
     private final HardLinks links = new HardLinks();
     private final SortedListing listing = new SortedListing();
     private long lastSign = System.nanoTime();
@@ -58,6 +50,7 @@ final class TreeComparison implements AutoCloseable {
         this.difference = difference;
         this.index = index;
         this.trust = trust;
+        this.chunks = new ChunkComparison(difference, index, this::proceed);
     }
 
     void run(Path folder) throws IOException {
@@ -176,7 +169,7 @@ final class TreeComparison implements AutoCloseable {
         var metadata = EntryMetadata.of(file, status);
         var digest = metadata.digest();
         index.entry(new Entry(Kind.FILE, name, digest, version(status)));
-        var patch = new FilePatch(name, metadata, had == null);
+        var patch = chunks.patch(name, metadata, had == null ? null : base());
         if (had == null || !had.digest().equals(digest)) {
             patch.open();
         }
@@ -230,7 +223,7 @@ final class TreeComparison implements AutoCloseable {
     @Override
     public void close() {
         links.close();
-        arena.close();
+        chunks.close();
     }
 
     /// The entries that the receiver has in one directory, read in step with the sender's names.
@@ -264,80 +257,6 @@ final class TreeComparison implements AutoCloseable {
         private void removeNext() throws IOException {
             remove(next);
             next = base().entry();
-        }
-    }
-
-    /// Sends the chunks of one regular file that the receiver lacks. It writes them in place, so
-    /// that the others stay shared with its snapshots.
-    private final class FilePatch {
-        private final String name;
-        private final EntryMetadata metadata;
-        private final boolean fresh;
-        private boolean opened;
-        private @Nullable Chunk had;
-
-        FilePatch(String name, EntryMetadata metadata, boolean fresh) {
-            this.name = name;
-            this.metadata = metadata;
-            this.fresh = fresh;
-        }
-
-        void open() throws IOException {
-            if (!opened) {
-                difference.open(name, fresh, metadata);
-                opened = true;
-            }
-        }
-
-        /// @param sparse whether chunks of zeros are holes; in other files they keep their space
-        void compare(PathHandle file, boolean sparse) throws IOException {
-            had = fresh ? null : base().chunk();
-            var size = metadata.size();
-            try (var content = file.reading()) {
-                var offset = 0L;
-                while (offset < size) {
-                    proceed();
-                    var number = offset / Wire.CHUNK;
-                    var start = number * Wire.CHUNK;
-                    var length = (int) Math.min(Wire.CHUNK, size - start);
-                    content.read(start, buffer.asSlice(0, length));
-                    MemorySegment.copy(buffer, ValueLayout.JAVA_BYTE, 0, bytes, 0, length);
-                    offset = start + length;
-                    if (!sparse || !Arrays.equals(bytes, 0, length, ZEROS, 0, length)) {
-                        chunk(number, length);
-                    } else if (offset < size) {
-                        offset = content.nextData(offset);
-                    }
-                }
-            }
-            clearBefore(Long.MAX_VALUE);
-            if (opened) {
-                difference.closeFile();
-            }
-        }
-
-        private void chunk(long number, int length) throws IOException {
-            clearBefore(number);
-            var chunk = new Chunk(number, Digest128.of(bytes, length));
-            index.chunk(chunk);
-            if (!chunk.equals(had)) {
-                open();
-                difference.data(number, bytes, length);
-            }
-            if (had != null && had.number() == number) {
-                had = base().chunk();
-            }
-        }
-
-        /// Clears the receiver's chunks that have become holes. Truncation removes those beyond the
-        /// end.
-        private void clearBefore(long number) throws IOException {
-            for (; had != null && had.number() < number; had = base().chunk()) {
-                if (had.number() < Math.ceilDiv(metadata.size(), Wire.CHUNK)) {
-                    open();
-                    difference.hole(had.number());
-                }
-            }
         }
     }
 }
