@@ -51,6 +51,9 @@ public final class BenchMain implements Runnable {
     @Option(names = "--btrfs", description = "only launches and snapshots of Debian on btrfs")
     private boolean btrfs;
 
+    @Option(names = "--moves", description = "only the downtime of Debian in a move on btrfs")
+    private boolean moves;
+
     @Option(
             names = "--seconds",
             paramLabel = "N",
@@ -79,7 +82,7 @@ public final class BenchMain implements Runnable {
     @Override
     public void run() {
         var results = new Results();
-        var everything = !starts && !rates && !btrfs;
+        var everything = !starts && !rates && !btrfs && !moves;
         if (everything || starts) {
             new Starts(results, out).run(only, rounds);
         }
@@ -88,6 +91,9 @@ public final class BenchMain implements Runnable {
         }
         if (everything || btrfs) {
             new BtrfsLaunches(results, out).run(only, rounds);
+        }
+        if (everything || moves) {
+            new MoveDowntime(results, out).run(only, rounds);
         }
         if (everything) {
             race(results);

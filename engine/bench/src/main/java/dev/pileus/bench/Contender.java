@@ -56,6 +56,10 @@ final class Contender implements AutoCloseable {
         return client;
     }
 
+    RealCluster cluster() {
+        return cluster;
+    }
+
     int size() {
         return cluster.members().size();
     }

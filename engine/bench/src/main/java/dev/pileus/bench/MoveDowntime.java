@@ -1,0 +1,188 @@
+package dev.pileus.bench;
+
+import dev.pileus.api.InstanceState.InstanceStateChange;
+import dev.pileus.bench.Contender.MeasuredProduct;
+import dev.pileus.testkit.Command.CommandFailedException;
+import dev.pileus.testkit.DebianImage;
+import dev.pileus.testkit.RealCluster;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
+
+/// Measures the downtime of Debian that moves back and forth between two members' btrfs pools. Our
+/// engine is compared with both ways of Incus: stop, move and start, which its evacuation does by
+/// default, and `move --refresh`. Only one product runs at a time.
+record MoveDowntime(Results results, PrintWriter out) {
+    private static final String POOL = "fast";
+    private static final String GUEST = "debian";
+    private static final String PROJECT = "default";
+
+    /// Each member is source and target once before the measured rounds.
+    private static final int WARM_UP_MOVES = 2;
+
+    private static final Duration POLL = Duration.ofMillis(2);
+
+    /// The unit of the times in `/proc`.
+    private static final Duration TICK = Duration.ofMillis(10);
+
+    /// Installs a service that notes when it starts and stops.
+    private static final String SERVICE =
+            """
+            cat >/etc/systemd/system/marks.service <<'END'
+            [Service]
+            Type=oneshot
+            RemainAfterExit=yes
+            ExecStart=sh -c 'date +%%s%%N >>/marks'
+            ExecStop=sh -c 'date +%%s%%N >>/marks'
+            [Install]
+            WantedBy=multi-user.target
+            END
+            systemctl enable --quiet --now marks\
+            """;
+
+    private enum Way {
+        EVACUATION("as an evacuation moves it"),
+        REFRESH("with move --refresh");
+
+        private final String words;
+
+        Way(String words) {
+            this.words = words;
+        }
+    }
+
+    /// @param stopped from the end of the old init process to the start of the new one
+    /// @param service from the stop of a service to its start, which includes shutdown and boot
+    private record Downtime(Duration stopped, Duration service) {}
+
+    void run(List<MeasuredProduct> products, int rounds) {
+        if (!Files.isReadable(DebianImage.TARBALL)) {
+            out.println("Moves are left out: run .ci/install-debian-image");
+            return;
+        }
+        for (var product : products.stream().filter(one -> one != MeasuredProduct.LXD).toList()) {
+            try (var contender = Contender.start(product)) {
+                prepare(contender.cluster());
+                measure(contender, product, rounds);
+            } catch (IllegalStateException | CommandFailedException missing) {
+                out.printf("%s is left out: %s%n", product.title(), missing.getMessage());
+            }
+        }
+    }
+
+    private static void prepare(RealCluster cluster) {
+        for (var member : cluster.members()) {
+            cluster.client(
+                    "storage", "create", POOL, "btrfs", "size=5GiB", "--target", member.name());
+        }
+        cluster.client("storage", "create", POOL, "btrfs");
+        cluster.client("image", "import", DebianImage.TARBALL.toString(), "--alias", GUEST);
+        cluster.client("launch", GUEST, GUEST, "-s", POOL, "--target", "m1", "-q");
+        afterBoot(cluster, SERVICE);
+    }
+
+    private void measure(Contender contender, MeasuredProduct product, int rounds) {
+        // our evacuation moves as a refresh does
+        var alike = product == MeasuredProduct.PILEUS;
+        for (var round = 0; round < WARM_UP_MOVES; round++) {
+            move(contender, alike ? Way.REFRESH : Way.EVACUATION);
+        }
+        for (var round = 0; round < rounds; round++) {
+            var first = move(contender, alike ? Way.REFRESH : Way.EVACUATION);
+            add(contender, Way.EVACUATION, first);
+            add(contender, Way.REFRESH, alike ? first : move(contender, Way.REFRESH));
+        }
+    }
+
+    private void add(Contender contender, Way way, Downtime downtime) {
+        results.add("Debian is stopped, " + way.words, contender.title(), downtime.stopped());
+        results.add("its service is down, " + way.words, contender.title(), downtime.service());
+    }
+
+    private Downtime move(Contender contender, Way way) {
+        var instances = contender.client().instances();
+        var target = instances.get(PROJECT, GUEST).value().location().equals("m1") ? "m2" : "m1";
+        var oldInit = process(contender);
+        var ended =
+                CompletableFuture.supplyAsync(
+                        () -> ticksAtEnd(oldInit), Thread::startVirtualThread);
+        switch (way) {
+            case REFRESH ->
+                    contender
+                            .cluster()
+                            .client(
+                                    "move",
+                                    GUEST,
+                                    "--target",
+                                    target,
+                                    "--stateless",
+                                    "--refresh",
+                                    "-q");
+            case EVACUATION -> {
+                contender.finish(
+                        instances.change(
+                                PROJECT, GUEST, new InstanceStateChange("stop", -1, false, false)));
+                contender.finish(instances.move(PROJECT, GUEST, target, false));
+                contender.finish(
+                        instances.change(
+                                PROJECT,
+                                GUEST,
+                                new InstanceStateChange("start", -1, false, false)));
+            }
+        }
+        var stopped = TICK.multipliedBy(ticksAtStart(process(contender)) - ended.join());
+        var marks =
+                afterBoot(contender.cluster(), "tail -n 2 /marks")
+                        .lines()
+                        .map(Long::parseLong)
+                        .toList();
+        var downtime = new Downtime(stopped, Duration.ofNanos(marks.getLast() - marks.getFirst()));
+        out.printf(
+                "Move to %s: %s, %s: stopped %d ms, service down %d ms%n",
+                target,
+                contender.title(),
+                way.words,
+                stopped.toMillis(),
+                downtime.service().toMillis());
+        return downtime;
+    }
+
+    /// Runs a script in the guest once it has booted.
+    private static String afterBoot(RealCluster cluster, String script) {
+        var wait =
+                "until systemctl is-active --quiet multi-user.target 2>/dev/null; do sleep 0.2; done\n";
+        return cluster.client("exec", GUEST, "--", "sh", "-ec", wait + script);
+    }
+
+    private static Path process(Contender contender) {
+        return Path.of("/proc/" + contender.client().instances().state(PROJECT, GUEST).pid());
+    }
+
+    /// Waits for the end of a process, and returns the host's uptime.
+    private static long ticksAtEnd(Path process) {
+        while (Files.exists(process)) {
+            LockSupport.parkNanos(POLL.toNanos());
+        }
+        return Long.parseLong(read(Path.of("/proc/uptime")).split(" ", 2)[0].replace(".", ""));
+    }
+
+    /// Returns `starttime`, the 22nd field of a process's status.
+    private static long ticksAtStart(Path process) {
+        var status = read(process.resolve("stat"));
+        return Long.parseLong(status.substring(status.lastIndexOf(')') + 2).split(" ", -1)[19]);
+    }
+
+    private static String read(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
