@@ -28,7 +28,8 @@ public final class Schema {
                     "V018__member_starts.sql",
                     "V019__shared_pools.sql",
                     "V020__backups.sql",
-                    "V021__network_forwards.sql");
+                    "V021__network_forwards.sql",
+                    "V022__fans.sql");
 
     private Schema() {}
 

@@ -6,6 +6,7 @@ import dev.pileus.database.Database.TableListener;
 import dev.pileus.database.DatabaseException;
 import dev.pileus.domain.instances.ImageVolumes;
 import dev.pileus.domain.instances.InstanceSupervisor;
+import dev.pileus.domain.networks.FanService;
 import dev.pileus.domain.networks.NetworkHost;
 import dev.pileus.domain.schedules.SnapshotScheduler;
 import dev.pileus.domain.volumes.VolumeRecovery;
@@ -50,6 +51,9 @@ final class InstanceTasks implements AutoCloseable {
     /// Runs cleanup on separate threads, since deleting files may take hours.
     private final ScheduledExecutorService tidying = clock("tidying-");
 
+    /// Polls the fans on a separate thread, since that blocks while the cluster has no quorum.
+    private final ScheduledExecutorService fans = clock("fans-");
+
     /// Gives each start task its own thread, since one may wait for days and must not block others.
     private final ExecutorService starts = Executors.newVirtualThreadPerTaskExecutor();
 
@@ -85,6 +89,7 @@ final class InstanceTasks implements AutoCloseable {
     void start(MoveWiring moves, VolumeRecovery volumes) {
         changes.add(follow(NetworkHost.TABLES, networks::follow));
         changes.add(follow(Set.of("instances"), networks::followInstances));
+        changes.add(follow(FanService.TABLES, networks.fans()::invalidate));
         changes.add(follow(InstanceSupervisor.TABLES, keeper::follow));
         changes.add(follow(ImageVolumes.TABLES, images::follow));
         var steps = new ArrayList<>(moves.recovery());
@@ -143,6 +148,7 @@ final class InstanceTasks implements AutoCloseable {
 
     private void repeat(MoveWiring moves, VolumeRecovery volumes) {
         attempt(networks::follow);
+        every(fans, POLL_INTERVAL, networks.fans()::poll);
         every(clock, POLL_INTERVAL, this::reconcileAsync);
         every(tidying, TIDY, keeper::tidy);
         every(tidying, TIDY, images::prune);
@@ -229,7 +235,7 @@ final class InstanceTasks implements AutoCloseable {
     @Override
     public void close() {
         changes.forEach(ChangeSubscription::close);
-        for (var executor : List.of(starts, tidying, clock)) {
+        for (var executor : List.of(starts, fans, tidying, clock)) {
             executor.shutdownNow();
         }
     }

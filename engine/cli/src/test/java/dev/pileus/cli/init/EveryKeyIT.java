@@ -312,6 +312,8 @@ class EveryKeyIT {
                         .map(KeyCatalog::of)
                         .flatMap(List::stream)
                         .filter(selected)
+                        // they exclude most other keys of a bridge, and FanIT has them
+                        .filter(one -> !one.group().equals("fan"))
                         .toList()) {
             var samples = KeySamples.of(key);
             config.put(KeySamples.name(key), filled(samples.get(round % samples.size())));

@@ -1,5 +1,6 @@
 package dev.pileus.domain.networks;
 
+import dev.pileus.api.ApiException;
 import dev.pileus.api.ConfigUpdate;
 import dev.pileus.database.Database;
 import dev.pileus.domain.ThisMember;
@@ -12,6 +13,7 @@ import dev.pileus.domain.peers.Message.Done;
 import dev.pileus.domain.peers.MessageHandlers;
 import dev.pileus.domain.peers.Peers;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
@@ -36,6 +38,7 @@ final class NetworkChanges {
     void check(Definition network, UnaryOperator<ConfigUpdate> edit) {
         var part = network.on(self.id()).filter(_ -> !self.isClustered());
         part.ifPresent(own -> checkOn(network, own, edit));
+        checkUnderlay(network, edit);
         var forwards = database.read(reader -> ForwardsRepository.of(reader, network.name()));
         if (forwards.isEmpty()) {
             return;
@@ -63,6 +66,31 @@ final class NetworkChanges {
             check(question);
         } else {
             peers.ask(part.location(), question);
+        }
+    }
+
+    /// Asks every member whether it has an address in the new underlay of a fan.
+    private void checkUnderlay(Definition network, UnaryOperator<ConfigUpdate> edit) {
+        var wanted = edited(network, network.config(), edit);
+        if (!Fan.isFan(wanted) || network.stage() != DefinitionStage.CREATED) {
+            return;
+        }
+        NetworkKeys.check(setup.driver(network.type()), new LocalNetwork(network.name(), wanted));
+        var config = FanKeys.complete(setup, network.config(), wanted);
+        if (Objects.equals(config.get(Fan.UNDERLAY), network.config().get(Fan.UNDERLAY))) {
+            return;
+        }
+        var question = new CheckHost(network.type(), new LocalNetwork(network.name(), config));
+        for (var part : network.parts()) {
+            var member = part.location();
+            try {
+                var _ = member.id() == self.id() ? check(question) : peers.ask(member, question);
+            } catch (ApiException e) {
+                throw self.isClustered()
+                        ? new ApiException(
+                                e.status(), "Member \"%s\": %s".formatted(member.name(), e.text()))
+                        : e;
+            }
         }
     }
 

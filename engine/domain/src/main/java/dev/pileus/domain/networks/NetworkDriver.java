@@ -97,6 +97,11 @@ public interface NetworkDriver {
     /// Returns the state of the host interface that carries the network; empty if it is missing.
     Optional<NetworkState> state(LocalNetwork network);
 
+    /// Returns the part of the driver that serves networks in fan mode; empty if it has none.
+    default Optional<FanDriver> fan() {
+        return Optional.empty();
+    }
+
     /// A DHCP lease.
     ///
     /// @param hostName the name that the client announced; may be empty

@@ -32,6 +32,7 @@ public final class NetworkHost implements NicNetworks {
     private final NetworksService networks;
     private final NetworkSetup setup;
     private final NetworkLeases leases;
+    private final FanService fans;
 
     /// Whether the networks were removed for a shutdown, and must stay down.
     private boolean released;
@@ -43,6 +44,11 @@ public final class NetworkHost implements NicNetworks {
         this.networks = networks;
         this.setup = networks.setup();
         this.leases = leases;
+        this.fans = new FanService(networks, this::follow);
+    }
+
+    public FanService fans() {
+        return fans;
     }
 
     public NetworkLeases leases() {
@@ -94,6 +100,7 @@ public final class NetworkHost implements NicNetworks {
         }
         var local = LocalNetwork.of(networks.withSubnets(network));
         setup.driver(network.type()).bringUp(local);
+        fans.connect(local);
         return local;
     }
 

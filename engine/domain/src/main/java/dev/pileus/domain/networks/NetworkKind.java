@@ -110,7 +110,8 @@ final class NetworkKind implements DefinitionKind {
     @Override
     public Map<String, String> completeChange(
             Reader reader, Map<String, String> present, Map<String, String> wanted) {
-        var config = new TreeMap<>(wanted);
+        FanKeys.demandFreeOverlay(reader, present, wanted);
+        var config = new TreeMap<>(FanKeys.complete(setup, present, wanted));
         for (var family : BridgeAddresses.Family.values()) {
             var key = family.key("address");
             var nat = family.key("nat");

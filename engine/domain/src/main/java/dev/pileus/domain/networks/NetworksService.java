@@ -160,6 +160,10 @@ public final class NetworksService {
         return self.name();
     }
 
+    FanRepository fans() {
+        return new FanRepository(database, self);
+    }
+
     NetworkSetup setup() {
         return setup;
     }

@@ -82,6 +82,11 @@ public final class NicAddresses {
                     "Cannot specify \"%s\" on network \"%s\" of type %s, which assigns no addresses"
                             .formatted(key, network.name(), network.type()));
         }
+        if (Fan.isFan(config)) {
+            throw refused(
+                    "Cannot specify \"%s\" on the fan \"%s\", whose addresses depend on the member"
+                            .formatted(key, network.name()));
+        }
         var cidr = config.getOrDefault(key, "");
         if (!family.isCidr(cidr) || !Flags.isOn(config.getOrDefault(family.key("dhcp"), "true"))) {
             throw refused(

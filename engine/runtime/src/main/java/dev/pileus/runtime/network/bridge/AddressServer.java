@@ -199,7 +199,7 @@ final class AddressServer {
         }
     }
 
-    private void reload() throws IOException {
+    void reload() throws IOException {
         var server = process();
         if (server.isPresent()) {
             HostProcess.reload(server.get());

@@ -2,6 +2,9 @@ package dev.pileus.runtime.network.bridge;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Network.NetworkState;
+import dev.pileus.domain.networks.Fan;
+import dev.pileus.domain.networks.FanDriver;
+import dev.pileus.domain.networks.FanKeys;
 import dev.pileus.domain.networks.ForwardRule;
 import dev.pileus.domain.networks.LocalNetwork;
 import dev.pileus.domain.networks.NetworkDriver;
@@ -27,6 +30,7 @@ public final class BridgeDriver implements NetworkDriver {
     private final HostFiles files;
     private final LinuxInterfaces interfaces;
     private final Path stateDir;
+    private final FanBridges fans;
     private final BridgeForwards forwards = new BridgeForwards();
 
     /// Creates the driver of one member.
@@ -36,6 +40,7 @@ public final class BridgeDriver implements NetworkDriver {
         this.files = files;
         this.interfaces = new LinuxInterfaces(files);
         this.stateDir = stateDir.toAbsolutePath().normalize();
+        this.fans = new FanBridges(files, this.stateDir);
     }
 
     @Override
@@ -55,12 +60,25 @@ public final class BridgeDriver implements NetworkDriver {
 
     @Override
     public Map<String, String> defaults(Map<String, String> config) {
-        return Map.of("ipv4.address", "auto", "ipv6.address", "auto");
+        return Fan.isFan(config)
+                ? FanKeys.DEFAULTS
+                : Map.of("ipv4.address", "auto", "ipv6.address", "auto");
+    }
+
+    @Override
+    public void validate(LocalNetwork network) {
+        FanKeys.validate(network);
+    }
+
+    @Override
+    public Optional<FanDriver> fan() {
+        return Optional.of(fans);
     }
 
     @Override
     public void checkHost(LocalNetwork network) {
         checkName(network.name());
+        fans.checkHost(network);
         ports(network.name())
                 .demandUsable(
                         BridgeSettings.list(network.setting("bridge.external_interfaces"))
@@ -82,7 +100,8 @@ public final class BridgeDriver implements NetworkDriver {
 
     @Override
     public synchronized void bringUp(LocalNetwork network) {
-        var asked = BridgeSettings.of(network);
+        var underlay = fans.locate(network);
+        var asked = BridgeSettings.of(fans.asBridge(network, underlay));
         var wanted = HostCommand.hasIpv6() ? asked : asked.withoutIpv6();
         var name = wanted.name();
         var link = bridgeLink(name);
@@ -104,6 +123,7 @@ public final class BridgeDriver implements NetworkDriver {
             apply(wanted, applied);
         }
         server(name).serve(wanted);
+        fans.bringUp(network, underlay);
     }
 
     private void apply(Bridge wanted, String applied) {
@@ -127,6 +147,7 @@ public final class BridgeDriver implements NetworkDriver {
 
     @Override
     public synchronized void tearDown(String name) {
+        fans.tearDown(name);
         if (!isActive(name)) {
             return;
         }
@@ -151,7 +172,7 @@ public final class BridgeDriver implements NetworkDriver {
 
     @Override
     public NicLink link(LocalNetwork network) {
-        return new NicLink("bridged", network.name(), network.number("bridge.mtu"));
+        return new NicLink("bridged", network.name(), fans.nicMtu(network));
     }
 
     @Override

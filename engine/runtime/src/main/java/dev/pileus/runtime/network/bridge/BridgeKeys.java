@@ -5,6 +5,8 @@ import static dev.pileus.domain.options.ValueRule.bool;
 import static dev.pileus.domain.options.ValueRule.oneOf;
 
 import dev.pileus.domain.networks.BridgeAddresses;
+import dev.pileus.domain.networks.Fan;
+import dev.pileus.domain.networks.FanKeys;
 import dev.pileus.domain.networks.NetworkKeys;
 import dev.pileus.domain.options.Options;
 import dev.pileus.domain.options.ValueRule;
@@ -43,6 +45,10 @@ final class BridgeKeys {
                     .keys(oneOf("native", "openvswitch"), "bridge.driver")
                     .keys(BridgeKeys::interfaces, "bridge.external_interfaces")
                     .keys(NetworkKeys.mtu(), "bridge.mtu")
+                    .keys(oneOf("standard", "fan"), Fan.MODE)
+                    .keys(FanKeys.underlayRule(), Fan.UNDERLAY)
+                    .keys(Fan.Prefix.rule(), Fan.OVERLAY)
+                    .keys(oneOf("vxlan", "ipip"), "fan.type")
                     .keys(
                             like("(?!00(:00){5})[0-9a-fA-F][02468aceACE](:[0-9a-fA-F]{2}){5}"),
                             "bridge.hwaddr")
