@@ -85,12 +85,23 @@ record Preseed(
     /// A network.
     ///
     /// @param type empty: a bridge
+    /// @param managed ignored; the preseeds that LXD 3 prints have it
     record NetworkSeed(
             String name,
             String type,
             String project,
             String description,
-            Map<String, String> config) {
+            Map<String, String> config,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean managed) {
+        NetworkSeed(
+                String name,
+                String type,
+                String project,
+                String description,
+                Map<String, String> config) {
+            this(name, type, project, description, config, null);
+        }
+
         NetworkSeed {
             name = text(name);
             type = text(type);

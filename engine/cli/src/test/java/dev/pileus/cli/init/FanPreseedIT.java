@@ -14,7 +14,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Applies preseeds of the shape that `lxd init` prints for the first member of a cluster with a fan.
+/// Applies preseeds of the shape that `lxd init` prints for the first member of a cluster with a
+/// fan.
 @RealPileus
 @RealContainers
 class FanPreseedIT {
@@ -37,9 +38,11 @@ class FanPreseedIT {
             assertHasFan(cluster, "m2", "240.12.0.1/24");
 
             var stock = cluster.startNewcomer("m3");
+            // Incus 7 itself refuses the key `managed`
+            var text = preseed(stock, cluster.subnet()).replace("  managed: false\n", "");
             new StockHome(folder, stock.stateDir())
                     .incus("admin", "init", "--preseed")
-                    .reading(preseed(stock, cluster.subnet()))
+                    .reading(text)
                     .output();
             assertHasFan(cluster, "m3", "240.13.0.1/24");
         }
