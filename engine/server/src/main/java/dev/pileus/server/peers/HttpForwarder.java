@@ -48,7 +48,10 @@ public final class HttpForwarder implements Forwarder {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-    private final MembersService members;
+    /// Leaves time to mount the volume of a stopped instance, which precedes an SFTP session.
+ private static final Duration UPGRADED_WITHIN = Duration.ofMinutes(2);
+
+ private final MembersService members;
     private final MemberHttp http;
     private final MemberTls tls;
     private final EventSources eventSources;
@@ -165,7 +168,7 @@ public final class HttpForwarder implements Forwarder {
         try {
             var headers = ForwardedCaller.headers(request.caller());
             var uri = request.uri().toASCIIString();
-            var stream = MemberStream.open(tls, member.address(), uri, protocol, headers);
+            var stream = MemberStream.open(tls, member.address(), uri, protocol, headers, UPGRADED_WITHIN);
             return new ApiResponse.Upgrade(protocol, new TunnelRelay(stream));
         } catch (IOException e) {
             throw gone();

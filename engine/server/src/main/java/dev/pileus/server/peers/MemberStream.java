@@ -14,7 +14,7 @@ import javax.net.ssl.SSLSocket;
 
 /// A raw connection to another member: TLS to its REST API port, then an HTTP upgrade.
 record MemberStream(SSLSocket socket, InputStream in, OutputStream out) implements Closeable {
-    private static final Duration TIMEOUT = Duration.ofSeconds(4);
+    static final Duration TIMEOUT = Duration.ofSeconds(4);
     private static final int LONGEST_HEAD = 1 << 13;
 
     /// Connects and upgrades; fails unless the member responds with 101.
@@ -23,12 +23,13 @@ record MemberStream(SSLSocket socket, InputStream in, OutputStream out) implemen
     /// @param path the request path, including the query
     /// @param protocol the value of the Upgrade header
     /// @param headers additional request headers
+/// @param patience how long the member may take to respond once it is connected
     static MemberStream open(
             MemberTls tls,
             String address,
             String path,
             String protocol,
-            Map<String, String> headers)
+            Map<String, String> headers, Duration patience)
             throws IOException {
         var socket = connect(tls, address);
         try {
@@ -40,7 +41,8 @@ record MemberStream(SSLSocket socket, InputStream in, OutputStream out) implemen
             headers.forEach((name, value) -> request.append(name + ": " + value + "\r\n"));
             socket.getOutputStream()
                     .write(request.append("\r\n").toString().getBytes(StandardCharsets.UTF_8));
-            var head = head(socket.getInputStream());
+            socket.setSoTimeout(Math.toIntExact(patience.toMillis()));
+ var head = head(socket.getInputStream());
             if (!head.startsWith("HTTP/1.1 101 ")) {
                 throw new IOException(
                         address + " refuses: " + head.lines().findFirst().orElse("no answer"));
