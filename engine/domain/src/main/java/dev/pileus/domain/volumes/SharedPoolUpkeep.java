@@ -1,5 +1,6 @@
 package dev.pileus.domain.volumes;
 
+import dev.pileus.domain.instances.Instances;
 import dev.pileus.api.ApiException;
 import dev.pileus.database.Batch;
 import dev.pileus.database.Database;
@@ -61,7 +62,7 @@ public final class SharedPoolUpkeep {
             }
         }
         if (first) {
-            orphans.delete();
+            orphans.delete(database.read(reader -> Instances.pools(reader, here.id())));
             database.change(reader ->
                     StaleMount.all(reader).isEmpty() ? Batch.empty() : StaleMount.deleteObsolete());
         }
