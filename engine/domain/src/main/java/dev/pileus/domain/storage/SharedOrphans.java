@@ -33,10 +33,10 @@ public final class SharedOrphans {
     }
 
     /// Runs one pass. Called periodically, on one member of the cluster.
-///
-/// @param ready the pools that this member can use
+    ///
+    /// @param ready the pools that this member can use
     public void delete(List<String> ready) {
- var shared = database.read(SharedPools::names).stream().filter(ready::contains).toList();
+        var shared = database.read(SharedPools::names).stream().filter(ready::contains).toList();
         var orphans = new ArrayList<>(find(shared, VolumeName.Kind.CONTAINER, "instances"));
         orphans.addAll(find(shared, VolumeName.Kind.CUSTOM, "storage_volumes"));
         seen.keySet().retainAll(orphans);

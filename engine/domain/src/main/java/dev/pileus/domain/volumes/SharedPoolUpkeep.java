@@ -1,10 +1,10 @@
 package dev.pileus.domain.volumes;
 
-import dev.pileus.domain.instances.Instances;
 import dev.pileus.api.ApiException;
 import dev.pileus.database.Batch;
 import dev.pileus.database.Database;
 import dev.pileus.domain.ThisMember;
+import dev.pileus.domain.instances.Instances;
 import dev.pileus.domain.members.Liveness;
 import dev.pileus.domain.peers.Peers;
 import dev.pileus.domain.storage.SharedOrphans;

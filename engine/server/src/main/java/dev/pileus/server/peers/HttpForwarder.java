@@ -49,9 +49,9 @@ public final class HttpForwarder implements Forwarder {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     /// Leaves time to mount the volume of a stopped instance, which precedes an SFTP session.
- private static final Duration UPGRADED_WITHIN = Duration.ofMinutes(2);
+    private static final Duration UPGRADED_WITHIN = Duration.ofMinutes(2);
 
- private final MembersService members;
+    private final MembersService members;
     private final MemberHttp http;
     private final MemberTls tls;
     private final EventSources eventSources;
@@ -168,7 +168,9 @@ public final class HttpForwarder implements Forwarder {
         try {
             var headers = ForwardedCaller.headers(request.caller());
             var uri = request.uri().toASCIIString();
-            var stream = MemberStream.open(tls, member.address(), uri, protocol, headers, UPGRADED_WITHIN);
+            var stream =
+                    MemberStream.open(
+                            tls, member.address(), uri, protocol, headers, UPGRADED_WITHIN);
             return new ApiResponse.Upgrade(protocol, new TunnelRelay(stream));
         } catch (IOException e) {
             throw gone();

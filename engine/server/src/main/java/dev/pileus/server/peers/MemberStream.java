@@ -23,13 +23,14 @@ record MemberStream(SSLSocket socket, InputStream in, OutputStream out) implemen
     /// @param path the request path, including the query
     /// @param protocol the value of the Upgrade header
     /// @param headers additional request headers
-/// @param patience how long the member may take to respond once it is connected
+    /// @param patience how long the member may take to respond once it is connected
     static MemberStream open(
             MemberTls tls,
             String address,
             String path,
             String protocol,
-            Map<String, String> headers, Duration patience)
+            Map<String, String> headers,
+            Duration patience)
             throws IOException {
         var socket = connect(tls, address);
         try {
@@ -42,7 +43,7 @@ record MemberStream(SSLSocket socket, InputStream in, OutputStream out) implemen
             socket.getOutputStream()
                     .write(request.append("\r\n").toString().getBytes(StandardCharsets.UTF_8));
             socket.setSoTimeout(Math.toIntExact(patience.toMillis()));
- var head = head(socket.getInputStream());
+            var head = head(socket.getInputStream());
             if (!head.startsWith("HTTP/1.1 101 ")) {
                 throw new IOException(
                         address + " refuses: " + head.lines().findFirst().orElse("no answer"));

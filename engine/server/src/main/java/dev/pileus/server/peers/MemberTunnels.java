@@ -50,7 +50,8 @@ public final class MemberTunnels implements PeerTransport {
                                 new IOException("nobody knows where member " + member + " is"));
         try {
             var headers = Map.of(MEMBER_HEADER, Long.toString(own));
-            return new OutgoingChannel(MemberStream.open(tls, address, PATH, PROTOCOL, headers, MemberStream.TIMEOUT));
+            return new OutgoingChannel(
+                    MemberStream.open(tls, address, PATH, PROTOCOL, headers, MemberStream.TIMEOUT));
         } catch (InterruptedIOException slow) {
             // rethrown as a plain IOException: this type would stop replication to that member
             // permanently
