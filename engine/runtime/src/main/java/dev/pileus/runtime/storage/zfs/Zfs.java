@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
 
 /// The tools of ZFS. The driver keeps to the commands that both OpenZFS 2 and zfs-fuse 0.7 accept.
 final class Zfs {
@@ -110,10 +111,8 @@ final class Zfs {
                     throw e;
                 }
             }
-            try {
-                Thread.sleep(PAUSE);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
+            LockSupport.parkNanos(PAUSE.toNanos());
+            if (Thread.currentThread().isInterrupted()) {
                 throw new ApiException(500, tool.program() + " was interrupted");
             }
         }
