@@ -70,8 +70,8 @@ class CephScenarioIT extends StorageScenario {
 
         cluster.killDaemon("m2");
         cluster.startDaemon("m2");
-        cluster.incus("cluster", "remove", "m3");
         cluster.awaitOnline();
+        cluster.incus("cluster", "remove", "m3");
 
         assertThat(
                         cluster.incus(
