@@ -18,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import org.eclipse.jetty.io.Content;
 
 /// Keeps stored backups and uploaded archives in a directory that only the daemon can read.
 public final class ArchiveFolder implements Archives {
