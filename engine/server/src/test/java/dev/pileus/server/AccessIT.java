@@ -6,6 +6,7 @@ import dev.pileus.server.http.RouteTable.Route;
 import dev.pileus.testkit.StockClients;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -47,6 +48,9 @@ class AccessIT {
                                             .thenComparing(Route::method))
                             .map(route -> line(route, callers))
                             .collect(Collectors.joining());
+            // to review new routes with diff
+            Files.writeString(
+                    Files.createDirectories(Path.of("target")).resolve("access.txt"), actual);
             assertThat(actual).isEqualTo(table());
         }
     }
