@@ -247,14 +247,16 @@ public final class Daemon implements AutoCloseable {
         routes.add(new MetricsWiring(base, definitions, instances).routes(trust, forwarding));
         var uploads = backups.uploads(forwarding);
         routes.add(backups.routes(forwarder));
-        routes.addAll(storage.routes(forwarding, forwarder, instances, uploads));
+        var copies = CopyWiring.requests(base, instances, storage, moves.moves(), forwarder);
+        routes.addAll(storage.routes(forwarding, forwarder, instances, uploads, copies));
         routes.addAll(
                 instances.routes(
                         forwarder,
                         moves.moves(),
                         moves.shared.offlineMoves,
                         backups.backups,
-                        uploads));
+                        uploads,
+                        copies));
         routes.addAll(
                 clusterWiring.routes(
                         moves.evacuations(),

@@ -37,6 +37,7 @@ import dev.pileus.server.http.Forwarder;
 import dev.pileus.server.http.Routes;
 import dev.pileus.server.http.TargetForwarding;
 import dev.pileus.server.http.routes.BackupUploads;
+import dev.pileus.server.http.routes.CopyRequests;
 import dev.pileus.server.http.routes.ImageAliasRoutes;
 import dev.pileus.server.http.routes.ImageRoutes;
 import dev.pileus.server.http.routes.ImageRoutes.PublishedInstances;
@@ -69,7 +70,7 @@ final class ImageAndVolumeWiring {
     final VolumeSnapshotsService snapshots;
     private final VolumeSender sender;
     final DifferencePulls pulls;
-    private final CustomVolumeRefresh refresh;
+    final CustomVolumeRefresh refresh;
     final VolumeRecovery recovery;
 
     /// Puts the services together.
@@ -190,7 +191,8 @@ final class ImageAndVolumeWiring {
             TargetForwarding forwarding,
             Forwarder forwarder,
             InstanceWiring instances,
-            BackupUploads backups) {
+            BackupUploads backups,
+            CopyRequests serverCopies) {
         var homes = new VolumeForwarding(volumes, instances.custody, forwarder);
         var publishing =
                 new PublishedInstances(
@@ -223,7 +225,8 @@ final class ImageAndVolumeWiring {
                         snapshots,
                         homes,
                         forwarding,
-                        backups),
-                new VolumeSnapshotRoutes(volumes, snapshots, homes));
+                        backups,
+                        serverCopies),
+                new VolumeSnapshotRoutes(volumes, snapshots, homes, serverCopies));
     }
 }

@@ -66,7 +66,7 @@ final class InstanceAccessWiring {
         logs = new LogsService(folders, base.events);
     }
 
-    private static Supplier<String> secrets(SecureRandom random) {
+    static Supplier<String> secrets(SecureRandom random) {
         return () -> {
             var bytes = new byte[SECRET_BYTES];
             random.nextBytes(bytes);

@@ -50,6 +50,7 @@ import dev.pileus.runtime.storage.DirFolders;
 import dev.pileus.server.http.Forwarder;
 import dev.pileus.server.http.Routes;
 import dev.pileus.server.http.routes.BackupUploads;
+import dev.pileus.server.http.routes.CopyRequests;
 import dev.pileus.server.http.routes.InstanceCreationRoutes;
 import dev.pileus.server.http.routes.InstanceForwarding;
 import dev.pileus.server.http.routes.InstanceRoutes;
@@ -81,7 +82,7 @@ final class InstanceWiring implements AutoCloseable {
     final SnapshotsService snapshots;
     private final CreationService creation;
     private final RebuildService rebuilds;
-    private final InstanceRefresh refresh;
+    final InstanceRefresh refresh;
     final InstanceRelocation relocation;
     private final InstanceTasks tasks;
     private final InstanceAccessWiring access;
@@ -243,18 +244,27 @@ final class InstanceWiring implements AutoCloseable {
             MoveService moves,
             OfflineMoveService offlineMoves,
             BackupsService stored,
-            BackupUploads backups) {
+            BackupUploads backups,
+            CopyRequests copies) {
         var homes = homes(forwarder);
         var routes = new ArrayList<>(access.routes(homes));
         routes.add(
                 new InstanceRoutes(
-                        lists, instances, moves, offlineMoves, powers, snapshots, stored, homes));
+                        lists,
+                        instances,
+                        moves,
+                        offlineMoves,
+                        powers,
+                        snapshots,
+                        stored,
+                        homes,
+                        copies));
         routes.add(new NetworkLeaseRoutes(networks.leases(), instances));
         routes.add(
                 new InstanceCreationRoutes(
-                        creation, refresh, instances, moves, forwarder, backups));
+                        creation, refresh, instances, moves, forwarder, backups, copies));
         routes.add(new RebuildRoutes(rebuilds, homes));
-        routes.add(new SnapshotRoutes(snapshots, homes));
+        routes.add(new SnapshotRoutes(snapshots, homes, copies));
         return routes;
     }
 

@@ -52,9 +52,10 @@ class RouteWalkIT {
             assertSoftly(softly -> {
                 for (var route : member.routes()) {
                     var reply = peer.ask(route.method(), path(route), "{}");
-                    // the metrics have an authorization of their own
+                    // the metrics and websockets have an authorization of their own
                     if (route.access() == Access.PUBLIC
                             && route.method().equals("GET")
+                            && !path(route).endsWith("/websocket")
                             && !path(route).equals("/1.0/metrics")) {
                         // what is there for everybody is a list, or a single thing that is not
                         softly.assertThat(reply.status())

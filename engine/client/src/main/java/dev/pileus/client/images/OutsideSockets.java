@@ -13,9 +13,11 @@ import javax.net.SocketFactory;
 
 /// Creates sockets that refuse to connect to this host, since services that listen only locally may
 /// trust every client. Checks the resolved address on connect, which defeats DNS rebinding.
-final class OutsideSockets extends SocketFactory {
+public final class OutsideSockets extends SocketFactory {
     /// Matches a numeric last label, which marks an IP literal.
     private static final Pattern NUMBER = Pattern.compile("(^|\\.)(\\d+|0[xX]\\p{XDigit}*)\\.?$");
+
+    OutsideSockets() {}
 
     /// Returns whether a host name or address is known to refer to this host, or is an ambiguous IP
     /// literal.
@@ -35,7 +37,8 @@ final class OutsideSockets extends SocketFactory {
         return NUMBER.matcher(host).find() && !host.equals(address);
     }
 
-    private static boolean isThisHost(InetAddress address) {
+    /// Returns whether an address is one of this host, or link-local.
+    public static boolean isThisHost(InetAddress address) {
         return address.isLoopbackAddress()
                 || address.isAnyLocalAddress()
                 || address.isLinkLocalAddress()

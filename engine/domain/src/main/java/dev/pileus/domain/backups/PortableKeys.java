@@ -5,7 +5,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /// Selects the configuration keys that keep their meaning on another server.
-final class PortableKeys {
+public final class PortableKeys {
     /// Matches the volatile keys that identify an instance or its origin. The others describe the
     /// host that it ran on, and Incus refuses those that it does not know.
     private static final Pattern IDENTITY =
@@ -18,14 +18,14 @@ final class PortableKeys {
 
     private PortableKeys() {}
 
-    static Map<String, String> ofInstance(Map<String, String> config) {
+    public static Map<String, String> ofInstance(Map<String, String> config) {
         var kept = new TreeMap<>(config);
         kept.keySet()
                 .removeIf(key -> key.startsWith("volatile.") && !IDENTITY.matcher(key).matches());
         return kept;
     }
 
-    static Map<String, String> ofVolume(Map<String, String> config) {
+    public static Map<String, String> ofVolume(Map<String, String> config) {
         var kept = new TreeMap<>(config);
         kept.keySet().removeIf(OF_POOL.asMatchPredicate());
         return kept;

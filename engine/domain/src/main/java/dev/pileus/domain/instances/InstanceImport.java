@@ -74,6 +74,7 @@ public final class InstanceImport {
         var isTwin = database.readLatest(reader -> isTwin(reader, own));
         var config = new TreeMap<>(own.config());
         config.keySet().removeIf(UNIQUE.and(_ -> isTwin));
+        var isCopy = !config.containsKey("volatile.uuid");
         var wanted =
                 new NewInstance(
                         imported.name(),
@@ -104,7 +105,7 @@ public final class InstanceImport {
                                     Instances.latest(reader, instance),
                                     identity(config, instance)));
                     for (var snapshot : imported.snapshots()) {
-                        database.change(_ -> insert(instance, snapshot, isTwin));
+                        database.change(_ -> insert(instance, snapshot, isCopy));
                     }
                     staged.moveTo(volume);
                 });
@@ -116,16 +117,42 @@ public final class InstanceImport {
         InstanceReservation.demandFree(reader, project.name(), imported.name());
         var own = rooted(reader, project, imported);
         check(reader, project, own, "The instance");
-        for (var snapshot : imported.snapshots()) {
+        check(reader, project, imported.snapshots(), pool(reader, project, own));
+        return own;
+    }
+
+    /// Validates the snapshots that a refresh offers to an instance, and returns them as it would
+    /// store them, without row IDs.
+    public List<StoredInstanceSnapshot> adopt(
+            StoredInstance instance, List<ImportedSnapshot> snapshots) {
+        var pool = InstanceVolumes.rootPool(instance.expandedDevices());
+        return database.readLatest(reader -> {
+            check(reader, Projects.known(reader, instance.project()), snapshots, pool);
+            return snapshots.stream()
+                    .map(one ->
+                            new StoredInstanceSnapshot(
+                                    0,
+                                    instance.id(),
+                                    one.name(),
+                                    inPool(one.content(), pool),
+                                    one.createdAt(),
+                                    one.expiresAt(),
+                                    0))
+                    .toList();
+        });
+    }
+
+    private void check(
+            Reader reader, StoredProject project, List<ImportedSnapshot> snapshots, String pool) {
+        for (var snapshot : snapshots) {
             Restrictions.of(project).checkSnapshots();
             InstanceNames.checkSnapshot(snapshot.name());
             check(
                     reader,
                     project,
-                    inPool(snapshot.content(), pool(reader, project, own)),
+                    inPool(snapshot.content(), pool),
                     "The snapshot \"%s\"".formatted(snapshot.name()));
         }
-        return own;
     }
 
     private void check(Reader reader, StoredProject project, InstanceUpdate own, String subject) {
@@ -143,7 +170,7 @@ public final class InstanceImport {
         } catch (ApiException e) {
             throw new ApiException(
                     e.status(),
-                    "%s does not fit this server: %s. To leave something out, import with --config KEY= or --device NAME,type=none"
+                    "%s does not fit this server: %s. To leave something out, use --config KEY= or --device NAME,type=none"
                             .formatted(subject, e.text()));
         }
     }
@@ -167,8 +194,10 @@ public final class InstanceImport {
                             .orElseThrow(() ->
                                     new ApiException(
                                             400,
-                                            "The storage pool \"%s\" is not here: choose one with --storage"
-                                                    .formatted(former)));
+                                            former.isEmpty()
+                                                    ? "The instance has no root disk: choose a pool with --storage"
+                                                    : "The storage pool \"%s\" is not here: choose one with --storage"
+                                                            .formatted(former)));
         }
         var expanded = expanded(reader, project, own);
         if (InstanceVolumes.rootDevice(own.devices()).isPresent()) {
@@ -244,12 +273,12 @@ public final class InstanceImport {
         return keys;
     }
 
-    /// @param isTwin whether to replace the snapshot's identity, which a restore would bring back
+    /// @param isCopy whether to replace the snapshot's identity, which a restore would bring back
     private static Batch insert(
-            StoredInstance instance, ImportedSnapshot snapshot, boolean isTwin) {
+            StoredInstance instance, ImportedSnapshot snapshot, boolean isCopy) {
         var config = new TreeMap<>(snapshot.content().config());
         config.replaceAll(
-                (key, value) -> isTwin && UNIQUE.test(key) ? instance.ownSetting(key) : value);
+                (key, value) -> isCopy && UNIQUE.test(key) ? instance.ownSetting(key) : value);
         var content =
                 inPool(snapshot.content(), InstanceVolumes.rootPool(instance.expandedDevices()));
         return InstanceStatements.snapshot(

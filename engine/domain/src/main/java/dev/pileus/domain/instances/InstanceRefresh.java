@@ -21,15 +21,17 @@ import dev.pileus.domain.transfer.DifferencePulls.FoundVolume;
 import dev.pileus.domain.transfer.DifferencePulls.Origin;
 import dev.pileus.domain.transfer.SnapshotSelection;
 import dev.pileus.domain.transfer.SnapshotSelection.SnapshotIdentity;
+import dev.pileus.domain.transfer.VolumeRefresh.RefreshSource;
 import dev.pileus.domain.transfer.VolumeRefresh.RefreshSteps;
 import dev.pileus.domain.transfer.VolumeRefresh.Taking;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Gives a stopped instance the files and snapshots of another one in the cluster, for `copy
-/// --refresh`. The client updates the configuration afterwards. Thread-safe.
+/// Gives a stopped instance the files and snapshots of another one, for `copy --refresh`. The
+/// client updates the configuration afterwards. Thread-safe.
 public final class InstanceRefresh {
     private final Database database;
     private final ThisMember here;
@@ -81,7 +83,8 @@ public final class InstanceRefresh {
     /// @param target a member, `@GROUP`, or empty
     /// @throws ApiException 400 if the instance is on another member than the target
     public Optional<StoredInstance> refreshed(String project, NewInstance wanted, String target) {
-        if (!wanted.source().refresh() || !wanted.source().type().equals("copy")) {
+        if (!wanted.source().refresh()
+                || !Set.of("copy", "migration").contains(wanted.source().type())) {
             return Optional.empty();
         }
         var found = database.readLatest(reader -> Instances.find(reader, project, wanted.name()));
@@ -115,6 +118,29 @@ public final class InstanceRefresh {
                         .about("instances", instance.url()));
     }
 
+    /// Refreshes an instance of this member from another server, and returns when that is done.
+    ///
+    /// @param offered the source's snapshots, validated; empty to leave the snapshots alone
+    /// @throws ApiException 400 if it is running or protected, 409 if it stays busy
+    public void refreshFromOutside(
+            StoredInstance instance,
+            Optional<List<StoredInstanceSnapshot>> offered,
+            boolean excludeOlder,
+            RefreshSource source)
+            throws InterruptedException {
+        database.readLatest(reader -> {
+            ProjectRoom.demand(reader, instance.project());
+            return instance;
+        });
+        var limited = source.within(volumes.settings(instance));
+        if (!work.within(
+                instance.id(),
+                DifferencePulls.LONGEST_WAIT,
+                held -> refresh(held, select(instance, offered, excludeOlder), limited))) {
+            throw new ApiException(409, "The target is busy with another operation");
+        }
+    }
+
     private static StoredInstance original(
             Reader reader, StoredInstance instance, InstanceSource source) {
         if (source.source().contains("/")) {
@@ -143,17 +169,36 @@ public final class InstanceRefresh {
 
     private void refresh(Held held, StoredInstance original, InstanceSource source)
             throws InterruptedException {
-        var instance = resident(held.row());
-        demandReplaceable(instance);
-        var selection =
-                source.withoutSnapshots()
-                        ? SnapshotSelection.<StoredInstanceSnapshot>none()
-                        : SnapshotSelection.of(
-                                snapshots(original),
+        var offered = Optional.of(snapshots(original)).filter(_ -> !source.withoutSnapshots());
+        var selection = select(resident(held.row()), offered, source.refreshExcludeOlder());
+        var parts =
+                Stream.concat(
+                                selection.missing().stream().map(StoredInstanceSnapshot::id),
+                                Stream.of(DifferencePulls.OWN_FILES))
+                        .toList();
+        var origin = new Origin(original.member(), VolumeName.Kind.CONTAINER, original.id(), parts);
+        refresh(held, selection, (clone, names) -> pulls.pull(origin, clone, names));
+    }
+
+    private SnapshotSelection<StoredInstanceSnapshot> select(
+            StoredInstance instance,
+            Optional<List<StoredInstanceSnapshot>> offered,
+            boolean excludeOlder) {
+        return offered.map(all ->
+                        SnapshotSelection.of(
+                                all,
                                 snapshots(instance),
                                 one -> new SnapshotIdentity(one.name(), one.createdAt()),
-                                source.refreshExcludeOlder());
-        var steps = new Steps(instance, original, selection);
+                                excludeOlder))
+                .orElseGet(SnapshotSelection::none);
+    }
+
+    private void refresh(
+            Held held, SnapshotSelection<StoredInstanceSnapshot> selection, RefreshSource source)
+            throws InterruptedException {
+        var instance = resident(held.row());
+        demandReplaceable(instance);
+        var steps = new Steps(instance, source, selection);
         pulls.refresh().run(held, steps.volume, steps.names(), steps);
         events.publish(
                 LifecycleEvent.of("instance-updated", instance.url()).in(instance.project()));
@@ -173,16 +218,16 @@ public final class InstanceRefresh {
     /// removes files that have no row.
     private final class Steps implements RefreshSteps {
         private final StoredInstance instance;
-        private final StoredInstance original;
+        private final RefreshSource source;
         private final SnapshotSelection<StoredInstanceSnapshot> selection;
         private final PoolVolume volume;
 
         Steps(
                 StoredInstance instance,
-                StoredInstance original,
+                RefreshSource source,
                 SnapshotSelection<StoredInstanceSnapshot> selection) {
             this.instance = instance;
-            this.original = original;
+            this.source = source;
             this.selection = selection;
             this.volume = volumes.of(instance);
         }
@@ -193,15 +238,7 @@ public final class InstanceRefresh {
 
         @Override
         public void fetch(PoolVolume clone) throws InterruptedException {
-            var parts =
-                    Stream.concat(
-                                    selection.missing().stream().map(StoredInstanceSnapshot::id),
-                                    Stream.of(DifferencePulls.OWN_FILES))
-                            .toList();
-            pulls.pull(
-                    new Origin(original.member(), VolumeName.Kind.CONTAINER, original.id(), parts),
-                    clone,
-                    names());
+            source.update(clone, names());
         }
 
         @Override

@@ -21,12 +21,30 @@ import org.jspecify.annotations.Nullable;
 public final class OperationChannels implements AutoCloseable {
     private final Map<String, Door> doors = new HashMap<>();
 
+    private final boolean forServers;
+
     /// Creates a channel with a new secret for each handler.
     ///
     /// @param talks the handlers, by channel name
     /// @param secrets generates an unguessable secret on each call
     public OperationChannels(Map<String, ChannelHandler> talks, Supplier<String> secrets) {
+        this(talks, secrets, false);
+    }
+
+    private OperationChannels(
+            Map<String, ChannelHandler> talks, Supplier<String> secrets, boolean forServers) {
         talks.forEach((name, talk) -> doors.put(name, new Door(secrets.get(), talk)));
+        this.forServers = forServers;
+    }
+
+    /// Creates channels that another server, which is not trusted, opens with the secret alone.
+    public static OperationChannels forServers(
+            Map<String, ChannelHandler> talks, Supplier<String> secrets) {
+        return new OperationChannels(talks, secrets, true);
+    }
+
+    boolean isForServers() {
+        return forServers;
     }
 
     /// Returns the secrets by channel name. Never log them.

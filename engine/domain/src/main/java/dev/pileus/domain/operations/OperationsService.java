@@ -244,6 +244,13 @@ public final class OperationsService implements AutoCloseable {
                 .orElseThrow(() -> new ApiException(400, "This operation can't be connected to"));
     }
 
+    /// Returns the channels of a task on this member, if other servers may connect to them.
+    public Optional<OperationChannels> serverChannels(String id) {
+        return runs.find(id)
+                .flatMap(run -> run.task().lines())
+                .filter(OperationChannels::isForServers);
+    }
+
     /// Returns the name of the member that runs or recently ran the operation, or empty if unknown.
     public Optional<String> memberOf(String id) {
         // the local replica may not have an operation that another member just started

@@ -18,7 +18,7 @@ import tools.jackson.databind.JsonNode;
 /// The state of a running or recently finished task on this member. Thread-safe.
 final class RunningTask implements Progress {
     /// The metadata keys shown only to the initiating client: channel secrets and exec environment.
-    private static final Set<String> PRIVATE = Set.of("fds", "environment");
+    private static final Set<String> PRIVATE = Set.of("fds", "control", "fs", "environment");
 
     private final String id;
     private volatile BackgroundTask task;

@@ -34,7 +34,7 @@ public final class DifferencePulls {
     public static final long OWN_FILES = 0;
 
     /// Ends the deadlock of two volumes that are refreshed from each other.
-    private static final Duration LONGEST_WAIT = Duration.ofMinutes(2);
+    public static final Duration LONGEST_WAIT = Duration.ofMinutes(2);
 
     private final Database database;
     private final ThisMember here;
@@ -164,8 +164,7 @@ public final class DifferencePulls {
     }
 
     /// Sends a clone where that costs nothing, so that the files of a volume in use are consistent.
-    private static void sendOwnFiles(
-            Outgoing outgoing, PoolVolume volume, long row, StreamSink sink)
+    public static void sendOwnFiles(Outgoing outgoing, PoolVolume volume, long row, StreamSink sink)
             throws InterruptedException {
         if (!volume.has(PoolFeature.COPY_ON_WRITE)) {
             outgoing.send(volume, VolumeDriver.CURRENT, sink);

@@ -27,6 +27,12 @@ public interface Differences {
     ///   cannot be written
     void apply(Path folder, InputStream difference) throws InterruptedException;
 
+    /// Applies an untrusted difference to an instance's folder, like [#apply]. The folder keeps its
+    /// own owner and mode, which shield the files from the host's users.
+    ///
+    /// @throws dev.pileus.api.ApiException also 400 if `rootfs` is no directory afterwards
+    void applyToInstance(Path folder, InputStream difference) throws InterruptedException;
+
     /// What a difference is computed from.
     enum Pass {
         /// A tree that no later pass reads again. All its files are read and compared.

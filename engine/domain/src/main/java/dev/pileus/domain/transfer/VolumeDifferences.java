@@ -66,6 +66,15 @@ public final class VolumeDifferences implements VolumeCopier {
         }
     }
 
+    /// Applies a difference like [#receive], to an instance that comes from outside the cluster.
+    public void receiveForeignInstance(PoolVolume volume, String snapshot, InputStream difference)
+            throws InterruptedException {
+        differences.applyToInstance(volume.mount(), difference);
+        if (!snapshot.isEmpty()) {
+            volume.snapshot(snapshot);
+        }
+    }
+
     /// Copies by differences where that saves space: with snapshots, into another pool that is
     /// copy-on-write.
     @Override

@@ -32,6 +32,23 @@ public final class VolumeRefresh {
         void record(String snapshot, Taking take) throws InterruptedException;
     }
 
+    /// Brings a clone up to date, from this cluster or another server.
+    @FunctionalInterface
+    public interface RefreshSource {
+        /// Writes the new snapshots, oldest first, and then the files.
+        void update(PoolVolume clone, List<String> snapshots) throws InterruptedException;
+
+        /// Returns a source that cannot write more than the volume's quota to its clone.
+        default RefreshSource within(VolumeSettings settings) {
+            return (clone, snapshots) -> {
+                if (settings.size() > 0) {
+                    clone.resize(settings.size());
+                }
+                update(clone, snapshots);
+            };
+        }
+    }
+
     /// Creates the files of one snapshot.
     @FunctionalInterface
     public interface Taking {

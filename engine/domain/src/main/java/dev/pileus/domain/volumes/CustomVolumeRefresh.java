@@ -3,6 +3,7 @@ package dev.pileus.domain.volumes;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Operation;
 import dev.pileus.api.StorageVolume.NewVolume;
+import dev.pileus.api.VolumeSnapshot;
 import dev.pileus.database.Database;
 import dev.pileus.domain.KeyedLocks;
 import dev.pileus.domain.KeyedLocks.Held;
@@ -10,6 +11,7 @@ import dev.pileus.domain.ThisMember;
 import dev.pileus.domain.caller.Caller;
 import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.events.LifecycleEvent;
+import dev.pileus.domain.instances.Restrictions;
 import dev.pileus.domain.operations.BackgroundTask;
 import dev.pileus.domain.operations.OperationsService;
 import dev.pileus.domain.projects.ProjectRoom;
@@ -21,6 +23,7 @@ import dev.pileus.domain.transfer.DifferencePulls.FoundVolume;
 import dev.pileus.domain.transfer.DifferencePulls.Origin;
 import dev.pileus.domain.transfer.SnapshotSelection;
 import dev.pileus.domain.transfer.SnapshotSelection.SnapshotIdentity;
+import dev.pileus.domain.transfer.VolumeRefresh.RefreshSource;
 import dev.pileus.domain.transfer.VolumeRefresh.RefreshSteps;
 import dev.pileus.domain.transfer.VolumeRefresh.Taking;
 import dev.pileus.domain.volumes.StoredVolume.StoredVolumeSnapshot;
@@ -29,8 +32,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Gives a custom volume of this member the files and snapshots of another one in the cluster, for
-/// `storage volume copy --refresh`. Its configuration stays. Thread-safe.
+/// Gives a custom volume of this member the files and snapshots of another one, for `storage volume
+/// copy --refresh`. Its configuration stays. Thread-safe.
 public final class CustomVolumeRefresh {
     private final Database database;
     private final ThisMember here;
@@ -87,7 +90,8 @@ public final class CustomVolumeRefresh {
                 .orElseGet(() -> copying.copy(pool, project, wanted));
     }
 
-    private Optional<StoredVolume> existing(String pool, String project, NewVolume wanted) {
+    /// Returns the volume of this member that a request refreshes; empty if it creates one.
+    public Optional<StoredVolume> existing(String pool, String project, NewVolume wanted) {
         if (!wanted.source().refresh()) {
             return Optional.empty();
         }
@@ -117,6 +121,34 @@ public final class CustomVolumeRefresh {
                         .about("storage_volumes", volume.url(here.isClustered())));
     }
 
+    /// Refreshes a volume of this member from another server, and returns when that is done.
+    ///
+    /// @param project the request's
+    /// @param offered the source's snapshots; empty to leave the snapshots alone
+    /// @throws ApiException 400 if an instance uses the volume, 403 if the project forbids
+    ///   snapshots, 409 if the volume stays busy
+    public void refreshFromOutside(
+            String project,
+            StoredVolume volume,
+            Optional<List<VolumeSnapshot>> offered,
+            boolean excludeOlder,
+            RefreshSource source)
+            throws InterruptedException {
+        var rows = offered.map(all -> all.stream().map(VolumeCreation::imported).toList());
+        if (!rows.orElse(List.of()).isEmpty()) {
+            Restrictions.of(database.readLatest(reader -> Projects.known(reader, project)))
+                    .checkSnapshots();
+        }
+        demandUnused(volume);
+        var limited = source.within(places.settings(volume));
+        if (!work.within(
+                volume.id(),
+                DifferencePulls.LONGEST_WAIT,
+                held -> refresh(held, select(held, rows, excludeOlder), limited))) {
+            throw new ApiException(409, "The target is busy with another operation");
+        }
+    }
+
     private void demandUnused(StoredVolume volume) {
         if (!database.readLatest(reader -> VolumeUses.instances(reader, volume)).isEmpty()) {
             throw new ApiException(400, "Cannot refresh a custom volume that instances use");
@@ -125,16 +157,10 @@ public final class CustomVolumeRefresh {
 
     private void refresh(Held held, StoredVolume source, NewVolume.Source wanted)
             throws InterruptedException {
-        var volume = resident(held.row());
         var snapshot = VolumeCopying.snapshot(wanted);
-        var selection =
-                wanted.volumeOnly() || !snapshot.isEmpty()
-                        ? SnapshotSelection.<StoredVolumeSnapshot>none()
-                        : SnapshotSelection.of(
-                                whole(source),
-                                whole(volume),
-                                one -> new SnapshotIdentity(one.name(), one.createdAt()),
-                                wanted.refreshExcludeOlder());
+        var offered =
+                Optional.of(whole(source)).filter(_ -> !wanted.volumeOnly() && snapshot.isEmpty());
+        var selection = select(held, offered, wanted.refreshExcludeOlder());
         var last =
                 snapshot.isEmpty()
                         ? DifferencePulls.OWN_FILES
@@ -144,11 +170,26 @@ public final class CustomVolumeRefresh {
                                 selection.missing().stream().map(StoredVolumeSnapshot::id),
                                 Stream.of(last))
                         .toList();
-        var steps =
-                new Steps(
-                        volume,
-                        new Origin(source.member(), VolumeName.Kind.CUSTOM, source.id(), parts),
-                        selection);
+        var origin = new Origin(source.member(), VolumeName.Kind.CUSTOM, source.id(), parts);
+        refresh(held, selection, (clone, names) -> pulls.pull(origin, clone, names));
+    }
+
+    private SnapshotSelection<StoredVolumeSnapshot> select(
+            Held held, Optional<List<StoredVolumeSnapshot>> offered, boolean excludeOlder) {
+        return offered.map(all ->
+                        SnapshotSelection.of(
+                                all,
+                                whole(resident(held.row())),
+                                one -> new SnapshotIdentity(one.name(), one.createdAt()),
+                                excludeOlder))
+                .orElseGet(SnapshotSelection::none);
+    }
+
+    private void refresh(
+            Held held, SnapshotSelection<StoredVolumeSnapshot> selection, RefreshSource source)
+            throws InterruptedException {
+        var volume = resident(held.row());
+        var steps = new Steps(volume, source, selection);
         pulls.refresh().run(held, places.of(volume), steps.names(), steps);
         events.publish(
                 LifecycleEvent.of("storage-volume-updated", volume.url(here.isClustered()))
@@ -171,15 +212,15 @@ public final class CustomVolumeRefresh {
     /// removes such snapshots.
     private final class Steps implements RefreshSteps {
         private final StoredVolume volume;
-        private final Origin origin;
+        private final RefreshSource source;
         private final SnapshotSelection<StoredVolumeSnapshot> selection;
 
         Steps(
                 StoredVolume volume,
-                Origin origin,
+                RefreshSource source,
                 SnapshotSelection<StoredVolumeSnapshot> selection) {
             this.volume = volume;
-            this.origin = origin;
+            this.source = source;
             this.selection = selection;
         }
 
@@ -189,7 +230,7 @@ public final class CustomVolumeRefresh {
 
         @Override
         public void fetch(PoolVolume clone) throws InterruptedException {
-            pulls.pull(origin, clone, names());
+            source.update(clone, names());
         }
 
         @Override

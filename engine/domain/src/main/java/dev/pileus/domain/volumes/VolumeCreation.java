@@ -70,7 +70,8 @@ public final class VolumeCreation {
                 });
     }
 
-    private static StoredVolumeSnapshot imported(VolumeSnapshot snapshot) {
+    /// Validates a snapshot from outside the cluster, and returns its incomplete row.
+    static StoredVolumeSnapshot imported(VolumeSnapshot snapshot) {
         VolumeRules.checkName(snapshot.name());
         VolumeRules.check(snapshot.name(), snapshot.config());
         return new StoredVolumeSnapshot(

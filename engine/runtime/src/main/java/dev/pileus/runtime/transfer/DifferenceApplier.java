@@ -36,16 +36,18 @@ final class DifferenceApplier {
     }
 
     /// Applies a difference and syncs the file system.
-    static void apply(Path folder, InputStream stream) throws IOException {
+    ///
+    /// @param withRoot whether the folder itself gets the sender's metadata
+    static void apply(Path folder, InputStream stream, boolean withRoot) throws IOException {
         try (var root = PathHandle.at(folder);
                 var arena = Arena.ofConfined()) {
             new DifferenceApplier(new Wire.Input(stream, DifferenceWriter.MAGIC), root, arena)
-                    .run();
+                    .run(withRoot);
             root.syncFileSystem();
         }
     }
 
-    private void run() throws IOException {
+    private void run(boolean withRoot) throws IOException {
         try {
             if (step() != Step.ENTER || !Wire.readText(input).isEmpty()) {
                 throw Wire.damaged();
@@ -53,7 +55,10 @@ final class DifferenceApplier {
             if (input.readBoolean()) {
                 empty(root, 0);
             }
-            fill(root);
+            var metadata = fill(root);
+            if (withRoot) {
+                metadata.applyTo(root);
+            }
         } catch (IOException e) {
             var local = e instanceof ErrnoException || e.getCause() instanceof ErrnoException;
             throw local ? TreeFailure.at("/" + String.join("/", path), e) : e;
@@ -71,7 +76,8 @@ final class DifferenceApplier {
         throw new InterruptedIOException("the transfer was cancelled");
     }
 
-    private void fill(PathHandle directory) throws IOException {
+    /// Changes the entries of a directory, and returns the metadata that it is to get.
+    private EntryMetadata fill(PathHandle directory) throws IOException {
         Wire.checkDepth(path.size());
         for (var step = step(); step != Step.LEAVE; step = step()) {
             var name = Wire.readText(input);
@@ -86,7 +92,7 @@ final class DifferenceApplier {
             }
             path.removeLast();
         }
-        metadata(EntryStatus.DIRECTORY).applyTo(directory);
+        return metadata(EntryStatus.DIRECTORY);
     }
 
     private void enter(PathHandle parent, String name) throws IOException {
@@ -95,7 +101,7 @@ final class DifferenceApplier {
             parent.makeDirectory(name);
         }
         try (var directory = open(parent, name, EntryStatus.DIRECTORY)) {
-            fill(directory);
+            fill(directory).applyTo(directory);
         }
     }
 

@@ -1,7 +1,10 @@
 package dev.pileus.runtime.transfer;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.domain.instances.InstanceVolume;
 import dev.pileus.domain.transfer.Differences;
+import dev.pileus.domain.transfer.Differences.Pass;
+import dev.pileus.domain.transfer.Differences.Sender;
 import dev.pileus.runtime.transfer.TreeComparison.Trust;
 import dev.pileus.runtime.transfer.TreeIndex.IndexReader;
 import dev.pileus.runtime.transfer.TreeIndex.IndexWriter;
@@ -9,6 +12,8 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
@@ -78,8 +83,21 @@ public final class TreeDifferences implements Differences {
 
     @Override
     public void apply(Path folder, InputStream difference) throws InterruptedException {
+        apply(folder, difference, true);
+    }
+
+    @Override
+    public void applyToInstance(Path folder, InputStream difference) throws InterruptedException {
+        apply(folder, difference, false);
+        if (!Files.isDirectory(new InstanceVolume(folder).rootfs(), LinkOption.NOFOLLOW_LINKS)) {
+            throw new ApiException(400, "The copy has no root file system");
+        }
+    }
+
+    private static void apply(Path folder, InputStream difference, boolean withRoot)
+            throws InterruptedException {
         try {
-            new TransferThread(() -> DifferenceApplier.apply(folder, difference)).await();
+            new TransferThread(() -> DifferenceApplier.apply(folder, difference, withRoot)).await();
         } catch (IOException e) {
             var why =
                     e instanceof EOFException || e.getMessage() == null

@@ -21,6 +21,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -72,6 +73,30 @@ class TreeDifferencesTest {
     void close() throws IOException, InterruptedException {
         sender.close();
         sh(temporary, "rm -rf from to");
+    }
+
+    @Test
+    void keepsTheModeOfAnInstanceFolder() throws Exception {
+        sh(from, "mkdir rootfs; chmod 777 .");
+        sh(to, "chmod 700 .");
+
+        try (var difference = sender.next(from, Pass.LAST)) {
+            differences.applyToInstance(to, difference);
+        }
+
+        assertThat(to.resolve("rootfs")).isDirectory();
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(to)))
+                .isEqualTo("rwx------");
+    }
+
+    @Test
+    void refusesAnInstanceWhoseRootIsALink() throws Exception {
+        sh(from, "ln -s a rootfs");
+
+        try (var difference = sender.next(from, Pass.LAST)) {
+            assertThatThrownBy(() -> differences.applyToInstance(to, difference))
+                    .hasMessageContaining("no root file system");
+        }
     }
 
     @Test

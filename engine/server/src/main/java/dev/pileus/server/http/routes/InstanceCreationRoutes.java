@@ -2,6 +2,7 @@ package dev.pileus.server.http.routes;
 
 import dev.pileus.api.NewInstance;
 import dev.pileus.domain.caller.Caller;
+import dev.pileus.domain.copies.ReceiveRequest;
 import dev.pileus.domain.instances.CreationService;
 import dev.pileus.domain.instances.CreationService.PlacedInstance;
 import dev.pileus.domain.instances.InstanceDelivery;
@@ -34,6 +35,7 @@ public final class InstanceCreationRoutes implements Routes {
     private final InstanceDelivery delivery;
     private final Forwarder forwarder;
     private final BackupUploads backups;
+    private final CopyRequests copies;
 
     public InstanceCreationRoutes(
             CreationService creation,
@@ -41,13 +43,15 @@ public final class InstanceCreationRoutes implements Routes {
             InstancesService instances,
             InstanceDelivery delivery,
             Forwarder forwarder,
-            BackupUploads backups) {
+            BackupUploads backups,
+            CopyRequests copies) {
         this.creation = creation;
         this.refresh = refresh;
         this.instances = instances;
         this.delivery = delivery;
         this.forwarder = forwarder;
         this.backups = backups;
+        this.copies = copies;
     }
 
     @Override
@@ -71,6 +75,9 @@ public final class InstanceCreationRoutes implements Routes {
                     creation.fetchAndBuild(request.project(), wanted, request.target(), delivery));
         }
         var existing = refresh.refreshed(request.project(), wanted, request.target());
+        if (wanted.source().type().equals(ReceiveRequest.TYPE)) {
+            return copies.receive(request, wanted, existing);
+        }
         if (existing.isPresent()) {
             return refresh(request, existing.get(), wanted);
         }

@@ -40,6 +40,7 @@ public final class InstanceRoutes implements Routes {
     private final SnapshotsService snapshots;
     private final BackupsService backups;
     private final InstanceForwarding homes;
+    private final CopyRequests copies;
 
     public InstanceRoutes(
             InstanceLists lists,
@@ -49,7 +50,8 @@ public final class InstanceRoutes implements Routes {
             PowerService power,
             SnapshotsService snapshots,
             BackupsService backups,
-            InstanceForwarding homes) {
+            InstanceForwarding homes,
+            CopyRequests copies) {
         this.lists = lists;
         this.instances = instances;
         this.moves = moves;
@@ -58,6 +60,7 @@ public final class InstanceRoutes implements Routes {
         this.snapshots = snapshots;
         this.backups = backups;
         this.homes = homes;
+        this.copies = copies;
     }
 
     @Override
@@ -149,11 +152,12 @@ public final class InstanceRoutes implements Routes {
 
     private ApiResponse rename(Request request, StoredInstance instance) {
         var wanted = request.document(InstancePost.class);
-        if (wanted.migration()
-                || !(request.target() + wanted.project() + wanted.pool()).isEmpty()) {
+        if (!(request.target() + wanted.project() + wanted.pool()).isEmpty()) {
             return ApiResponse.accepted(moves.moving(instance, wanted, request.target()));
         }
-        return ApiResponse.accepted(instances.renaming(instance, wanted.name()));
+        return wanted.migration()
+                ? copies.send(request, instance, "")
+                : ApiResponse.accepted(instances.renaming(instance, wanted.name()));
     }
 
     private ApiResponse delete(Request request, StoredInstance instance) {

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /// `/1.0/operations`: the background operations of all members.
@@ -42,7 +43,7 @@ public final class OperationRoutes implements Routes {
         table.get(OPERATIONS, Access.PROJECT, this::list)
                 .get(OPERATION, Access.PROJECT, whereItRuns(this::show))
                 .get(OPERATION + "/wait", Access.PROJECT, whereItRuns(this::await))
-                .get(OPERATION + "/websocket", Access.CLIENT, whereItRuns(this::connect))
+                .get(OPERATION + "/websocket", Access.PUBLIC, this::connectAnywhere)
                 .delete(OPERATION, Access.PROJECT, whereItRuns(this::cancel));
     }
 
@@ -107,6 +108,27 @@ public final class OperationRoutes implements Routes {
         var id = operations.get(request.parameter("id")).id();
         var timeout = timeout(request.query("timeout"));
         return new ApiResponse.Later(() -> operations.await(id, timeout));
+    }
+
+    /// Admits an untrusted caller, which may be another server, only to a copy and with its secret.
+    private ApiResponse connectAnywhere(Request request) {
+        if (request.caller().isTrusted()) {
+            return whereItRuns(this::connect).handle(request);
+        }
+        var id = request.parameter("id");
+        var secret = request.query("secret");
+        var channels = operations.serverChannels(id).filter(found -> found.isOpenFor(secret));
+        if (channels.isPresent()) {
+            return new ApiResponse.Socket(
+                    socket -> channels.get().talk(secret, new SocketLine(socket)));
+        }
+        var mayForward =
+                !secret.isEmpty()
+                        && !request.caller().forwarded()
+                        && request.header("Upgrade").equalsIgnoreCase("websocket");
+        return (mayForward ? operations.otherMember(id) : Optional.<String>empty())
+                .map(member -> forwarder.forward(request, member))
+                .orElseThrow(() -> new ApiException(403, "not authorized"));
     }
 
     /// Connects a websocket to an operation. The secret grants access, since it is only issued to

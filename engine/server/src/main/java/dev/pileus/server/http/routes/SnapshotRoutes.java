@@ -20,10 +20,13 @@ public final class SnapshotRoutes implements Routes {
 
     private final SnapshotsService snapshots;
     private final InstanceForwarding homes;
+    private final CopyRequests copies;
 
-    public SnapshotRoutes(SnapshotsService snapshots, InstanceForwarding homes) {
+    public SnapshotRoutes(
+            SnapshotsService snapshots, InstanceForwarding homes, CopyRequests copies) {
         this.snapshots = snapshots;
         this.homes = homes;
+        this.copies = copies;
     }
 
     @Override
@@ -73,6 +76,9 @@ public final class SnapshotRoutes implements Routes {
     }
 
     private ApiResponse rename(Request request, StoredInstance instance) {
+        if (CopyRequests.isMigration(request)) {
+            return copies.send(request, instance, request.parameter("snapshot"));
+        }
         return ApiResponse.accepted(
                 snapshots.renaming(
                         instance,

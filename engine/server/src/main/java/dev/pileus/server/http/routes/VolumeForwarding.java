@@ -11,6 +11,7 @@ import dev.pileus.server.http.Request;
 import dev.pileus.server.http.RouteTable.RouteHandler;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import tools.jackson.databind.JsonNode;
 
 /// Routes requests about a custom volume to the member that stores it.
 public final class VolumeForwarding {
@@ -59,7 +60,12 @@ public final class VolumeForwarding {
         return volumes.findShared(pool, request.project(), wanted.name())
                 .map(custody::reachable)
                 .filter(volume -> !volumes.isHere(volume))
-                .map(volume -> forwarder.commission(request, volume.location(), path, wanted));
+                .map(volume ->
+                        forwarder.commission(
+                                request,
+                                volume.location(),
+                                path,
+                                request.document(JsonNode.class)));
     }
 
     /// Wraps a handler that needs only the database, and so runs on any member without forwarding.

@@ -6,6 +6,7 @@ import dev.pileus.api.StorageVolume;
 import dev.pileus.api.StorageVolume.NewVolume;
 import dev.pileus.api.StorageVolume.VolumePost;
 import dev.pileus.api.StorageVolume.VolumeUpdate;
+import dev.pileus.domain.copies.ReceiveRequest;
 import dev.pileus.domain.volumes.CustomVolumeRefresh;
 import dev.pileus.domain.volumes.StoredVolume;
 import dev.pileus.domain.volumes.VolumeCreation;
@@ -37,6 +38,7 @@ public final class VolumeRoutes implements Routes {
     private final VolumeForwarding homes;
     private final TargetForwarding forwarding;
     private final BackupUploads backups;
+    private final CopyRequests copies;
 
     public VolumeRoutes(
             VolumesService volumes,
@@ -46,7 +48,8 @@ public final class VolumeRoutes implements Routes {
             VolumeSnapshotsService snapshots,
             VolumeForwarding homes,
             TargetForwarding forwarding,
-            BackupUploads backups) {
+            BackupUploads backups,
+            CopyRequests copies) {
         this.volumes = volumes;
         this.creation = creation;
         this.relocation = relocation;
@@ -55,6 +58,7 @@ public final class VolumeRoutes implements Routes {
         this.homes = homes;
         this.forwarding = forwarding;
         this.backups = backups;
+        this.copies = copies;
     }
 
     @Override
@@ -117,6 +121,9 @@ public final class VolumeRoutes implements Routes {
                                 ApiResponse.accepted(
                                         refresh.copy(pool, request.project(), wanted)));
             }
+            case ReceiveRequest.TYPE ->
+                    homes.refreshAtHolder(request, wanted)
+                            .orElseGet(() -> copies.receive(request, wanted));
             default -> throw VolumeCreation.unknownSource(wanted.source().type());
         };
     }
@@ -156,9 +163,7 @@ public final class VolumeRoutes implements Routes {
         demandOwn(request);
         var wanted = request.document(VolumePost.class);
         if (wanted.migration()) {
-            throw new ApiException(
-                    400,
-                    "Volumes move to other members by being copied: POST /1.0/storage-pools/POOL/volumes/custom?target=MEMBER");
+            return copies.send(request, volume, "");
         }
         if (wanted.pool().isEmpty() && wanted.project().isEmpty()) {
             var renamed = volumes.rename(volume, wanted.name());

@@ -22,12 +22,17 @@ public final class VolumeSnapshotRoutes implements Routes {
     private final VolumesService volumes;
     private final VolumeSnapshotsService snapshots;
     private final VolumeForwarding homes;
+    private final CopyRequests copies;
 
     public VolumeSnapshotRoutes(
-            VolumesService volumes, VolumeSnapshotsService snapshots, VolumeForwarding homes) {
+            VolumesService volumes,
+            VolumeSnapshotsService snapshots,
+            VolumeForwarding homes,
+            CopyRequests copies) {
         this.volumes = volumes;
         this.snapshots = snapshots;
         this.homes = homes;
+        this.copies = copies;
     }
 
     @Override
@@ -76,6 +81,9 @@ public final class VolumeSnapshotRoutes implements Routes {
 
     private ApiResponse rename(Request request, StoredVolume volume) {
         demandOwn(request, volumes);
+        if (CopyRequests.isMigration(request)) {
+            return copies.send(request, volume, request.parameter("snapshot"));
+        }
         return ApiResponse.accepted(
                 snapshots.rename(
                         volume,

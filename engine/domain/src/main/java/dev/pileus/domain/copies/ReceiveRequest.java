@@ -1,0 +1,34 @@
+package dev.pileus.domain.copies;
+
+import dev.pileus.api.ApiException;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// The fields that a `source` of the type `migration` adds to a request for a new instance or
+/// volume.
+///
+/// @param mode `pull` to connect to the source, or `push` to wait for it or for a relaying client
+public record ReceiveRequest(
+        @Nullable String mode, String operation, String certificate, Map<String, String> secrets) {
+    /// The `type` of such a source.
+    public static final String TYPE = "migration";
+
+    /// Returns the operation to connect to; empty for a push.
+    ///
+    /// @throws ApiException 400 for an unknown mode
+    Optional<RemoteOperation> remote() {
+        return switch (mode) {
+            case "pull" -> Optional.of(new RemoteOperation(operation, certificate, secrets));
+            case "push" -> Optional.empty();
+            case null, default ->
+                    throw new ApiException(400, "The mode of a migration must be pull or push");
+        };
+    }
+
+    /// Omits the secrets.
+    @Override
+    public String toString() {
+        return "ReceiveRequest[" + mode + "]";
+    }
+}
