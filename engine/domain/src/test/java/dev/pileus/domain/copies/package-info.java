@@ -1,0 +1,4 @@
+@NullMarked
+package dev.pileus.domain.copies;
+
+import org.jspecify.annotations.NullMarked;
