@@ -93,7 +93,7 @@ public record MapChange(
         static Phrase ofInstance(String status) {
             var lower = status.toLowerCase(Locale.ROOT);
             return switch (lower) {
-                case "running", "ready", "stopped", "frozen", "error" ->
+                case "running", "ready", "stopped", "frozen", "error", "unknown" ->
                         Phrase.of("status.instance." + lower);
                 default -> Phrase.verbatim(status);
             };

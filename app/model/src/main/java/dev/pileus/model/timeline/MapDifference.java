@@ -138,7 +138,7 @@ public record MapDifference(List<MapChange> changes) {
                 var old = before.instances().get(instance.key());
                 if (old != null) {
                     kept++;
-                    instance(old, instance);
+                    instance(old, instance, before, after);
                 } else if (sameView) {
                     add(Kind.CREATED, instance, "", instance.location());
                 }
@@ -152,7 +152,7 @@ public record MapDifference(List<MapChange> changes) {
             }
         }
 
-        private void instance(RecordedInstance old, RecordedInstance now) {
+        private void instance(RecordedInstance old, RecordedInstance now, MapState before, MapState after) {
             if (!old.location().equals(now.location())) {
                 add(Kind.MOVED, now, old.location(), now.location());
             }
@@ -163,7 +163,15 @@ public record MapDifference(List<MapChange> changes) {
             if (old.isKnown() && now.isKnown() && old.isStopped() != now.isStopped()) {
                 kind = now.isStopped() ? Kind.STOPPED : Kind.STARTED;
             }
-            add(kind, now, old.status(), now.status());
+            add(kind, now, shownStatus(old, before), shownStatus(now, after));
+        }
+
+        /// Replaces the Error of an instance whose member does not answer, as the tables do.
+        private static String shownStatus(RecordedInstance instance, MapState state) {
+            boolean unreachable = !instance.isKnown() && state.members().stream()
+                    .filter(member -> member.name().equals(instance.location()))
+                    .anyMatch(member -> member.presence() == Presence.SILENT || member.presence() == Presence.FAILING);
+            return unreachable ? "Unknown" : instance.status();
         }
 
         private void add(Kind kind, RecordedMember member, String before, String after) {
