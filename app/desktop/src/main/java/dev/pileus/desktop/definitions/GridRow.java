@@ -3,6 +3,7 @@ package dev.pileus.desktop.definitions;
 import dev.pileus.api.HostDevices;
 import dev.pileus.api.HostDevices.Disk;
 import dev.pileus.model.definitions.MemberDevices;
+import dev.pileus.model.definitions.MemberValue;
 import dev.pileus.model.store.MemberImage;
 import java.util.Comparator;
 import java.util.List;
@@ -44,7 +45,7 @@ record GridRow(
     /// @param type driver of a pool, type of a network
     List<String> offered(String type, String key) {
         return switch (key) {
-            case "source" -> type.equals("dir") ? List.of() : disks().map(Disk::path).toList();
+            case "source" -> MemberValue.takesDisks(type) ? disks().map(Disk::path).toList() : List.of();
             case "parent", "bridge.external_interfaces" ->
                     devices().map(HostDevices::interfaces).orElse(List.of());
             default -> List.of();

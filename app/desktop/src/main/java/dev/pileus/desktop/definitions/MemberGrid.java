@@ -165,7 +165,7 @@ final class MemberGrid {
                                 () -> fill(this::fillDown)));
         if (rows.values().stream().anyMatch(row -> row.largestEmptyDisk().isPresent())
                 && columns.stream().anyMatch(column -> column.key().equals(SOURCE))
-                && !type.equals("dir")) {
+                && MemberValue.takesDisks(type)) {
             buttons.getChildren()
                     .add(
                             button(

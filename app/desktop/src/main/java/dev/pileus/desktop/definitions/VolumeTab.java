@@ -92,7 +92,7 @@ final class VolumeTab {
                                 entity ->
                                         volumes.find(entity)
                                                 .filter(volume ->
-                                                        kind.isPossible(volume, context.image()))
+                                                        kind.isPossible(((Entity.Volume) entity).pool(), volume, context.image()))
                                                 .isPresent(),
                                 entity -> ask(kind, (Entity.Volume) entity))
                         .unless(entity -> VolumeSelection.busy(context, entity));

@@ -85,15 +85,9 @@ final class FormationWorkflow extends FormWorkflow {
                         .orElse(server.environment().serverName() + PORT);
     }
 
-    /// Returns the supported local storage drivers, space-efficient ones first, and a "none" entry.
+    /// Returns the supported local storage drivers, the preferred one first, and a "none" entry.
     private List<String> drivers() {
-        var drivers = new ArrayList<String>();
-        var supported = Capabilities.of(present.server()).storageDrivers();
-        for (var driver : List.of("zfs", "btrfs", "lvm", "dir")) {
-            if (supported.contains(driver)) {
-                drivers.add(driver);
-            }
-        }
+        var drivers = new ArrayList<>(Capabilities.of(present.server()).localStorageDrivers());
         drivers.add(NONE);
         return drivers;
     }

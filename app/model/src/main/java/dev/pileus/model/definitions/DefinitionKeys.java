@@ -18,8 +18,6 @@ import java.util.stream.Stream;
 ///
 /// @param told the server's configuration metadata; may be empty
 public record DefinitionKeys(Kind kind, ConfigKeys told, ClusterImage image) {
-    private static final List<String> SPACE_EFFICIENT = List.of("zfs", "btrfs", "lvm");
-
     /// The member-specific keys that users fill in most, in that order.
     private static final List<String> IMPORTANT =
             List.of(
@@ -32,15 +30,16 @@ public record DefinitionKeys(Kind kind, ConfigKeys told, ClusterImage image) {
                     "lvm.thinpool_name",
                     "source.wipe");
 
-    /// Returns the network types or storage drivers, with the space-efficient drivers first.
+    /// Returns the network types or storage drivers, the one to preselect first.
     public List<String> types() {
         if (kind == Kind.NETWORK) {
             return image.capabilities().hasOnlyBridges()
                     ? List.of("bridge")
                     : ConfigOptions.networkTypes(told);
         }
-        return image.capabilities().storageDrivers().stream()
-                .sorted(Comparator.comparingInt(driver -> rank(SPACE_EFFICIENT, driver)))
+        var local = image.capabilities().localStorageDrivers();
+return image.capabilities().storageDrivers().stream()
+                .sorted(Comparator.comparingInt(driver -> rank(local, driver)))
                 .toList();
     }
 

@@ -27,7 +27,12 @@ public record MemberValue(Verdict verdict, String kind, long about) {
 
     /// Returns whether a required value has not been entered yet, which is no mistake to mark.
     public boolean isMissing() {
-        return kind.equals("parent");
+        return kind.equals("parent") || kind.equals("fileSystem");
+    }
+
+    /// Returns whether the `source` of a driver's pools can be a disk.
+    public static boolean takesDisks(String driver) {
+        return Set.of("btrfs", "lvm", "lvmcluster", "zfs").contains(driver);
     }
 
     /// Validates the value of a member-specific key.
@@ -58,6 +63,12 @@ public record MemberValue(Verdict verdict, String kind, long about) {
             return value.startsWith("/")
                     ? Optional.empty()
                     : Optional.of(new MemberValue(Verdict.REFUSED, "path", 0));
+        }
+        if (driver.equals("cephfs") && value.isEmpty()) {
+            return Optional.of(new MemberValue(Verdict.REFUSED, "fileSystem", 0));
+        }
+        if (driver.equals("ceph") && value.isEmpty()) {
+            return Optional.of(new MemberValue(Verdict.FINE, "osdPool", 0));
         }
         if (!Set.of("btrfs", "lvm", "zfs").contains(driver)) {
             return Optional.empty();

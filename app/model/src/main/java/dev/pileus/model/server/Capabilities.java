@@ -51,9 +51,16 @@ public final class Capabilities {
                 .toList();
     }
 
+    /// Returns the working drivers that need nothing but the host, the one to preselect first. Our
+    /// engine is tested less on `zfs` and `lvm`, so it has them last.
+    public List<String> localStorageDrivers() {
+        var order = isOurEngine() ? List.of("btrfs", "dir", "zfs", "lvm") : List.of("zfs", "btrfs", "lvm", "dir");
+        return order.stream().filter(storageDrivers()::contains).toList();
+    }
+
     /// Returns whether a pool may erase its disk when it is created (`source.wipe`).
     public boolean wipesPoolSources() {
-        return server.has("storage_pool_source_wipe");
+        return server.has("storage_pool_source_wipe") || isOurEngine();
     }
 
     /// Returns whether pools have `rsync.*` keys.
@@ -85,9 +92,14 @@ public final class Capabilities {
         return server.has("storage_buckets");
     }
 
-    /// Returns whether a custom volume can be given a size.
+    /// Returns whether a custom volume can be given a size on pools of every driver.
     public boolean sizesVolumes() {
         return !isOurEngine();
+    }
+
+    /// Returns whether a custom volume of a pool can be given a size.
+    public boolean sizesVolumes(StoragePool pool) {
+        return sizesVolumes() || !pool.driver().equals("dir");
     }
 
     public boolean hasBlockVolumes() {
@@ -100,7 +112,7 @@ public final class Capabilities {
 
     /// Returns whether `bridge` is the only type of network.
     public boolean hasOnlyBridges() {
-        return isOurEngine();
+        return isOurEngine() && !server.has("network_type_macvlan");
     }
 
     public boolean runsVirtualMachines() {

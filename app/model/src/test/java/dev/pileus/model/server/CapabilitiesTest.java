@@ -7,10 +7,25 @@ import dev.pileus.api.Server;
 import dev.pileus.api.StoragePool;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class CapabilitiesTest {
+    @ParameterizedTest
+    @CsvSource({
+        "pileus, zfs lvm ceph dir btrfs, btrfs dir zfs lvm",
+        "pileus, zfs lvm dir, dir zfs lvm",
+        "incus, dir cephfs lvm btrfs zfs, zfs btrfs lvm dir"
+    })
+    void ordersTheLocalDriversByPreference(String product, String announced, String ordered) {
+        var drivers = Stream.of(announced.split(" ")).map(name -> Map.of("Name", name)).toList();
+        var environment = Map.of("server", product, "storage_supported_drivers", drivers);
+        var server = Json.mapper().convertValue(Map.of("environment", environment), Server.class);
+
+        assertThat(Capabilities.of(server).localStorageDrivers()).containsExactly(ordered.split(" "));
+    }
+
     @ParameterizedTest
     @CsvSource({
         "powerstore, true", // unknown to the console, remote by the server's word
