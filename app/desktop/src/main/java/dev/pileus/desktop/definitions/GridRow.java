@@ -45,7 +45,8 @@ record GridRow(
     /// @param type driver of a pool, type of a network
     List<String> offered(String type, String key) {
         return switch (key) {
-            case "source" -> MemberValue.takesDisks(type) ? disks().map(Disk::path).toList() : List.of();
+            case "source" ->
+                    MemberValue.takesDisks(type) ? disks().map(Disk::path).toList() : List.of();
             case "parent", "bridge.external_interfaces" ->
                     devices().map(HostDevices::interfaces).orElse(List.of());
             default -> List.of();

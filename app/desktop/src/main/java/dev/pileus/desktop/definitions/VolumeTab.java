@@ -7,16 +7,21 @@ import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.actions.ActionMenu;
 import dev.pileus.desktop.cluster.EntitySource;
 import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.desktop.exports.ExportActions;
 import dev.pileus.desktop.inspector.DetailPage;
 import dev.pileus.desktop.plan.Proposal;
+import dev.pileus.desktop.schedules.ScheduleActions;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.shell.Notice;
 import dev.pileus.desktop.theme.Icons;
+import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.definitions.VolumeChange;
 import dev.pileus.model.definitions.VolumeChange.Kind;
+import dev.pileus.model.exports.ImportPlan;
 import dev.pileus.model.history.History;
 import dev.pileus.model.request.VolumeRequest;
+import dev.pileus.model.schedules.SnapshotSettings;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Messages;
@@ -30,6 +35,7 @@ import java.util.stream.Stream;
 import javafx.beans.binding.Bindings;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.input.KeyEvent;
@@ -49,7 +55,8 @@ final class VolumeTab {
         this.selection = new VolumeSelection(context, volumes);
     }
 
-    /// Registers the volume actions and the search source for volumes.
+    /// Registers the volume actions, those that volumes share with instances, and the search
+    /// source.
     void offer() {
         context.offer(
                 Action.of(
@@ -62,6 +69,8 @@ final class VolumeTab {
                 .filter(kind -> kind != Kind.CREATE)
                 .map(this::action)
                 .forEach(context::offer);
+        new ExportActions(context, volumes::find).offer();
+        new ScheduleActions(context, volumes::find).offer();
         selection.offer();
         context.shell()
                 .search()
@@ -92,7 +101,10 @@ final class VolumeTab {
                                 entity ->
                                         volumes.find(entity)
                                                 .filter(volume ->
-                                                        kind.isPossible(((Entity.Volume) entity).pool(), volume, context.image()))
+                                                        kind.isPossible(
+                                                                ((Entity.Volume) entity).pool(),
+                                                                volume,
+                                                                context.image()))
                                                 .isPresent(),
                                 entity -> ask(kind, (Entity.Volume) entity))
                         .unless(entity -> VolumeSelection.busy(context, entity));
@@ -137,7 +149,17 @@ final class VolumeTab {
         var bar =
                 DetailPage.row(
                         selection.selectAll(messages, shown), selection.menu(messages, shown));
-        var page = DetailPage.of(bar, list);
+        var importing = new Button(messages.text("exports.do.importVolume"));
+        importing.setId("volumes-import");
+        importing.setOnAction(_ -> context.shell().actions().run("volume.import", pool));
+        shown.follow(
+                context.cluster().image(),
+                image ->
+                        Form.show(
+                                image.capabilities().storesBackups()
+                                        && ImportPlan.pools(image, true).contains(pool.name()),
+                                importing));
+        var page = DetailPage.of(bar, list, importing);
         page.addEventHandler(KeyEvent.KEY_PRESSED, selection::handleKey);
         return page;
     }
@@ -154,12 +176,17 @@ final class VolumeTab {
                                 "definitions.volume.use",
                                 users.size(),
                                 Phrase.firstOf(users, 3, ", ")));
+        var schedule =
+                SnapshotSettings.brief(volume.config().getOrDefault(SnapshotSettings.SCHEDULE, ""));
         var place =
                 Stream.of(
                                 volume.location(),
                                 use,
                                 volume.config().getOrDefault("size", ""),
-                                volume.hasFiles() ? "" : volume.contentType())
+                                volume.hasFiles() ? "" : volume.contentType(),
+                                SnapshotSettings.of(volume).isScheduled()
+                                        ? messages.text(Phrase.of("schedule.mark", schedule))
+                                        : "")
                         .filter(part -> !part.isEmpty())
                         .collect(Collectors.joining(" · "));
         var menu = new MenuButton("", Icons.of(MaterialDesignD.DOTS_HORIZONTAL));

@@ -148,7 +148,8 @@ final class VolumeWorkflow extends FormWorkflow {
                                             "definitions.pool.name.bad"),
                             name);
         }
-        if (kind == Kind.RESIZE || (kind == Kind.CREATE && Kind.RESIZE.isPossible(pool, volume, image))) {
+        if (kind == Kind.RESIZE
+                || (kind == Kind.CREATE && Kind.RESIZE.isPossible(pool, volume, image))) {
             form.section(Phrase.of("definitions.volume.size"))
                     .text("volume-size", size, Phrase.verbatim("10GiB"))
                     .note(() -> check(size, ByteSizes::isValid, "definitions.value.size"), size);

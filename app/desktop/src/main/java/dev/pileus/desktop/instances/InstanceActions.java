@@ -9,6 +9,7 @@ import dev.pileus.desktop.plan.Proposal;
 import dev.pileus.desktop.shell.Notice;
 import dev.pileus.desktop.wizards.ChoiceWorkflow;
 import dev.pileus.desktop.wizards.NameWorkflow;
+import dev.pileus.model.instances.InstanceCreation;
 import dev.pileus.model.instances.InstanceEdit;
 import dev.pileus.model.instances.PowerChange.Power;
 import dev.pileus.model.request.InstanceRequest;
@@ -205,7 +206,7 @@ public final class InstanceActions {
     }
 
     private Optional<Phrase> checkNewName(InstanceKey instance, String name) {
-        if (!InstanceWorkflow.NAME.matcher(name).matches()) {
+        if (!InstanceCreation.isName(name)) {
             return Optional.of(Phrase.of("instances.name.bad"));
         }
         return context.image()

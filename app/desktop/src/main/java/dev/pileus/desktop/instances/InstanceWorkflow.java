@@ -29,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
@@ -41,8 +40,6 @@ import javafx.scene.Node;
 
 /// The form for creating an instance from an image or as a copy of another instance.
 final class InstanceWorkflow extends FormWorkflow {
-    /// Matches valid instance names, which must be valid host names.
-    static final Pattern NAME = Pattern.compile("[A-Za-z]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?");
 
     /// The remote prefix for images on the public image server.
     private static final String PUBLISHED = "images:";
@@ -220,7 +217,7 @@ final class InstanceWorkflow extends FormWorkflow {
         if (cluster.instance(new InstanceKey(project.get(), wanted)).isPresent()) {
             return new Note(Tone.DANGER, Phrase.of("instances.name.taken", wanted));
         }
-        return wanted.isEmpty() || NAME.matcher(wanted).matches()
+        return wanted.isEmpty() || InstanceCreation.isName(wanted)
                 ? new Note(Tone.NEUTRAL, Phrase.verbatim(""))
                 : new Note(Tone.DANGER, Phrase.of("instances.name.bad"));
     }

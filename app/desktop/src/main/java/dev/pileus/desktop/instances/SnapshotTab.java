@@ -7,6 +7,7 @@ import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.inspector.DetailPage;
 import dev.pileus.desktop.inspector.DetailPage.DetailTab;
 import dev.pileus.desktop.inspector.Inspector;
+import dev.pileus.desktop.schedules.ScheduleSummary;
 import dev.pileus.model.instances.InstanceEdit;
 import dev.pileus.model.operations.SnapshotChanges;
 import dev.pileus.model.request.InstanceRequest;
@@ -55,6 +56,7 @@ public final class SnapshotTab {
     private Node open(Entity.Instance instance, Messages messages, Lifetime shown) {
         var key = new InstanceKey(instance.project(), instance.name());
         return DetailPage.of(
+                new ScheduleSummary(context, instance).open(messages, shown),
                 DetailPage.list(
                         context.tasks(),
                         shown,

@@ -10,6 +10,7 @@ import dev.pileus.model.figures.Figure;
 import dev.pileus.model.figures.UsageLog;
 import dev.pileus.model.figures.UsageSample;
 import dev.pileus.model.plan.InstancePrediction;
+import dev.pileus.model.schedules.SnapshotSettings;
 import dev.pileus.model.status.MobilityTexts;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterDefinitions;
@@ -147,6 +148,12 @@ final class InstanceTable implements TableDefinition<InstanceTable.Row> {
                                 row -> row.instance().type())
                         .spare(),
                 Column.of("project", row -> row.instance().project()),
+                Column.word(
+                        "schedule",
+                        row ->
+                                SnapshotSettings.brief(
+                                        row.instance().setting(SnapshotSettings.SCHEDULE)),
+                        row -> row.instance().setting(SnapshotSettings.SCHEDULE)),
                 Column.word("moves", Row::mobility, _ -> ""));
     }
 
@@ -199,6 +206,11 @@ final class InstanceTable implements TableDefinition<InstanceTable.Row> {
     @Override
     public Optional<String> adding() {
         return Optional.of("instance.create");
+    }
+
+    @Override
+    public Optional<String> importing() {
+        return Optional.of("instance.import");
     }
 
     @Override

@@ -47,6 +47,7 @@ final class TableController<T> {
     @FXML private Label caution;
     @FXML private TableView<EntityRow<T>> table;
     @FXML private Button add;
+    @FXML private Button importButton;
 
     private EntityTable<T> rows;
     private TableHints hints;
@@ -73,6 +74,7 @@ final class TableController<T> {
         title.setText(messages.text("views." + name + ".title"));
         filter.setPromptText(messages.text("views.filter", listing.filter()));
         add.setManaged(false);
+        importButton.setManaged(false);
         listing.adding().ifPresent(_ -> add.setText(messages.text("views." + name + ".add")));
         rows =
                 new EntityTable<>(
@@ -138,6 +140,7 @@ final class TableController<T> {
         rows.mark(shell.selection().entity().get());
         describe(image);
         listing.adding().ifPresent(action -> shell.actions().offer(add, action));
+        listing.importing().ifPresent(action -> shell.actions().offer(importButton, action));
     }
 
     /// Returns whether an entity is in the selected project, or is a network, image or profile that

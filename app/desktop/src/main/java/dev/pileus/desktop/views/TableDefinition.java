@@ -46,6 +46,11 @@ interface TableDefinition<T> {
         return Optional.empty();
     }
 
+    /// Returns the ID of the action behind the import button; empty if there is none.
+    default Optional<String> importing() {
+        return Optional.empty();
+    }
+
     /// Returns the content shown below the table, if any.
     default Optional<Content> footer(Shell shell, ShownCluster cluster) {
         return Optional.empty();

@@ -7,9 +7,11 @@ import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import dev.pileus.trust.Fingerprint;
+import java.io.File;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
@@ -35,6 +37,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.stage.FileChooser;
+import javafx.stage.Window;
 import javafx.util.StringConverter;
 import org.jspecify.annotations.Nullable;
 
@@ -159,6 +162,27 @@ public final class Form {
 
     /// Adds a field for a local file path, with a button that opens the system's file chooser.
     public Form file(String id, StringProperty value, Phrase prompt) {
+        return file(id, value, prompt, new FileChooser()::showOpenDialog);
+    }
+
+    /// Adds a field for the path of a file to write, with a button that opens the system's chooser.
+    public Form newFile(String id, StringProperty value) {
+        return file(
+                id,
+                value,
+                Phrase.verbatim(""),
+                window -> {
+                    var chooser = new FileChooser();
+                    chooser.setInitialFileName(new File(value.get()).getName());
+                    return chooser.showSaveDialog(window);
+                });
+    }
+
+    private Form file(
+            String id,
+            StringProperty value,
+            Phrase prompt,
+            Function<Window, @Nullable File> chooser) {
         var field = new TextField();
         field.setId(id);
         field.setPromptText(messages.text(prompt));
@@ -169,7 +193,7 @@ public final class Form {
         var choose = new Button(messages.text("wizard.choose"));
         choose.setMinWidth(Button.USE_PREF_SIZE);
         choose.setOnAction(_ ->
-                Optional.ofNullable(new FileChooser().showOpenDialog(choose.getScene().getWindow()))
+                Optional.ofNullable(chooser.apply(choose.getScene().getWindow()))
                         .ifPresent(file -> value.set(file.toString())));
         return labelled(new HBox(8, field, choose));
     }

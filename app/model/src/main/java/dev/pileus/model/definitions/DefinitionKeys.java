@@ -38,7 +38,7 @@ public record DefinitionKeys(Kind kind, ConfigKeys told, ClusterImage image) {
                     : ConfigOptions.networkTypes(told);
         }
         var local = image.capabilities().localStorageDrivers();
-return image.capabilities().storageDrivers().stream()
+        return image.capabilities().storageDrivers().stream()
                 .sorted(Comparator.comparingInt(driver -> rank(local, driver)))
                 .toList();
     }

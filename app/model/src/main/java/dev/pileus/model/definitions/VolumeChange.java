@@ -57,8 +57,8 @@ public record VolumeChange(
             return name().toLowerCase(Locale.ROOT);
         }
 
-        /// Returns whether the operation applies to a volume of any pool. A move requires an unused volume that
-        /// is local to one of several members; LXD 5.0 cannot move volumes.
+        /// Returns whether the operation applies to a volume of any pool. A move requires an unused
+        /// volume that is local to one of several members; LXD 5.0 cannot move volumes.
         public boolean isPossible(StorageVolume volume, ClusterImage image) {
             return switch (this) {
                 case MOVE ->
@@ -72,10 +72,15 @@ public record VolumeChange(
             };
         }
 
-        /// Returns whether the operation applies to a volume of a pool, whose driver decides on sizes.
+        /// Returns whether the operation applies to a volume of a pool, whose driver decides on
+        /// sizes.
         public boolean isPossible(String pool, StorageVolume volume, ClusterImage image) {
             return isPossible(volume, image)
-                    || (this == RESIZE && image.definitions().pool(pool).filter(image.capabilities()::sizesVolumes).isPresent());
+                    || (this == RESIZE
+                            && image.definitions()
+                                    .pool(pool)
+                                    .filter(image.capabilities()::sizesVolumes)
+                                    .isPresent());
         }
 
         public boolean isOfSnapshot() {

@@ -111,6 +111,11 @@ public record InstanceCreation(
         return new InstanceKey(project, wanted.name());
     }
 
+    /// Returns whether servers accept a name for an instance.
+    public static boolean isName(String name) {
+        return name.matches("[A-Za-z]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?");
+    }
+
     @Override
     public String key() {
         return "instances.create.";

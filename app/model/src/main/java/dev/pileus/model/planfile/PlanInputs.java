@@ -9,8 +9,10 @@ import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.request.ScheduleRequest;
 import dev.pileus.model.request.VolumeRequest;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
 import dev.pileus.trust.Fingerprint;
 import dev.pileus.trust.PemCertificates;
 import java.io.IOException;
@@ -36,7 +38,9 @@ public record PlanInputs(
                         .withImageSources(book.connections(), connector)
                         .withCertificateListener(now -> expect(image, now));
         var volumes = new PoolVolumes(connection.api(), image);
-        if (request instanceof VolumeRequest) {
+        if (request instanceof VolumeRequest
+                || (request instanceof ScheduleRequest
+                        && request.subject() instanceof Entity.Volume)) {
             return context.withVolumes(volumes.byPool());
         }
         if (request instanceof MemberRequest.Remove && Quorum.of(image).holds()) {

@@ -8,6 +8,7 @@ import dev.pileus.model.store.Entity;
 /// for every new image of the cluster.
 public sealed interface ChangeRequest
         permits AccessRequest,
+                ArchiveRequest,
                 ClusterRequest,
                 ConfigChange,
                 DefinitionChange,
@@ -15,6 +16,7 @@ public sealed interface ChangeRequest
                 ImageChange,
                 InstanceRequest,
                 MemberRequest,
+                ScheduleRequest,
                 SettingsRequest,
                 VolumeRequest,
                 WarningRequest {

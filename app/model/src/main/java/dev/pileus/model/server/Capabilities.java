@@ -54,7 +54,10 @@ public final class Capabilities {
     /// Returns the working drivers that need nothing but the host, the one to preselect first. Our
     /// engine is tested less on `zfs` and `lvm`, so it has them last.
     public List<String> localStorageDrivers() {
-        var order = isOurEngine() ? List.of("btrfs", "dir", "zfs", "lvm") : List.of("zfs", "btrfs", "lvm", "dir");
+        var order =
+                isOurEngine()
+                        ? List.of("btrfs", "dir", "zfs", "lvm")
+                        : List.of("zfs", "btrfs", "lvm", "dir");
         return order.stream().filter(storageDrivers()::contains).toList();
     }
 

@@ -152,7 +152,8 @@ public record MapDifference(List<MapChange> changes) {
             }
         }
 
-        private void instance(RecordedInstance old, RecordedInstance now, MapState before, MapState after) {
+        private void instance(
+                RecordedInstance old, RecordedInstance now, MapState before, MapState after) {
             if (!old.location().equals(now.location())) {
                 add(Kind.MOVED, now, old.location(), now.location());
             }
@@ -168,9 +169,13 @@ public record MapDifference(List<MapChange> changes) {
 
         /// Replaces the Error of an instance whose member does not answer, as the tables do.
         private static String shownStatus(RecordedInstance instance, MapState state) {
-            boolean unreachable = !instance.isKnown() && state.members().stream()
-                    .filter(member -> member.name().equals(instance.location()))
-                    .anyMatch(member -> member.presence() == Presence.SILENT || member.presence() == Presence.FAILING);
+            boolean unreachable =
+                    !instance.isKnown()
+                            && state.members().stream()
+                                    .filter(member -> member.name().equals(instance.location()))
+                                    .anyMatch(member ->
+                                            member.presence() == Presence.SILENT
+                                                    || member.presence() == Presence.FAILING);
             return unreachable ? "Unknown" : instance.status();
         }
 

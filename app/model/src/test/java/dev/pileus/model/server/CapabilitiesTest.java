@@ -23,7 +23,8 @@ class CapabilitiesTest {
         var environment = Map.of("server", product, "storage_supported_drivers", drivers);
         var server = Json.mapper().convertValue(Map.of("environment", environment), Server.class);
 
-        assertThat(Capabilities.of(server).localStorageDrivers()).containsExactly(ordered.split(" "));
+        assertThat(Capabilities.of(server).localStorageDrivers())
+                .containsExactly(ordered.split(" "));
     }
 
     @ParameterizedTest

@@ -93,9 +93,13 @@ class MapDifferenceTest {
     @Test
     void anInstanceOnADeadMemberIsUnknown() {
         var up = image(running("c1", "m2"));
-        var dead = image(List.of(leader("m1"), member("m2", "Offline")), List.of(instance("default", "c1", "m2", StatusCode.ERROR)));
+        var dead =
+                image(
+                        List.of(leader("m1"), member("m2", "Offline")),
+                        List.of(instance("default", "c1", "m2", StatusCode.ERROR)));
 
-        assertThat(lines(up, dead)).containsExactly("m2 stopped answering", "c1: Running → Unknown");
+        assertThat(lines(up, dead))
+                .containsExactly("m2 stopped answering", "c1: Running → Unknown");
         assertThat(lines(dead, up)).containsExactly("m2 answers again", "c1: Unknown → Running");
     }
 

@@ -1,0 +1,99 @@
+package dev.pileus.desktop.exports;
+
+import dev.pileus.api.Instance;
+import dev.pileus.api.StorageVolume;
+import dev.pileus.desktop.actions.Action;
+import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.desktop.plan.Proposal;
+import dev.pileus.model.exports.ImportPlan;
+import dev.pileus.model.request.ArchiveRequest;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Phrase;
+import java.util.Optional;
+import java.util.function.Function;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignE;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignI;
+
+/// Registers the actions that export and import instances and custom volumes.
+///
+/// @param volumes finds a volume that the window has listed
+public record ExportActions(
+        ClusterContext context, Function<Entity, Optional<StorageVolume>> volumes) {
+    /// Registers the actions until the connection ends.
+    public void offer() {
+        context.offer(
+                Action.of(
+                        "instance.export",
+                        Phrase.of("exports.do.export"),
+                        MaterialDesignE.EXPORT,
+                        entity -> canExport() && instance(entity).isPresent(),
+                        entity ->
+                                export(
+                                        entity,
+                                        instance(entity).filter(Instance::isUp).isPresent())));
+        context.offer(
+                Action.of(
+                        "volume.export",
+                        Phrase.of("exports.do.export"),
+                        MaterialDesignE.EXPORT,
+                        entity -> canExport() && volumes.apply(entity).isPresent(),
+                        entity ->
+                                export(
+                                        entity,
+                                        volumes.apply(entity)
+                                                .filter(one -> !one.usedBy().isEmpty())
+                                                .isPresent())));
+        context.offer(
+                Action.of(
+                        "instance.import",
+                        Phrase.of("exports.do.importInstance"),
+                        MaterialDesignI.IMPORT,
+                        entity -> canExport() && entity instanceof Entity.Console,
+                        _ -> importInto(Optional.empty(), context.project())));
+        context.offer(
+                Action.of(
+                                "volume.import",
+                                Phrase.of("exports.do.importVolume"),
+                                MaterialDesignI.IMPORT,
+                                entity ->
+                                        canExport()
+                                                && entity instanceof Entity.StoragePool(var pool)
+                                                && ImportPlan.pools(context.image(), true)
+                                                        .contains(pool),
+                                pool ->
+                                        importInto(
+                                                Optional.of(pool.name()),
+                                                context.image()
+                                                        .definitions()
+                                                        .home(
+                                                                context.project(),
+                                                                "features.storage.volumes")))
+                        .in(Action.Section.NONE));
+    }
+
+    private boolean canExport() {
+        return context.image().capabilities().storesBackups();
+    }
+
+    private Optional<Instance> instance(Entity entity) {
+        return entity instanceof Entity.Instance(var project, var name)
+                ? context.image().instance(new InstanceKey(project, name))
+                : Optional.empty();
+    }
+
+    private void export(Entity subject, boolean inUse) {
+        context.<ArchiveRequest>ask(
+                done -> new ExportWorkflow(subject, inUse, context.tasks(), done), this::run);
+    }
+
+    private void importInto(Optional<String> pool, String project) {
+        context.<ArchiveRequest>ask(
+                done -> new ImportWorkflow(pool, project, context.image(), context.tasks(), done),
+                this::run);
+    }
+
+    private void run(ArchiveRequest request, Runnable edit) {
+        context.plans().run(Proposal.of(request).editedBy(edit));
+    }
+}

@@ -1,0 +1,87 @@
+package dev.pileus.desktop.exports;
+
+import dev.pileus.desktop.Tasks;
+import dev.pileus.desktop.wizards.Form;
+import dev.pileus.desktop.wizards.Form.Note;
+import dev.pileus.desktop.wizards.FormWorkflow;
+import dev.pileus.model.exports.ExportPlan;
+import dev.pileus.model.exports.TypedPath;
+import dev.pileus.model.request.ArchiveRequest;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Tone;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.property.StringProperty;
+
+/// Form that asks for the file to which an instance or a volume is exported.
+final class ExportWorkflow extends FormWorkflow {
+    private final Entity subject;
+    private final boolean inUse;
+    private final Consumer<ArchiveRequest> finished;
+    private final StringProperty file = new SimpleStringProperty();
+    private final BooleanProperty snapshots = new SimpleBooleanProperty(true);
+
+    /// @param inUse whether programs may be writing to it
+    ExportWorkflow(Entity subject, boolean inUse, Tasks tasks, Consumer<ArchiveRequest> finished) {
+        super(
+                tasks,
+                Phrase.of("exports.export.title", subject.name()),
+                Phrase.of("exports.export.run"));
+        this.subject = subject;
+        this.inUse = inUse;
+        this.finished = finished;
+        file.set("~" + File.separator + subject.name() + ".tar.gz");
+        watch(List.of(file, snapshots));
+    }
+
+    @Override
+    protected void fill(Form form) {
+        form.section(Phrase.of("exports.file"))
+                .newFile("export-file", file)
+                .note(this::fileNote, file)
+                .section(Phrase.of("exports.export.content"))
+                .tick("export-snapshots", Phrase.of("exports.export.snapshots"), snapshots);
+        if (subject instanceof Entity.Instance) {
+            form.note(Phrase.of("exports.export.instance"));
+        }
+        if (inUse) {
+            form.note(() -> new Note(Tone.CAUTION, Phrase.of("exports.export.inUse")));
+        }
+    }
+
+    private Note fileNote() {
+        var path = TypedPath.parse(file.get());
+        if (path.isEmpty()) {
+            return new Note(Tone.DANGER, Phrase.of("exports.file.path"));
+        }
+        return ExportPlan.fault(path.get())
+                .map(fault -> new Note(Tone.DANGER, fault))
+                .orElseGet(() ->
+                        exists(path.get())
+                                ? new Note(Tone.CAUTION, Phrase.of("exports.file.exists"))
+                                : new Note(Tone.NEUTRAL, Phrase.of("exports.file.note")));
+    }
+
+    private static boolean exists(Path path) {
+        return Files.exists(path, LinkOption.NOFOLLOW_LINKS);
+    }
+
+    @Override
+    protected boolean isComplete() {
+        return fileNote().tone() != Tone.DANGER;
+    }
+
+    @Override
+    protected void finish() {
+        var path = TypedPath.parse(file.get()).orElseThrow();
+        finished.accept(new ArchiveRequest.Export(subject, path, snapshots.get(), exists(path)));
+    }
+}

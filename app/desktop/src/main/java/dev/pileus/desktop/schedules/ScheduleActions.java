@@ -1,0 +1,83 @@
+package dev.pileus.desktop.schedules;
+
+import dev.pileus.api.StorageVolume;
+import dev.pileus.desktop.actions.Action;
+import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.desktop.plan.Proposal;
+import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.request.ScheduleRequest;
+import dev.pileus.model.schedules.SnapshotSettings;
+import dev.pileus.model.status.States;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Phrase;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
+
+/// Registers the actions that edit the snapshot schedules of instances and custom volumes.
+///
+/// @param volumes finds a volume that the window has listed
+public record ScheduleActions(
+        ClusterContext context, Function<Entity, Optional<StorageVolume>> volumes) {
+    static final String OF_INSTANCE = "instance.schedule";
+
+    /// Registers the actions until the connection ends.
+    public void offer() {
+        context.offer(
+                Action.of(
+                                OF_INSTANCE,
+                                Phrase.of("schedule.do"),
+                                MaterialDesignC.CALENDAR_CLOCK,
+                                entity -> entity instanceof Entity.Instance,
+                                entity ->
+                                        settings(entity, context.image())
+                                                .ifPresent(settings ->
+                                                        edit(
+                                                                entity,
+                                                                settings,
+                                                                UnaryOperator.identity())))
+                        .unless(entity ->
+                                settings(entity, context.image()).isPresent()
+                                        ? Optional.empty()
+                                        : Optional.of(Phrase.of("schedule.silent"))));
+        context.offer(
+                Action.of(
+                        "volume.schedule",
+                        Phrase.of("schedule.do"),
+                        MaterialDesignC.CALENDAR_CLOCK,
+                        entity -> volumes.apply(entity).isPresent(),
+                        entity -> editVolume((Entity.Volume) entity)));
+    }
+
+    /// Returns an instance's settings; empty while its member does not answer, since Incus then
+    /// lists it without configuration.
+    static Optional<SnapshotSettings> settings(Entity instance, ClusterImage image) {
+        return image.instance(new InstanceKey(instance.project(), instance.name()))
+                .filter(found -> !States.silent(image).contains(found.location()))
+                .map(found -> SnapshotSettings.of(found, image));
+    }
+
+    private void editVolume(Entity.Volume subject) {
+        volumes.apply(subject)
+                .ifPresent(volume ->
+                        edit(
+                                subject,
+                                SnapshotSettings.of(volume),
+                                planning ->
+                                        planning.withVolumes(
+                                                Map.of(subject.pool(), List.of(volume)))));
+    }
+
+    private void edit(
+            Entity subject, SnapshotSettings present, UnaryOperator<PlanningContext> planning) {
+        context.<ScheduleRequest>ask(
+                done -> new ScheduleWorkflow(subject, present, context.tasks(), done),
+                (request, edit) ->
+                        context.plans().run(Proposal.of(request).with(planning).editedBy(edit)));
+    }
+}

@@ -1,0 +1,66 @@
+package dev.pileus.desktop.schedules;
+
+import dev.pileus.desktop.Lifetime;
+import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.desktop.shell.Content;
+import dev.pileus.desktop.wizards.Form;
+import dev.pileus.desktop.wizards.Form.Note;
+import dev.pileus.model.schedules.SnapshotSettings;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Tone;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+
+/// Says an instance's snapshot schedule in words, with a button that edits it.
+public record ScheduleSummary(ClusterContext context, Entity.Instance instance) implements Content {
+    @Override
+    public Node open(Messages messages, Lifetime shown) {
+        var settings =
+                context.cluster().image().map(image -> ScheduleActions.settings(instance, image));
+        var form = new Form(messages, shown);
+        var edit = new Button(messages.text("schedule.edit"));
+        edit.setId("schedule-edit");
+        edit.setOnAction(_ -> context.shell().actions().run(ScheduleActions.OF_INSTANCE, instance));
+        form.node()
+                .getStylesheets()
+                .add(
+                        Objects.requireNonNull(Form.class.getResource("/css/wizard.css"))
+                                .toExternalForm());
+        return form.section(Phrase.of("schedule.heading"))
+                .note(
+                        () ->
+                                settings.getValue()
+                                        .map(ScheduleSummary::when)
+                                        .orElse(
+                                                new Note(
+                                                        Tone.NEUTRAL,
+                                                        Phrase.of("schedule.silent"))),
+                        settings)
+                .note(
+                        () ->
+                                settings.getValue()
+                                        .filter(SnapshotSettings::isScheduled)
+                                        .map(known -> known.explain(SnapshotSettings.EXPIRY))
+                                        .map(expiry -> new Note(expiry.tone(), expiry.headline()))
+                                        .orElse(new Note(Tone.NEUTRAL, Phrase.verbatim(""))),
+                        settings)
+                .add(edit)
+                .node();
+    }
+
+    private static Note when(SnapshotSettings settings) {
+        var meaning = settings.explain(SnapshotSettings.SCHEDULE);
+        var sentences = new ArrayList<>(List.of(meaning.headline()));
+        if (settings.isScheduled()) {
+            sentences.add(Phrase.of("schedule.zone"));
+            sentences.add(settings.explain(SnapshotSettings.STOPPED).headline());
+        }
+        settings.origin(SnapshotSettings.SCHEDULE).ifPresent(sentences::add);
+        return new Note(meaning.tone(), new Phrase.Joined("\n", sentences));
+    }
+}

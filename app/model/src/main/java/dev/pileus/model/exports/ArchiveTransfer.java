@@ -1,0 +1,109 @@
+package dev.pileus.model.exports;
+
+import dev.pileus.client.Accepted;
+import dev.pileus.client.ClientException;
+import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.text.Phrase;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.DoubleConsumer;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+import java.util.regex.Pattern;
+
+/// What exports and imports share: their progress, and the words for a full disk.
+final class ArchiveTransfer {
+    private static final Pattern FULL =
+            Pattern.compile("(?i)no space left|quota exceeded|free space");
+
+    private static final Duration CANCEL_CHECK = Duration.ofSeconds(1);
+
+    private ArchiveTransfer() {}
+
+    /// Returns a listener for a byte count, which reports once per percent and throws a
+    /// [FailedException] as soon as the user has cancelled.
+    ///
+    /// @param from the share at which this part of the work begins
+    /// @param to the share at which it ends
+    static LongConsumer progress(long total, double from, double to, DoubleConsumer share) {
+        var told = new AtomicLong(-1);
+        return done -> {
+            long percent = total > 0 ? Math.min(100, 100 * done / total) : 0;
+            if (told.getAndSet(percent) != percent || Task.isStopped()) {
+                share.accept(from + (to - from) * percent / 100);
+            }
+        };
+    }
+
+    /// Sends a file on another thread, so that the user can also cancel while the server does not
+    /// answer: LXD 5.0 never does if it cannot decompress the file.
+    ///
+    /// @param upload sends `size` bytes, and reports their count to its argument
+    static Accepted send(
+            long size, LongConsumer progress, Function<LongConsumer, Accepted> upload) {
+        var sent = new AtomicLong();
+        var request = new FutureTask<>(() -> upload.apply(progress.andThen(sent::set)));
+        Thread.ofVirtual().name("import").start(request);
+        try {
+            while (true) {
+                try {
+                    return request.get(CANCEL_CHECK.toMillis(), TimeUnit.MILLISECONDS);
+                } catch (TimeoutException unanswered) {
+                    if (Task.isStopped()) {
+                        throw sent.get() < size
+                                ? new FailedException(Phrase.of("plan.stopped"))
+                                : new FailedException(
+                                        Phrase.of("exports.import.unanswered"),
+                                        Phrase.of("plan.stopped"));
+                    }
+                }
+            }
+        } catch (ExecutionException failed) {
+            throw failed.getCause() instanceof RuntimeException cause
+                    ? cause
+                    : new IllegalStateException(failed);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new FailedException(
+                    Phrase.of("exports.import.unanswered"), Phrase.of("plan.stopped"));
+        } finally {
+            request.cancel(true);
+        }
+    }
+
+    /// Runs requests, and says so if they fail because the server has no space.
+    static void onServer(Runnable requests) {
+        try {
+            requests.run();
+        } catch (ClientException | FailedException failure) {
+            var words = ErrorTexts.reason(ErrorTexts.of(failure));
+            if (words instanceof Phrase.Verbatim(var text) && FULL.matcher(text).find()) {
+                throw new FailedException(Phrase.of("exports.server.full", text));
+            }
+            throw failure;
+        }
+    }
+
+    /// Returns the reason of a local failure, without the name of a temporary file.
+    static Phrase reason(IOException failure) {
+        return switch (failure) {
+            case AccessDeniedException _ -> Phrase.of("exports.file.denied");
+            case NoSuchFileException _ -> Phrase.of("exports.folder.none");
+            case FileSystemException other when other.getReason() != null ->
+                    Phrase.verbatim(other.getReason());
+            case IOException other when FULL.matcher(String.valueOf(other.getMessage())).find() ->
+                    Phrase.of("exports.file.full");
+            default -> ErrorTexts.of(failure);
+        };
+    }
+}

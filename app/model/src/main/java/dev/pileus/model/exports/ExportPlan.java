@@ -1,0 +1,228 @@
+package dev.pileus.model.exports;
+
+import dev.pileus.api.Operation;
+import dev.pileus.client.BackupCalls.ExportOptions;
+import dev.pileus.client.BackupCalls.ExportProgress;
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.plan.StockCommands;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Phrase;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.DoubleConsumer;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/// Exports an instance or a custom volume to a file on this computer. The file gets its name only
+/// when it is complete, and the server keeps no backup.
+///
+/// @param subject an instance or a volume
+/// @param replaces whether an existing file may be overwritten
+public record ExportPlan(
+        Entity subject, Path file, boolean withSnapshots, boolean replaces, StockCommands commands)
+        implements StepPlan {
+    private static final Map<String, String> COMPRESSIONS =
+            Map.of(
+                    "tar", "none", "gz", "gzip", "tgz", "gzip", "xz", "xz", "zst", "zstd", "bz2",
+                    "bzip2");
+
+    /// The share of the work that is done when the server has written the archive.
+    private static final double PACKED = 0.5;
+
+    /// Returns why a path cannot take an export; empty if it can. Reads the file system.
+    public static Optional<Phrase> fault(Path file) {
+        var folder = file.toAbsolutePath().getParent();
+        if (folder == null
+                || Files.isDirectory(file)
+                || (Files.exists(file) && !Files.isRegularFile(file))) {
+            return Optional.of(Phrase.of("exports.file.special"));
+        }
+        if (!Files.isDirectory(folder)) {
+            return Optional.of(Phrase.of("exports.folder.none"));
+        }
+        return Files.isWritable(folder)
+                ? Optional.empty()
+                : Optional.of(Phrase.of("exports.file.denied"));
+    }
+
+    private String title() {
+        return new InstanceKey(subject.project(), subject.name()).title();
+    }
+
+    @Override
+    public String key() {
+        return "exports.export.";
+    }
+
+    @Override
+    public List<Object> arguments() {
+        return List.of(title(), file.toString());
+    }
+
+    @Override
+    public boolean isDestructive() {
+        return replaces;
+    }
+
+    @Override
+    public Optional<Phrase> acknowledgement() {
+        return Optional.of(Phrase.of("exports.export.replace", file.toString()))
+                .filter(_ -> replaces);
+    }
+
+    @Override
+    public String effectHead() {
+        return "exports.file";
+    }
+
+    @Override
+    public List<Step> steps() {
+        var action = Phrase.of(withSnapshots ? "exports.export.with" : "exports.export.without");
+        return List.of(
+                new Step(
+                        title(),
+                        action,
+                        Phrase.verbatim(file.toString()),
+                        command(),
+                        new Export(this)));
+    }
+
+    /// Returns the compression that the file's name promises; empty for the server's default.
+    private String compression() {
+        var name = file.toString().toLowerCase(Locale.ROOT);
+        return COMPRESSIONS.getOrDefault(name.substring(name.lastIndexOf('.') + 1), "");
+    }
+
+    private String command() {
+        var command =
+                subject instanceof Entity.Volume volume
+                        ? commands.command("storage volume export")
+                                .arguments(
+                                        commands.named(volume.pool()),
+                                        volume.name(),
+                                        file.toString())
+                                .flag("--target", volume.location())
+                        : commands.command("export")
+                                .arguments(commands.named(subject.name()), file.toString());
+        if (!withSnapshots) {
+            command.flag(subject instanceof Entity.Volume ? "--volume-only" : "--instance-only");
+        }
+        return command.flag("--compression", compression()).project(subject.project()).line();
+    }
+
+    private void export(ServerApi server, DoubleConsumer share) throws IOException {
+        var fault = fault(file);
+        if (fault.isPresent()) {
+            throw unwritable(fault.get());
+        }
+        if (!replaces && Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+            throw new FileAlreadyExistsException(file.toString());
+        }
+        // the client overwrites its target, and a file of the final name may appear meanwhile
+        var complete = file.resolveSibling(".export-" + UUID.randomUUID());
+        try {
+            ArchiveTransfer.onServer(() -> download(server, complete, new Reporter(file, share)));
+            if (replaces) {
+                Files.move(complete, file, StandardCopyOption.ATOMIC_MOVE);
+            } else {
+                Files.move(complete, file);
+            }
+        } catch (UncheckedIOException local) {
+            throw Objects.requireNonNull(local.getCause());
+        } finally {
+            Files.deleteIfExists(complete);
+        }
+    }
+
+    private void download(ServerApi server, Path target, ExportProgress progress) {
+        var options = new ExportOptions(withSnapshots, compression());
+        if (subject instanceof Entity.Volume(var pool, var project, var name, var member)) {
+            server.backups().exportVolume(project, pool, member, name, options, target, progress);
+        } else {
+            server.backups()
+                    .exportInstance(subject.project(), subject.name(), options, target, progress);
+        }
+    }
+
+    private FailedException unwritable(Phrase reason) {
+        return new FailedException(Phrase.of("exports.file.unwritable", file.toString(), reason));
+    }
+
+    private record Export(ExportPlan plan) implements Task {
+        @Override
+        public void run(ServerApi server) {
+            run(server, _ -> {});
+        }
+
+        @Override
+        public void run(ServerApi server, DoubleConsumer share) {
+            try {
+                plan.export(server, share);
+            } catch (FileAlreadyExistsException taken) {
+                throw new FailedException(Phrase.of("exports.file.taken", plan.file.toString()));
+            } catch (IOException failure) {
+                throw plan.unwritable(ArchiveTransfer.reason(failure));
+            }
+        }
+    }
+
+    /// Reports the progress, and ends the export if it is cancelled or does not fit on the disk.
+    private static final class Reporter implements ExportProgress {
+        private final Path file;
+        private final DoubleConsumer share;
+        private @Nullable LongConsumer downloaded;
+
+        Reporter(Path file, DoubleConsumer share) {
+            this.file = file;
+            this.share = share;
+        }
+
+        /// Lets an operation end that cannot be cancelled: its backup can be deleted only then.
+        @Override
+        public void packing(Operation operation) {
+            try {
+                share.accept(PACKED * operation.share().orElse(0));
+            } catch (FailedException stopped) {
+                if (operation.mayCancel()) {
+                    throw stopped;
+                }
+            }
+        }
+
+        @Override
+        public void downloading(long done, long total) {
+            if (downloaded == null) {
+                requireSpace(total, done);
+                downloaded = ArchiveTransfer.progress(total, PACKED, 1, share);
+            }
+            downloaded.accept(done);
+        }
+
+        private void requireSpace(long total, long done) {
+            var folder = file.toAbsolutePath().resolveSibling("").toFile();
+            long free = folder.getUsableSpace() + done;
+            // some network file systems report no sizes
+            if (folder.getTotalSpace() > 0 && total > free) {
+                throw new FailedException(
+                        Phrase.of(
+                                "exports.disk.full",
+                                folder.toString(),
+                                new Phrase.Bytes(total),
+                                new Phrase.Bytes(free)));
+            }
+        }
+    }
+}

@@ -1,0 +1,250 @@
+package dev.pileus.model.exports;
+
+import dev.pileus.api.MemberStatus;
+import dev.pileus.api.StoragePool;
+import dev.pileus.client.ClientException;
+import dev.pileus.client.Endpoint;
+import dev.pileus.client.ServerApi;
+import dev.pileus.client.Timeouts;
+import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.change.OperationWaiter;
+import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.definitions.VolumeChange;
+import dev.pileus.model.plan.StockCommands;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.DoubleConsumer;
+
+/// Creates an instance or a custom volume from an archive on this computer.
+///
+/// @param subject the instance or volume to create
+/// @param pool empty to let the server choose that of an instance
+/// @param member empty for the one that receives the request
+public record ImportPlan(
+        Entity subject,
+        Path file,
+        String pool,
+        String member,
+        List<Remark> obstacles,
+        StockCommands commands)
+        implements StepPlan {
+    private static final Duration TIMEOUT = Duration.ofHours(6);
+    private static final Duration PROBE = Duration.ofSeconds(15);
+
+    /// The shares of the work that are done when the file is checked, and when it is sent.
+    private static final double CHECKED = 0.2;
+
+    private static final double SENT = 0.8;
+
+    public ImportPlan {
+        obstacles = List.copyOf(obstacles);
+    }
+
+    public static ImportPlan of(
+            Entity subject,
+            Path file,
+            String pool,
+            String member,
+            ClusterImage image,
+            StockCommands commands) {
+        var obstacles = new ArrayList<Remark>();
+        if (subject instanceof Entity.Instance(var project, var name)
+                && image.instance(new InstanceKey(project, name)).isPresent()) {
+            obstacles.add(new Remark(Tone.DANGER, Phrase.of("definitions.name.taken", name)));
+        }
+        if (!member.isEmpty() && !members(image).contains(member)) {
+            obstacles.add(new Remark(Tone.DANGER, Phrase.of("exports.import.away", member)));
+        }
+        return new ImportPlan(subject, file, pool, member, obstacles, commands);
+    }
+
+    /// Returns the members that can take an import.
+    public static List<String> members(ClusterImage image) {
+        return image.members().stream()
+                .filter(one -> !one.isSilent() && one.condition() == MemberStatus.ONLINE)
+                .map(MemberImage::name)
+                .toList();
+    }
+
+    /// Returns the pools that can take an import.
+    public static List<String> pools(ClusterImage image, boolean ofVolume) {
+        return image.definitions().pools().stream()
+                .filter(one -> one.status().equals("Created") && !one.driver().equals("cephobject"))
+                .filter(one -> ofVolume || !one.driver().equals("cephfs"))
+                .map(StoragePool::name)
+                .toList();
+    }
+
+    private InstanceKey name() {
+        return new InstanceKey(subject.project(), subject.name());
+    }
+
+    @Override
+    public String key() {
+        return "exports.import.";
+    }
+
+    @Override
+    public List<Object> arguments() {
+        return List.of(name().title(), file.toString());
+    }
+
+    @Override
+    public String effectHead() {
+        return "exports.import.place";
+    }
+
+    @Override
+    public Phrase failure(Step step) {
+        return step.task() instanceof Move
+                ? Phrase.of("exports.import.unmoved", step.subject(), member)
+                : StepPlan.super.failure(step);
+    }
+
+    @Override
+    public List<Step> steps() {
+        var place = Phrase.verbatim(pool.isEmpty() ? member : VolumeChange.place(pool, member));
+        var upload =
+                new Step(
+                        name().title(),
+                        text("run"),
+                        place,
+                        command(),
+                        new Upload(subject, file, pool, member));
+        return subject instanceof Entity.Volume || member.isEmpty()
+                ? List.of(upload)
+                : List.of(
+                        upload,
+                        new Step(
+                                name().title(),
+                                Phrase.of("exports.import.move"),
+                                Phrase.verbatim(member),
+                                commands.move(name(), member),
+                                new Move(name(), member)));
+    }
+
+    private String command() {
+        if (subject instanceof Entity.Volume) {
+            return commands.command("storage volume import")
+                    .arguments(commands.named(pool), file.toString(), subject.name())
+                    .flag("--target", member)
+                    .project(subject.project())
+                    .line();
+        }
+        var command = commands.command("import");
+        if (!commands.remote().isEmpty()) {
+            command.arguments(commands.named(""));
+        }
+        return command.arguments(file.toString(), subject.name())
+                .flag("--storage", pool)
+                .project(subject.project())
+                .line();
+    }
+
+    private record Upload(Entity subject, Path file, String pool, String member) implements Task {
+        @Override
+        public void run(ServerApi server) {
+            run(server, _ -> {});
+        }
+
+        @Override
+        public void run(ServerApi server, DoubleConsumer share) {
+            boolean ofVolume = subject instanceof Entity.Volume;
+            if (ofVolume) {
+                requireFreeName(server);
+            }
+            long size = file.toFile().length();
+            var archive =
+                    BackupArchive.verify(
+                            file, ofVolume, ArchiveTransfer.progress(size, 0, CHECKED, share));
+            var progress = ArchiveTransfer.progress(size, CHECKED, SENT, share);
+            try {
+                ArchiveTransfer.onServer(() -> {
+                    var accepted =
+                            ArchiveTransfer.send(
+                                    size,
+                                    progress,
+                                    sent ->
+                                            ofVolume
+                                                    ? server.backups()
+                                                            .importVolume(
+                                                                    subject.project(),
+                                                                    pool,
+                                                                    member,
+                                                                    file,
+                                                                    subject.name(),
+                                                                    sent)
+                                                    : receiver(server)
+                                                            .backups()
+                                                            .importInstance(
+                                                                    subject.project(),
+                                                                    file,
+                                                                    subject.name(),
+                                                                    pool,
+                                                                    sent));
+                    OperationWaiter.finish(
+                            server,
+                            accepted,
+                            TIMEOUT,
+                            part -> share.accept(SENT + (1 - SENT) * part));
+                });
+            } catch (ClientException | FailedException failure) {
+                var words = ErrorTexts.reason(ErrorTexts.of(failure));
+                if (archive.type().isEmpty() && words instanceof Phrase.Verbatim) {
+                    throw new FailedException(Phrase.of("exports.file.unchecked", words));
+                }
+                throw failure;
+            }
+        }
+
+        /// Fails before the upload, since servers look at the name only after it.
+        private void requireFreeName(ServerApi server) {
+            if (server.volumes().list(subject.project(), pool).stream()
+                    .filter(volume ->
+                            member.isEmpty()
+                                    || volume.location().isEmpty()
+                                    || volume.location().equals(member))
+                    .anyMatch(volume -> volume.name().equals(subject.name()))) {
+                throw new FailedException(Phrase.of("definitions.name.taken", subject.name()));
+            }
+        }
+
+        /// Returns the chosen member if this computer reaches it, since Incus and LXD create the
+        /// instance wherever the archive arrives.
+        private ServerApi receiver(ServerApi server) {
+            if (member.isEmpty() || !(server.firstEndpoint() instanceof Endpoint.Https)) {
+                return server;
+            }
+            var direct = server.only(Endpoint.parse(server.members().get(member).value().url()));
+            try {
+                var _ = direct.within(new Timeouts(PROBE, PROBE, PROBE)).members().get(member);
+                return direct;
+            } catch (ClientException unreachable) {
+                return server;
+            }
+        }
+    }
+
+    /// Moves the new instance, unless it was created on the member.
+    private record Move(InstanceKey instance, String member) implements Task {
+        @Override
+        public void run(ServerApi server) {
+            var calls = server.instances();
+            if (!calls.get(instance.project(), instance.name()).value().location().equals(member)) {
+                OperationWaiter.finish(
+                        server,
+                        calls.move(instance.project(), instance.name(), member, false),
+                        TIMEOUT);
+            }
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package dev.pileus.model.request;
+
+import dev.pileus.model.exports.ExportPlan;
+import dev.pileus.model.exports.ImportPlan;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
+import java.nio.file.Path;
+
+/// An export to a file on this computer, or an import of such a file.
+public sealed interface ArchiveRequest extends ChangeRequest {
+    /// Writes an instance or a custom volume to a file, compressed as the file's name says.
+    ///
+    /// @param replaces whether an existing file may be overwritten
+    record Export(Entity subject, Path file, boolean withSnapshots, boolean replaces)
+            implements ArchiveRequest {
+        public Export {
+            if (!(subject instanceof Entity.Instance || subject instanceof Entity.Volume)) {
+                throw new IllegalArgumentException("Only an instance or a volume can be exported");
+            }
+        }
+
+        @Override
+        public ExportPlan draft(ClusterImage image, PlanningContext context) {
+            return new ExportPlan(subject, file, withSnapshots, replaces, context.commands(image));
+        }
+    }
+
+    /// Creates an instance from a file.
+    ///
+    /// @param pool empty for the pool that the archive names, or else that of the default profile
+    /// @param member empty for the one that receives the request
+    record ImportInstance(Entity.Instance subject, Path file, String pool, String member)
+            implements ArchiveRequest {
+        @Override
+        public ImportPlan draft(ClusterImage image, PlanningContext context) {
+            return ImportPlan.of(subject, file, pool, member, image, context.commands(image));
+        }
+    }
+
+    /// Creates a custom volume from a file.
+    record ImportVolume(Entity.Volume subject, Path file) implements ArchiveRequest {
+        @Override
+        public ImportPlan draft(ClusterImage image, PlanningContext context) {
+            return ImportPlan.of(
+                    subject,
+                    file,
+                    subject.pool(),
+                    subject.location(),
+                    image,
+                    context.commands(image));
+        }
+    }
+}
