@@ -1,5 +1,6 @@
 package dev.pileus.tooling;
 
+import com.jcraft.jsch.Session;
 import dev.pileus.desktop.ConsoleDriver;
 import dev.pileus.desktop.ConsoleMain;
 import dev.pileus.desktop.Picture;
@@ -26,6 +27,7 @@ import javafx.event.ActionEvent;
 import javafx.scene.Scene;
 import javafx.scene.canvas.Canvas;
 import javafx.scene.control.ButtonBase;
+import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TabPane;
 import javafx.scene.control.TableView;
@@ -166,6 +168,8 @@ public final class Tour {
                                     Map.of(
                                             "#definition-name",
                                             "fast",
+                                            "#definition-type",
+                                            "dir",
                                             "#source-m1",
                                             "/srv/fast",
                                             "#source-m2",
@@ -304,6 +308,7 @@ public final class Tour {
                 input.setText(text);
                 input.end();
             }
+            case ComboBox<?> box -> box.getSelectionModel().select(box.getItems().indexOf(text));
             case Canvas terminal ->
                     terminal.fireEvent(
                             new InputMethodEvent(
