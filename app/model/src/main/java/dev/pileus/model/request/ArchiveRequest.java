@@ -1,5 +1,6 @@
 package dev.pileus.model.request;
 
+import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.exports.ExportPlan;
 import dev.pileus.model.exports.ImportPlan;
 import dev.pileus.model.store.ClusterImage;
@@ -13,15 +14,12 @@ public sealed interface ArchiveRequest extends ChangeRequest {
     /// @param replaces whether an existing file may be overwritten
     record Export(Entity subject, Path file, boolean withSnapshots, boolean replaces)
             implements ArchiveRequest {
-        public Export {
-            if (!(subject instanceof Entity.Instance || subject instanceof Entity.Volume)) {
-                throw new IllegalArgumentException("Only an instance or a volume can be exported");
-            }
-        }
-
         @Override
-        public ExportPlan draft(ClusterImage image, PlanningContext context) {
-            return new ExportPlan(subject, file, withSnapshots, replaces, context.commands(image));
+        public PlannedChange draft(ClusterImage image, PlanningContext context) {
+            return subject instanceof Entity.Instance || subject instanceof Entity.Volume
+                    ? new ExportPlan(
+                            subject, file, withSnapshots, replaces, context.commands(image))
+                    : new MissingSubject(subject.name());
         }
     }
 
