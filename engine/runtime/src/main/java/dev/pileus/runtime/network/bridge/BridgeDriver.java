@@ -106,7 +106,7 @@ public final class BridgeDriver implements NetworkDriver {
         var name = wanted.name();
         var link = bridgeLink(name);
         if (!link.exists()) {
-
+            ports(name).demandPresent(wanted.ports());
             if (!link.create()) {
                 // another member on this host created it first
                 return;
@@ -131,7 +131,7 @@ public final class BridgeDriver implements NetworkDriver {
         var server = server(name);
         var folder = folder(name);
         server.check(wanted);
-
+        ports(name).demandPresent(wanted.ports());
         folder.forgetApplied();
         server.stop();
         // leases survive unless the IPv4 configuration has changed

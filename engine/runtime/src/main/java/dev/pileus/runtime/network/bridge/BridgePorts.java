@@ -47,6 +47,12 @@ final class BridgePorts {
         }
     }
 
+    /// Rejects with 400 an external interface that is missing. One that has addresses is accepted,
+    /// since earlier releases stored such interfaces.
+    void demandPresent(List<String> wanted) {
+        wanted.forEach(name -> new ParentInterface(files, bridge, name).demandPresent());
+    }
+
     /// Attaches the external interfaces. Detaches only those recorded as configured earlier, since
     /// instance NICs are ports of the bridge too.
     void set(List<String> wanted) {
