@@ -6,6 +6,7 @@ import dev.pileus.runtime.HostPipe;
 import dev.pileus.runtime.HostProgram;
 import dev.pileus.runtime.posix.LinkFreeDirectory;
 import java.io.IOException;
+import java.nio.channels.AsynchronousFileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -106,7 +107,7 @@ public final class DirFolders implements RootFolders {
         }
     }
 
-    /// Renames a directory within its file system.
+    /// Renames a directory within its file system, durably: the caller may delete its source next.
     public void move(Path from, Path to) {
         try {
             var parent = to.toAbsolutePath().getParent();
@@ -114,8 +115,19 @@ public final class DirFolders implements RootFolders {
                 Files.createDirectories(parent);
             }
             rename(from, to);
+            syncEntries(to.toAbsolutePath().resolveSibling("."));
         } catch (IOException e) {
             throw refusal("move", from, e);
+        }
+    }
+
+    /// Only logs a failure, since the rename has happened and callers must know that.
+    private static void syncEntries(Path directory) {
+        // asynchronous, since an interrupt would close a FileChannel
+        try (var channel = AsynchronousFileChannel.open(directory)) {
+            channel.force(true);
+        } catch (IOException e) {
+            LOG.warn("Cannot sync {}", directory, e);
         }
     }
 
