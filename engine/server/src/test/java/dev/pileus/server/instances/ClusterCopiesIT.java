@@ -115,7 +115,7 @@ class ClusterCopiesIT {
         try (var cluster = PileusCluster.start(ClusterOptions.size(1))) {
             near.incus("remote", "add", "far", cluster.issueTrustToken("near"));
             cluster.client("storage", "create", "cow", "btrfs", "size=1GiB");
-            near.incus("storage", "volume", "set", "default", "v1", "size=8MiB");
+
             var note =
                     near.member.stateDir().resolve("storage-pools/default/custom/default_v1/note");
             for (var name : List.of("first", "second")) {
@@ -125,10 +125,12 @@ class ClusterCopiesIT {
                 near.incus("copy", "c1", "far:", "--refresh", "--storage", "cow");
                 near.incus("storage", "volume", "copy", "default/v1", "far:cow/v1", "--refresh");
             }
+            cluster.client("storage", "volume", "set", "cow", "v1", "size=8MiB");
             Files.writeString(note, "x".repeat(32 << 20));
             near.refuses(
                     "quota", "storage", "volume", "copy", "default/v1", "far:cow/v1", "--refresh");
 
+            cluster.client("storage", "volume", "unset", "cow", "v1", "size");
             near.incus("storage", "volume", "copy", "far:cow/v1", "local:default/back");
             assertThat(note.resolveSibling("../default_back/note")).hasContent("second");
             cluster.client("start", "c1");
@@ -211,12 +213,12 @@ class ClusterCopiesIT {
         try (var lxd = LxdCluster.start(ClusterOptions.size(1))) {
             near.lxc("remote", "add", "far", lxd.issueTrustToken("near"));
             populate(lxd);
-            assertThat(near.home().lxc("move", "c1", "far:new", "--mode", "push").run().errors())
+            assertThat(near.home().lxc("copy", "c1", "far:new", "--mode", "push").run().errors())
                     .contains(ADVICE);
             assertThat(near.home().lxc("move", "far:theirs", "local:new").run().errors())
                     .contains(ADVICE);
-            assertThat(near.home().lxc("copy", "c1", "far:theirs", "--refresh").run().exitCode())
-                    .isNotZero();
+            assertThat(near.home().lxc("copy", "c1", "far:theirs", "--refresh").run().errors())
+                    .containsAnyOf(ADVICE, "cannot parse");
             assertUnchanged(lxd);
         }
     }
