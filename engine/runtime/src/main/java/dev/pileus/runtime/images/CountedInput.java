@@ -24,11 +24,13 @@ final class CountedInput extends InputStream {
         return next;
     }
 
+    /// Fills the buffer unless the stream ends: Commons Compress takes a short read for the end of
+    /// a sparse file's block of data.
     @Override
     public int read(byte[] buffer, int offset, int length) throws IOException {
-        var read = source.read(buffer, offset, length);
-        count += Math.max(0, read);
-        return read;
+        var read = source.readNBytes(buffer, offset, length);
+        count += read;
+        return read == 0 && length > 0 ? -1 : read;
     }
 
     @Override
