@@ -83,8 +83,6 @@ final class Guest implements AutoCloseable {
 
     private Process boot() throws IOException {
         return new ProcessBuilder(
-                        "nice",
-                        "--adjustment=3",
                         "qemu-system-x86_64",
                         "-accel",
                         "tcg",
