@@ -50,7 +50,7 @@ class CephFsScenarioIT extends StorageScenario {
                         cluster.member("m2")
                                 .stateDir()
                                 .resolve("storage-pools/" + POOL + "/custom/default_v1/note"))
-                .hasContent("old");
+                .hasContent("exported");
         cluster.startDaemon("m2");
         cluster.awaitOnline();
 

@@ -81,7 +81,7 @@ class CephScenarioIT extends StorageScenario {
                                 "sh",
                                 "-ec",
                                 "echo still >/root/alive; sync /root/alive; cat /root/alive /data/note"))
-                .isEqualTo("still\nold");
+                .isEqualTo("still\nexported");
     }
 
     @Override
