@@ -16,6 +16,7 @@ import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.events.LifecycleEvent;
 import dev.pileus.domain.options.Options;
 import dev.pileus.domain.projects.ProjectRoom;
+import dev.pileus.domain.storage.PoolDefaults;
 import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.VolumeDriver;
 import dev.pileus.domain.storage.VolumeMoves;
@@ -151,6 +152,11 @@ public final class VolumesService {
             database.change(reader -> change(reader, which, edit).batch());
         }
         publish("storage-volume-updated", which);
+    }
+
+    /// Returns whether the volume's pool can limit its size.
+    public boolean hasQuota(StoredVolume volume) {
+        return database.read(reader -> PoolDefaults.of(reader, volume.pool())).hasQuotas();
     }
 
     /// Resizes before the write, so that the database never promises a size that was refused.

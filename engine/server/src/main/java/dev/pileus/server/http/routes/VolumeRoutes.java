@@ -69,7 +69,7 @@ public final class VolumeRoutes implements Routes {
                 .post(VOLUMES + "/{type}", Access.PROJECT, forwarding.byTarget(this::create))
                 .get(CUSTOM, Access.PROJECT, homes.anywhere(this::show))
                 .put(CUSTOM, Access.PROJECT, homes.atHome(this::replace))
-                .patch(CUSTOM, Access.PROJECT, this::patch)
+                .patch(CUSTOM, Access.PROJECT, homes.anywhere(this::patch))
                 .post(CUSTOM, Access.PROJECT, homes.atHome(this::move))
                 .delete(CUSTOM, Access.PROJECT, homes.atHome(this::delete))
                 .get(CUSTOM + "/state", Access.PROJECT, homes.atHome(this::state))
@@ -178,11 +178,11 @@ public final class VolumeRoutes implements Routes {
         return ApiResponse.done();
     }
 
-    /// Only a new size needs the volume's member.
-    private ApiResponse patch(Request request) {
-        var resizes = request.document(VolumeUpdate.class).config().containsKey("size");
-        return (resizes ? homes.atHome(this::update) : homes.anywhere(this::update))
-                .handle(request);
+    /// A new size needs the volume's member; without quotas, the database is enough.
+    private ApiResponse patch(Request request, StoredVolume volume) {
+        return volumes.hasQuota(volume)
+                ? homes.atHome(this::update).handle(request)
+                : update(request, volume);
     }
 
     private ApiResponse state(Request request, StoredVolume volume) {
