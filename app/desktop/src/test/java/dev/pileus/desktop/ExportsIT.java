@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.testfx.api.FxRobot;
 
 /// Exports, imports and schedules in the window.
 @RealPileus
@@ -50,6 +51,13 @@ class ExportsIT {
     }
 
     private static void schedulesAnInstance(LiveConsole window, RealCluster cluster) {
+        window.awaitSaid("web");
+        Desktop.act(() ->
+                new FxRobot()
+                        .lookup(".table-view")
+                        .queryTableView()
+                        .getColumns()
+                        .forEach(column -> column.setVisible(true)));
         window.awaitSaid("Yearly");
         window.photograph("schedule-column");
         Desktop.act(() -> window.console().shell().selection().select(WEB));

@@ -148,12 +148,13 @@ final class InstanceTable implements TableDefinition<InstanceTable.Row> {
                                 row -> row.instance().type())
                         .spare(),
                 Column.of("project", row -> row.instance().project()),
-                Column.word(
-                        "schedule",
-                        row ->
-                                SnapshotSettings.brief(
-                                        row.instance().setting(SnapshotSettings.SCHEDULE)),
-                        row -> row.instance().setting(SnapshotSettings.SCHEDULE)),
+                Column.<Row>word(
+                                "schedule",
+                                row ->
+                                        SnapshotSettings.brief(
+                                                row.instance().setting(SnapshotSettings.SCHEDULE)),
+                                row -> row.instance().setting(SnapshotSettings.SCHEDULE))
+                        .spare(),
                 Column.word("moves", Row::mobility, _ -> ""));
     }
 
