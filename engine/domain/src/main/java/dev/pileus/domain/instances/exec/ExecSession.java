@@ -25,9 +25,8 @@ public final class ExecSession {
     private static final String ERRORS = "2";
     private static final String CONTROL = "control";
 
-    /// How long a client may take to connect. Through another member, its four connections need four
-    /// TLS handshakes between the members, one after the other.
-    private static final Duration CONNECTING = Duration.ofSeconds(30);
+    /// How long a client may take to connect.
+    private static final Duration CONNECTING = Duration.ofSeconds(10);
 
     /// How long a client may take to read the remaining output after the command exits.
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(30);
