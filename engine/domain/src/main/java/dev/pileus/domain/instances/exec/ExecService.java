@@ -66,6 +66,13 @@ public final class ExecService {
     ///
     /// @throws ApiException 400 if the request is invalid, or the instance is stopped or frozen
     public Operation start(HostedInstance guest, InstanceExec wanted) {
+        return start(guest, wanted, false);
+    }
+
+    /// Works like [#start(HostedInstance, InstanceExec)].
+    ///
+    /// @param withControl whether the client is known to connect the optional control channel
+    public Operation start(HostedInstance guest, InstanceExec wanted, boolean withControl) {
         var first = pids.pid(guest.handle());
         if (first.isEmpty()) {
             throw new ApiException(400, "Instance is not running");
@@ -81,7 +88,7 @@ public final class ExecService {
                 CommandLine.of(wanted, guest.environment(), path -> commands.exists(guest, path));
         var task =
                 wanted.waitForWebsocket()
-                        ? talking(guest, first, command, wanted)
+                        ? talking(guest, first, command, wanted, withControl)
                         : silent(guest, command, wanted.recordOutput());
         var operation = operations.start(task.in(guest.project()).about("instances", guest.url()));
         events.publish(LifecycleEvent.of("instance-exec", guest.url()).in(guest.project()));
@@ -90,11 +97,18 @@ public final class ExecService {
 
     /// @param first the PID of the instance's init process at the time of the request
     private BackgroundTask talking(
-            HostedInstance guest, OptionalLong first, ExecCommand command, InstanceExec wanted) {
+            HostedInstance guest,
+            OptionalLong first,
+            ExecCommand command,
+            InstanceExec wanted,
+            boolean withControl) {
         var session =
                 wanted.interactive()
                         ? ExecSession.interactive(secrets)
                         : ExecSession.piped(secrets);
+        if (withControl) {
+            session.expectControl();
+        }
         Stdio stdio =
                 wanted.interactive()
                         ? new Stdio.Terminal(

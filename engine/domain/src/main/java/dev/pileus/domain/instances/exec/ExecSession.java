@@ -28,6 +28,9 @@ public final class ExecSession {
     /// How long a client may take to connect.
     private static final Duration CONNECTING = Duration.ofSeconds(10);
 
+    /// How long the command waits for the control channel of a client that is known to connect it.
+    private static final Duration CONTROL_GRACE = Duration.ofSeconds(5);
+
     /// How long a client may take to read the remaining output after the command exits.
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(30);
 
@@ -35,6 +38,7 @@ public final class ExecSession {
     private final Set<String> needed;
     private final Set<String> outputs;
     private final BooleanSupplier inputLost;
+    private volatile Set<String> expected = Set.of();
     private final CompletableFuture<Execution> started = new CompletableFuture<>();
 
     private ExecSession(
@@ -105,6 +109,13 @@ public final class ExecSession {
                 streams::isInputLost);
     }
 
+    /// Delays the command until the control channel is connected too. The client of Incus 7
+    /// connects all channels at once, and fails or loses the output if the command ends before the
+    /// last one.
+    void expectControl() {
+        expected = Set.of(CONTROL);
+    }
+
     public OperationChannels lines() {
         return lines;
     }
@@ -119,6 +130,7 @@ public final class ExecSession {
             if (!lines.awaitTaken(needed, CONNECTING)) {
                 throw new ApiException(400, "Timed out waiting for websockets to connect");
             }
+            var _ = lines.awaitTaken(expected, CONTROL_GRACE);
             try (var execution = start.get()) {
                 started.complete(execution);
                 var code = execution.await();

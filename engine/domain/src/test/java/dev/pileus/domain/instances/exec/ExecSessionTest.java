@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.domain.operations.OperationChannels.OperationChannel;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -30,6 +31,21 @@ class ExecSessionTest {
         assertThat(output.heard).containsExactly("read one two", "");
         assertThat(errors.heard).containsExactly("oh", "");
         assertThat(execution.orders).contains("close");
+    }
+
+    @Test
+    void aShortCommandWaitsForAnExpectedControlChannel() {
+        var session = ExecSession.piped(this::secret);
+        session.expectControl();
+        var code = run(session);
+        connect(session, "0", new TestLine().sayEnd());
+        connect(session, "1", new TestLine());
+        connect(session, "2", new TestLine());
+
+        assertThat(code).failsWithin(Duration.ofMillis(200));
+        connect(session, "control", new TestLine());
+
+        assertThat(code.join()).isZero();
     }
 
     @Test

@@ -12,6 +12,7 @@ import dev.pileus.server.http.Request;
 import dev.pileus.server.http.RouteTable;
 import dev.pileus.server.http.Routes;
 import java.nio.file.Files;
+import java.util.Locale;
 import java.util.Map;
 
 /// `/1.0/instances/NAME/exec` and `/console`: start operations whose websockets carry the input and
@@ -45,7 +46,9 @@ public final class ExecRoutes implements Routes {
     }
 
     private ApiResponse exec(Request request, HostedInstance guest) {
-        return ApiResponse.accepted(commands.start(guest, request.document(InstanceExec.class)));
+        return ApiResponse.accepted(
+                commands.start(
+                        guest, request.document(InstanceExec.class), connectsControl(request)));
     }
 
     private ApiResponse open(Request request, HostedInstance guest) {
@@ -62,5 +65,10 @@ public final class ExecRoutes implements Routes {
     private ApiResponse empty(Request request, HostedInstance guest) {
         logs.emptyConsole(guest);
         return ApiResponse.done();
+    }
+
+    /// Returns whether the client is built on the library of Incus, which connects all channels.
+    private static boolean connectsControl(Request request) {
+        return request.header("User-Agent").toLowerCase(Locale.ROOT).contains("incus");
     }
 }
