@@ -118,14 +118,14 @@ class InstanceMoveIT {
             if (cluster instanceof IncusCluster) {
                 Files.createDirectory(inTheWay);
             }
-            moveInVain(window, cluster, "move-refused-");
+            moveInVain(window, cluster, "move-refused-", () -> {});
             Files.deleteIfExists(inTheWay);
             window.dismissNotices();
 
             cluster.client("storage", "volume", "detach", "default", "data", "c1");
 
-            cluster.killDaemon("m2");
-            moveInVain(window, cluster, "move-died-");
+            // only once the plan is open: the console refuses a target that it has found silent
+            moveInVain(window, cluster, "move-died-", () -> cluster.killDaemon("m2"));
         } finally {
             cluster.startDaemon("m2");
             cluster.awaitOnline();
@@ -134,9 +134,11 @@ class InstanceMoveIT {
         }
     }
 
-    private void moveInVain(LiveConsole window, RealCluster cluster, String picture) {
+    private void moveInVain(
+            LiveConsole window, RealCluster cluster, String picture, Runnable beforeRun) {
         robot.drag(dotOn(window, "m1"), pointOn(window, "m2"));
         window.awaitSaid("Move c1 to m2");
+        beforeRun.run();
         window.click("#plan-run");
         window.awaitNotice();
         window.photograph(picture + cluster.getClass().getSimpleName());
