@@ -2,7 +2,7 @@ package dev.pileus.bench;
 
 import dev.pileus.bench.Contender.MeasuredProduct;
 import dev.pileus.testkit.Command.CommandFailedException;
-import dev.pileus.testkit.DebianImage;
+import dev.pileus.testkit.DebianTarball;
 import dev.pileus.testkit.RealCluster;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -16,7 +16,7 @@ record BtrfsLaunches(Results results, PrintWriter out) {
     private static final String IMAGE = "debian";
 
     void run(List<MeasuredProduct> products, int rounds) {
-        if (!Files.isReadable(DebianImage.TARBALL)) {
+        if (!Files.isReadable(DebianTarball.PATH)) {
             out.println("Launches on btrfs are left out: run .ci/install-debian-image");
             return;
         }
@@ -36,7 +36,7 @@ record BtrfsLaunches(Results results, PrintWriter out) {
                     "storage", "create", POOL, "btrfs", "size=5GiB", "--target", member.name());
         }
         cluster.client("storage", "create", POOL, "btrfs");
-        cluster.client("image", "import", DebianImage.TARBALL.toString(), "--alias", IMAGE);
+        cluster.client("image", "import", DebianTarball.PATH.toString(), "--alias", IMAGE);
         var first = cluster.members().getFirst().name();
         // round 0 unpacks the image, and warms up
         for (var round = 0; round <= rounds; round++) {

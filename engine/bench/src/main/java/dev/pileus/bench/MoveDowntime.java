@@ -3,7 +3,7 @@ package dev.pileus.bench;
 import dev.pileus.api.InstanceState.InstanceStateChange;
 import dev.pileus.bench.Contender.MeasuredProduct;
 import dev.pileus.testkit.Command.CommandFailedException;
-import dev.pileus.testkit.DebianImage;
+import dev.pileus.testkit.DebianTarball;
 import dev.pileus.testkit.RealCluster;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -62,7 +62,7 @@ record MoveDowntime(Results results, PrintWriter out) {
     private record Downtime(Duration stopped, Duration service) {}
 
     void run(List<MeasuredProduct> products, int rounds) {
-        if (!Files.isReadable(DebianImage.TARBALL)) {
+        if (!Files.isReadable(DebianTarball.PATH)) {
             out.println("Moves are left out: run .ci/install-debian-image");
             return;
         }
@@ -82,7 +82,7 @@ record MoveDowntime(Results results, PrintWriter out) {
                     "storage", "create", POOL, "btrfs", "size=5GiB", "--target", member.name());
         }
         cluster.client("storage", "create", POOL, "btrfs");
-        cluster.client("image", "import", DebianImage.TARBALL.toString(), "--alias", GUEST);
+        cluster.client("image", "import", DebianTarball.PATH.toString(), "--alias", GUEST);
         cluster.client("launch", GUEST, GUEST, "-s", POOL, "--target", "m1", "-q");
         afterBoot(cluster, SERVICE);
     }

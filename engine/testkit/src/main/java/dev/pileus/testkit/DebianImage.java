@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 /// skips a test if the image or LXCFS is missing; with `CI=true` the test fails.
 public final class DebianImage implements ExecutionCondition {
     /// The unified tarball. Its guest requests an IPv4 address on eth0 and has Perl.
-    public static final Path TARBALL = Path.of("/opt/pileus-images/debian-12.tar");
+    public static final Path TARBALL = DebianTarball.PATH;
 
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
