@@ -197,11 +197,10 @@ public final class VolumesService {
     /// Returns the space that a volume of this member uses. A pool without quotas reports none,
     /// since it would have to walk all files.
     public VolumeState state(StoredVolume volume) {
-        var files = places.of(volume);
-        if (!files.has(PoolFeature.QUOTAS)) {
+        if (!hasQuota(volume)) {
             return new VolumeState(null);
         }
-        var usage = files.usage(VolumeDriver.CURRENT);
+        var usage = places.of(volume).usage(VolumeDriver.CURRENT);
         return new VolumeState(new VolumeState.Usage(usage.used(), usage.total()));
     }
 

@@ -72,7 +72,7 @@ public final class VolumeRoutes implements Routes {
                 .patch(CUSTOM, Access.PROJECT, homes.anywhere(this::patch))
                 .post(CUSTOM, Access.PROJECT, homes.atHome(this::move))
                 .delete(CUSTOM, Access.PROJECT, homes.atHome(this::delete))
-                .get(CUSTOM + "/state", Access.PROJECT, homes.atHome(this::state))
+                .get(CUSTOM + "/state", Access.PROJECT, homes.anywhere(this::state))
                 .get(OTHER, Access.PROJECT, this::showOther);
     }
 
@@ -185,8 +185,11 @@ public final class VolumeRoutes implements Routes {
                 : update(request, volume);
     }
 
+    /// A pool without quotas reports no usage, so its member need not answer.
     private ApiResponse state(Request request, StoredVolume volume) {
-        return ApiResponse.of(volumes.state(volume));
+        return volumes.hasQuota(volume)
+                ? homes.atHome((_, found) -> ApiResponse.of(volumes.state(found))).handle(request)
+                : ApiResponse.of(volumes.state(volume));
     }
 
     /// Requires access to the project that owns the volumes: a project without its own shows the
