@@ -1,22 +1,14 @@
 package dev.pileus.cli.init;
 
-import dev.pileus.api.Certificate;
-import dev.pileus.api.ClusterGroup;
 import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.Network.NewNetwork;
 import dev.pileus.api.Profile.NewProfile;
 import dev.pileus.api.Profile.ProfileUpdate;
 import dev.pileus.api.Project.NewProject;
-import dev.pileus.api.StoragePool.NewStoragePool;
-import dev.pileus.api.StorageVolume;
-import dev.pileus.api.StorageVolume.NewVolume;
 import dev.pileus.cli.CommandException;
 import dev.pileus.cli.init.Preseed.PreseedStep;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
-import dev.pileus.trust.Fingerprint;
-import dev.pileus.trust.PemCertificates;
-import java.security.cert.CertificateException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -139,15 +131,14 @@ final class PreseedRun {
     }
 
     /// Returns the member's name as a `target`; empty for a server that is not clustered.
-    private static String target(ServerApi member) {
+    static String target(ServerApi member) {
         var environment = member.server().get().environment();
         return environment.serverClustered() ? environment.serverName() : "";
     }
 
     /// Returns the keys that differ. A cluster refuses member-specific keys in a global update even
     /// if they are unchanged, as they are when the preseed that began the cluster is repeated.
-    private static Map<String, String> changes(
-            Map<String, String> wanted, Map<String, String> present) {
+    static Map<String, String> changes(Map<String, String> wanted, Map<String, String> present) {
         var changes = new TreeMap<>(wanted);
         changes.entrySet()
                 .removeIf(key -> key.getValue().equals(present.getOrDefault(key.getKey(), "")));
@@ -201,157 +192,6 @@ final class PreseedRun {
                     .append(title)
                     .append(": ")
                     .append(String.join(", ", steps.stream().map(PreseedStep::what).toList()));
-        }
-    }
-
-    /// The preseed steps for trusted certificates and cluster groups.
-    static final class AccessSteps {
-        private final ServerApi member;
-
-        AccessSteps(ServerApi member) {
-            this.member = member;
-        }
-
-        /// A certificate that is trusted already stays as it is.
-        PreseedStep certificate(Certificate entry) {
-            return new PreseedStep(
-                    "trust certificate " + entry.name(),
-                    () -> {
-                        var fingerprint = fingerprint(entry.certificate());
-                        var known =
-                                member.certificates().list().stream()
-                                        .anyMatch(one -> one.fingerprint().equals(fingerprint));
-                        if (!known) {
-                            member.certificates().add(entry);
-                        }
-                    });
-        }
-
-        PreseedStep group(Preseed.GroupSeed seed) {
-            return new PreseedStep(
-                    "set up cluster group " + seed.name(),
-                    () -> {
-                        var exists =
-                                member.groups().list().stream()
-                                        .anyMatch(group -> group.name().equals(seed.name()));
-                        if (!exists) {
-                            member.groups().create(seed.name(), seed.description(), List.of());
-                        }
-                        if (exists || !seed.config().isEmpty()) {
-                            describe(seed);
-                        }
-                    });
-        }
-
-        private void describe(Preseed.GroupSeed seed) {
-            var found = member.groups().get(seed.name());
-            var present = found.value();
-            member.groups()
-                    .update(
-                            new ClusterGroup(
-                                    present.name(),
-                                    seed.description().isEmpty()
-                                            ? present.description()
-                                            : seed.description(),
-                                    present.members(),
-                                    seed.config().isEmpty() ? present.config() : seed.config(),
-                                    List.of()),
-                            found.etag());
-        }
-
-        private static String fingerprint(String pem) {
-            try {
-                return Fingerprint.of(PemCertificates.parse(pem).getFirst()).hex();
-            } catch (CertificateException e) {
-                throw new CommandException("it is no certificate in PEM: " + e.getMessage(), e);
-            }
-        }
-    }
-
-    /// The steps of a preseed that make pools and volumes.
-    static final class StorageSteps {
-        private final ServerApi member;
-
-        StorageSteps(ServerApi member) {
-            this.member = member;
-        }
-
-        PreseedStep pool(Preseed.PoolSeed seed) {
-            return new PreseedStep(
-                    "set up storage pool " + seed.name(),
-                    () -> {
-                        var present =
-                                member.storagePools().list().stream()
-                                        .filter(pool -> pool.name().equals(seed.name()))
-                                        .findFirst();
-                        if (present.isEmpty()) {
-                            member.storagePools()
-                                    .create(
-                                            new NewStoragePool(
-                                                    seed.name(),
-                                                    seed.driver(),
-                                                    seed.description(),
-                                                    seed.config()));
-                            return;
-                        }
-                        if (!present.get().driver().equals(seed.driver())) {
-                            throw new CommandException(
-                                    "it exists with driver " + present.get().driver());
-                        }
-                        member.storagePools()
-                                .change(
-                                        seed.name(),
-                                        new ConfigUpdate(seed.description(), changes(seed)));
-                    });
-        }
-
-        /// Leaves out a `source` that the server has only completed or normalized.
-        private Map<String, String> changes(Preseed.PoolSeed seed) {
-            var present = member.storagePools().getAt(target(member), seed.name()).config();
-            var changes = PreseedRun.changes(seed.config(), present);
-            var source = changes.getOrDefault("source", "").replaceAll("/+", "/");
-            if (source.isEmpty() || source.equals(present.get("source") + "/")) {
-                changes.remove("source");
-            }
-            return changes;
-        }
-
-        PreseedStep volume(Preseed.VolumeSeed seed) {
-            return new PreseedStep(
-                    "set up volume %s of storage pool %s%s"
-                            .formatted(seed.name(), seed.pool(), PreseedRun.in(seed.project())),
-                    () -> {
-                        if (!seed.type().equals(StorageVolume.CUSTOM)) {
-                            throw new CommandException(
-                                    "volumes of type "
-                                            + seed.type()
-                                            + " come with what they belong to");
-                        }
-                        var exists =
-                                member.volumes().list(seed.project(), seed.pool()).stream()
-                                        .anyMatch(volume -> volume.name().equals(seed.name()));
-                        if (exists) {
-                            member.volumes()
-                                    .change(
-                                            seed.project(),
-                                            seed.pool(),
-                                            "",
-                                            seed.name(),
-                                            new ConfigUpdate(seed.description(), seed.config()));
-                        } else {
-                            member.volumes().create(seed.project(), seed.pool(), fresh(seed));
-                        }
-                    });
-        }
-
-        private static NewVolume fresh(Preseed.VolumeSeed seed) {
-            return new NewVolume(
-                    seed.name(),
-                    seed.type(),
-                    seed.contentType(),
-                    seed.description(),
-                    seed.config(),
-                    NewVolume.Source.NONE);
         }
     }
 }
