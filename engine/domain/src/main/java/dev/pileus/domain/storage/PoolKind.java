@@ -1,6 +1,7 @@
 package dev.pileus.domain.storage;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.api.StoragePool;
 import dev.pileus.database.Reader;
 import dev.pileus.domain.Urls;
 import dev.pileus.domain.definitions.Definition;
@@ -73,6 +74,21 @@ final class PoolKind implements DefinitionKind {
         PoolOptions.check(driver(wanted.type()).keys(), wanted.config());
         PoolDefaults.of(wanted.name(), wanted.type(), wanted.config())
                 .checkSize(wanted.config().getOrDefault("volume.size", ""));
+    }
+
+    /// Returns the member-specific keys among those that a joining member names. Like stock servers
+    /// it ignores global keys, and `driver`, which the preseed in the manual of Incus has.
+    ///
+    /// @throws ApiException 400 for another driver than the pool's, or a key that the driver lacks
+    Map<String, String> ownKeys(StoragePool pool, Map<String, String> named) {
+        var own = new TreeMap<>(named);
+        var driver = own.remove("driver");
+        if (driver != null && !driver.isEmpty() && !driver.equals(pool.driver())) {
+            throw words.typeDiffers(driver, pool.driver());
+        }
+        PoolOptions.check(driver(pool.driver()).keys(), own);
+        own.keySet().removeIf(key -> !isMemberSpecific(key));
+        return own;
     }
 
     private static void checkName(String name) {

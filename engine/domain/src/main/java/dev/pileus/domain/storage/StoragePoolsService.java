@@ -222,7 +222,7 @@ public final class StoragePoolsService implements LocalPools {
     /// @return the member-specific keys to store once the server has joined
     public Map<String, String> prepare(StoragePool pool, Map<String, String> config) {
         var all = new TreeMap<>(pool.config());
-        all.putAll(config);
+        all.putAll(kind.ownKeys(pool, config));
         var wanted = new NewDefinition(pool.name(), pool.driver(), "", all);
         kind.check(wanted);
         return kind.available(pool.driver()).join(pool.name(), wanted.config());

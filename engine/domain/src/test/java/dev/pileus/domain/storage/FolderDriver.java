@@ -14,6 +14,7 @@ import java.util.TreeMap;
 /// Only notes which pools a host would have, and refuses sources that begin with `/nonexist`.
 final class FolderDriver implements PoolDriver {
     final Set<String> pools = new HashSet<>();
+    Map<String, String> lastConfig = Map.of();
     private final String folder;
 
     FolderDriver(String folder) {
@@ -32,6 +33,7 @@ final class FolderDriver implements PoolDriver {
             throw new ApiException(400, "Source path '" + source + "' doesn't exist");
         }
         pools.add(pool);
+        lastConfig = config;
         return new TreeMap<>(Map.of("source", source));
     }
 

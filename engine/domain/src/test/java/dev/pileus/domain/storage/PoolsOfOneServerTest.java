@@ -91,6 +91,25 @@ class PoolsOfOneServerTest {
     }
 
     @Test
+    void aJoiningMemberCanSetOnlyItsOwnKeys() {
+        pools.create(new NewStoragePool("p", "dir", "", Map.of("user.a", "cluster")));
+        var pool = pools.get("p");
+
+        pools.prepare(pool, Map.of("source", "/own", "driver", "dir", "user.a", "member"));
+
+        assertThat(host.lastConfig)
+                .containsOnly(entry("source", "/own"), entry("user.a", "cluster"));
+        assertRefused(
+                400,
+                "Invalid option \"sorce\"",
+                () -> pools.prepare(pool, Map.of("sorce", "/own")));
+        assertRefused(
+                400,
+                "Requested storage pool driver \"zfs\" doesn't match driver in existing database record \"dir\"",
+                () -> pools.prepare(pool, Map.of("driver", "zfs")));
+    }
+
+    @Test
     void changesAllKeysButThoseThatAreFixed() {
         pools.create(new NewStoragePool("p", "dir", "", Map.of()));
         pools.update(
