@@ -9,6 +9,7 @@ import dev.pileus.trust.Fingerprint;
 import dev.pileus.trust.PemCertificates;
 import java.security.cert.CertificateException;
 import java.util.List;
+import java.util.Objects;
 
 /// The preseed steps for trusted certificates and cluster groups.
 final class AccessSteps {
@@ -43,7 +44,7 @@ final class AccessSteps {
                     if (!exists) {
                         member.groups().create(seed.name(), seed.description(), List.of());
                     }
-                    if (exists || !seed.config().isEmpty()) {
+                    if (exists || !seed.config().isEmpty() || seed.members() != null) {
                         describe(seed);
                     }
                 });
@@ -59,7 +60,7 @@ final class AccessSteps {
                                 seed.description().isEmpty()
                                         ? present.description()
                                         : seed.description(),
-                                present.members(),
+                                Objects.requireNonNullElse(seed.members(), present.members()),
                                 seed.config().isEmpty() ? present.config() : seed.config(),
                                 List.of()),
                         found.etag());

@@ -88,7 +88,8 @@ final class Dump {
         }
         return member.groups().list().stream()
                 .map(group ->
-                        new Preseed.GroupSeed(group.name(), group.description(), group.config()))
+                        new Preseed.GroupSeed(
+                                group.name(), group.description(), group.config(), null))
                 .toList();
     }
 }

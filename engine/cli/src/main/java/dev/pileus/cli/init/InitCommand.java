@@ -41,7 +41,9 @@ public final class InitCommand implements Runnable {
             if (way == null) {
                 interview(member);
             } else if (way.preseed) {
-                new PreseedRun(member, PreseedFormat.read(System.in)).run();
+                var preseed = PreseedFormat.read(System.in);
+                JoiningPreseed.of(preseed).map(JoiningPreseed::notice).ifPresent(console::print);
+                new PreseedRun(member, preseed).run();
             } else if (way.minimal) {
                 new PreseedRun(member, minimal(member)).run();
             } else if (way.dump) {

@@ -169,8 +169,15 @@ record Preseed(
     }
 
     /// A cluster group; `default` always exists.
-    record GroupSeed(String name, String description, Map<String, String> config) {
+    ///
+    /// @param members null to leave them as they are
+    record GroupSeed(
+            String name,
+            String description,
+            Map<String, String> config,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> members) {
         GroupSeed {
+            members = members == null ? null : List.copyOf(members);
             name = text(name);
             description = text(description);
             config = present(config);
@@ -208,6 +215,19 @@ record Preseed(
         /// Returns the seed that bootstraps a new cluster.
         static ClusterSeed first(String serverName) {
             return new ClusterSeed(serverName, true, List.of(), "", "", "", "", "", "");
+        }
+
+        ClusterSeed withMemberConfig(List<MemberConfigKey> keys) {
+            return new ClusterSeed(
+                    serverName,
+                    enabled,
+                    keys,
+                    clusterAddress,
+                    clusterCertificate,
+                    clusterCertificatePath,
+                    serverAddress,
+                    clusterToken,
+                    clusterPassword);
         }
 
         boolean joins() {

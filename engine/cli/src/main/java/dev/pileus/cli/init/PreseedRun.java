@@ -2,6 +2,7 @@ package dev.pileus.cli.init;
 
 import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.Network.NewNetwork;
+import dev.pileus.api.Profile;
 import dev.pileus.api.Profile.NewProfile;
 import dev.pileus.api.Profile.ProfileUpdate;
 import dev.pileus.api.Project.NewProject;
@@ -23,7 +24,7 @@ final class PreseedRun {
 
     PreseedRun(ServerApi member, Preseed preseed) {
         this.member = member;
-        this.preseed = preseed;
+        this.preseed = JoiningPreseed.of(preseed).map(JoiningPreseed::reduced).orElse(preseed);
     }
 
     void run() {
@@ -41,11 +42,6 @@ final class PreseedRun {
 
     private List<PreseedStep> steps() {
         var cluster = Optional.ofNullable(preseed.cluster()).filter(Preseed.ClusterSeed::enabled);
-        if (cluster.filter(Preseed.ClusterSeed::joins).isPresent() && preseed.hasObjects()) {
-            throw new CommandException(
-                    "pools, volumes, networks, profiles, projects, certificates and groups come from"
-                            + " the cluster that is joined: take them out of the preseed");
-        }
         if (!preseed.clusterGroups().isEmpty() && cluster.isEmpty() && !isClustered()) {
             throw new CommandException(
                     "cluster_groups need a cluster: add \"cluster: {enabled: true, server_name: NAME}\" to the"
@@ -149,16 +145,19 @@ final class PreseedRun {
         return new PreseedStep(
                 "set up profile " + seed.name() + in(seed.project()),
                 () -> {
-                    var exists =
+                    var present =
                             member.profiles().list(seed.project()).stream()
-                                    .anyMatch(profile -> profile.name().equals(seed.name()));
-                    if (exists) {
+                                    .filter(profile -> profile.name().equals(seed.name()))
+                                    .findFirst();
+                    if (present.isPresent()) {
                         member.profiles()
                                 .change(
                                         seed.project(),
                                         seed.name(),
                                         new ProfileUpdate(
-                                                seed.description(), seed.config(), seed.devices()));
+                                                seed.description(),
+                                                seed.config(),
+                                                devices(seed, present.get())));
                     } else {
                         member.profiles()
                                 .create(
@@ -170,6 +169,22 @@ final class PreseedRun {
                                                 seed.devices()));
                     }
                 });
+    }
+
+    /// Returns the seed's devices. One without a `type` changes keys of the present device; one
+    /// with a `type` replaces it.
+    private static Map<String, Map<String, String>> devices(
+            Preseed.ProfileSeed seed, Profile present) {
+        var devices = new TreeMap<>(seed.devices());
+        devices.replaceAll((name, keys) -> {
+            if (keys.containsKey("type") || keys.isEmpty()) {
+                return keys;
+            }
+            var merged = new TreeMap<>(present.devices().getOrDefault(name, Map.of()));
+            merged.putAll(keys);
+            return merged;
+        });
+        return devices;
     }
 
     static String in(String project) {

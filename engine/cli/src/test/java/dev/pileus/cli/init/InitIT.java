@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.InstantSource;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -123,11 +124,13 @@ class InitIT {
                   type: client
                   certificate: |
                     %s
-                cluster_groups: [{name: gpu, description: with cards}]
+                cluster_groups: [{name: gpu, description: with cards, members: [m1]}]
                 """
                         .formatted(address, pem);
         run(preseed + "cluster: {enabled: true, server_name: m1}\n");
         run(preseed);
+        run("cluster_groups: [{name: gpu}]");
+        assertThat(member.groups().get("gpu").value().members()).containsExactly("m1");
         assertThat(member.volumes().list("default", "fast").getFirst().config())
                 .contains(entry("user.a", "b"));
         assertThat(member.certificates().list()).extracting("name").contains("friend");
@@ -197,15 +200,31 @@ class InitIT {
     }
 
     @Test
-    void refusesToBringObjectsIntoACluster() {
+    void aDeviceWithoutATypeChangesOnlyItsKeys() {
+        run("profiles: [{name: p, devices: {d: {type: disk, source: /srv, path: /a}}}]");
+
+        run("profiles: [{name: p, devices: {d: {path: /b}}}]");
+        assertThat(deviceOfProfile())
+                .isEqualTo(Map.of("type", "disk", "source", "/srv", "path", "/b"));
+
+        run("profiles: [{name: p, devices: {d: {type: none}}}]");
+        assertThat(deviceOfProfile()).isEqualTo(Map.of("type", "none"));
+    }
+
+    private Map<String, String> deviceOfProfile() {
+        return member.profiles().get("default", "p").value().devices().getOrDefault("d", Map.of());
+    }
+
+    @Test
+    void aFailedJoinLeavesNoneOfTheListedObjects() {
         assertThatThrownBy(() ->
                         run(
                                 """
                                 storage_pools: [{name: fast, driver: dir}]
-                                cluster: {enabled: true, cluster_address: "127.0.0.1:1"}
+                                cluster: {enabled: true, cluster_token: damaged}
                                 """))
                 .isInstanceOf(CommandException.class)
-                .hasMessageContaining("come from the cluster that is joined");
+                .hasMessageContaining("Invalid join token");
         assertThat(member.storagePools().list()).isEmpty();
     }
 

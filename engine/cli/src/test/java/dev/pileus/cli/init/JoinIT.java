@@ -46,6 +46,29 @@ class JoinIT {
     }
 
     @Test
+    void takesOnlyItsOwnKeysFromTheObjectsOfAPreseed() {
+        var newcomer = cluster.startNewcomer("m2");
+        var place = newcomer.stateDir().resolveSibling("listed");
+        assertThat(place.toFile().mkdir()).isTrue();
+        preseed(
+                newcomer,
+                """
+                config: {core.https_address: '%s'}
+                storage_pools:
+                - {name: default, driver: dir, config: {source: '%s', user.rack: b}}
+                networks: [{name: other0, config: {ipv4.address: none}}]
+                profiles: [{name: extra}]
+                cluster: {enabled: true, cluster_token: '%s'}
+                """
+                        .formatted(newcomer.hostAndPort(), place, cluster.joinToken("m2")));
+        assertThat(cluster.incus("storage", "show", "default", "--target", "m2"))
+                .contains("source: " + place)
+                .doesNotContain("user.rack");
+        assertThat(cluster.incus("network", "list", "--format", "csv")).doesNotContain("other0");
+        assertThat(cluster.incus("profile", "list", "--format", "csv")).doesNotContain("extra");
+    }
+
+    @Test
     void joinsByAPreseedWithAPassword() {
         cluster.incus("config", "set", "core.trust_password", "opensesame");
         var first = cluster.member("m1");

@@ -1,0 +1,101 @@
+package dev.pileus.cli.init;
+
+import dev.pileus.api.Certificate;
+import dev.pileus.api.MemberConfigKey;
+import dev.pileus.cli.init.Preseed.ClusterSeed;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/// A preseed that joins a cluster. The member gets all objects from the cluster, so those that the
+/// preseed lists are not created.
+///
+/// With a `server_address` they are ignored, as by Incus and LXD: a `source` that those never use
+/// must not be formatted here. Without one, the preseed has the form of LXD 3.0, in which the
+/// listed pools and networks hold this member's own keys.
+record JoiningPreseed(Preseed preseed, ClusterSeed cluster) {
+    /// Returns empty unless the preseed joins a cluster.
+    static Optional<JoiningPreseed> of(Preseed preseed) {
+        return Optional.ofNullable(preseed.cluster())
+                .filter(cluster -> cluster.enabled() && cluster.joins())
+                .map(cluster -> new JoiningPreseed(preseed, cluster));
+    }
+
+    /// Returns the preseed to apply: the server's configuration and the join.
+    Preseed reduced() {
+        var keys = new ArrayList<>(cluster.memberConfig());
+        if (listsOwnKeys()) {
+            for (var pool : preseed.storagePools()) {
+                var config = new TreeMap<>(pool.config());
+                // the server refuses keys that were written for another driver
+                config.put("driver", pool.driver());
+                add(keys, "storage-pool", pool.name(), config);
+            }
+            preseed.networks().forEach(seed -> add(keys, "network", seed.name(), seed.config()));
+        }
+        return Preseed.of(
+                preseed.config(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                cluster.withMemberConfig(keys));
+    }
+
+    private boolean listsOwnKeys() {
+        return cluster.serverAddress().isEmpty();
+    }
+
+    /// Adds nothing for an object that `member_config` names, so that the `source.wipe` of one
+    /// place never applies to the `source` of the other.
+    private static void add(
+            List<MemberConfigKey> keys, String entity, String name, Map<String, String> config) {
+        if (keys.stream()
+                .noneMatch(key -> key.entity().equals(entity) && key.name().equals(name))) {
+            new TreeMap<>(config)
+                    .forEach((key, value) -> {
+                        if (!value.isEmpty()) {
+                            keys.add(new MemberConfigKey(entity, name, key, value, ""));
+                        }
+                    });
+        }
+    }
+
+    /// Returns the lines that tell the user what is not applied; empty if no objects are listed.
+    String notice() {
+        if (!preseed.hasObjects()) {
+            return "";
+        }
+        var text =
+                "A joining member gets these from the cluster, so the preseed does not set them up:\n"
+                        + line("storage_pools", preseed.storagePools(), Preseed.PoolSeed::name)
+                        + line(
+                                "storage_volumes",
+                                preseed.storageVolumes(),
+                                Preseed.VolumeSeed::name)
+                        + line("networks", preseed.networks(), Preseed.NetworkSeed::name)
+                        + line("profiles", preseed.profiles(), Preseed.ProfileSeed::name)
+                        + line("projects", preseed.projects(), Preseed.ProjectSeed::name)
+                        + line("certificates", preseed.certificates(), Certificate::name)
+                        + line("cluster_groups", preseed.clusterGroups(), Preseed.GroupSeed::name);
+        if (preseed.storagePools().isEmpty() && preseed.networks().isEmpty()) {
+            return text;
+        }
+        return text
+                + (listsOwnKeys()
+                        ? "Only their member-specific keys, such as source, are used, unless cluster.member_config has some.\n"
+                        : "Member-specific keys, such as source, are read only from cluster.member_config.\n");
+    }
+
+    private static <T> String line(String section, List<T> seeds, Function<T, String> name) {
+        return seeds.isEmpty()
+                ? ""
+                : seeds.stream()
+                        .map(name)
+                        .collect(Collectors.joining(", ", "  " + section + ": ", "\n"));
+    }
+}
