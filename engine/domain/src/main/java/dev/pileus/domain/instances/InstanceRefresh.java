@@ -19,16 +19,15 @@ import dev.pileus.domain.storage.VolumeName;
 import dev.pileus.domain.transfer.DifferencePulls;
 import dev.pileus.domain.transfer.DifferencePulls.FoundVolume;
 import dev.pileus.domain.transfer.DifferencePulls.Origin;
-import dev.pileus.domain.transfer.SnapshotSelection;
+import dev.pileus.domain.transfer.RefreshProcedure;
+import dev.pileus.domain.transfer.RefreshTarget;
 import dev.pileus.domain.transfer.SnapshotSelection.SnapshotIdentity;
 import dev.pileus.domain.transfer.VolumeRefresh.RefreshSource;
-import dev.pileus.domain.transfer.VolumeRefresh.RefreshSteps;
 import dev.pileus.domain.transfer.VolumeRefresh.Taking;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Gives a stopped instance the files and snapshots of another one, for `copy --refresh`. The
 /// client updates the configuration afterwards. Thread-safe.
@@ -41,6 +40,7 @@ public final class InstanceRefresh {
     private final InstanceRunner power;
     private final InstanceVolumes volumes;
     private final DifferencePulls pulls;
+    private final RefreshProcedure<StoredInstanceSnapshot> procedure;
 
     public InstanceRefresh(
             Database database,
@@ -59,6 +59,7 @@ public final class InstanceRefresh {
         this.power = power;
         this.volumes = volumes;
         this.pulls = pulls;
+        this.procedure = new RefreshProcedure<>(pulls, work, this::target);
     }
 
     /// Lets members read this member's instances.
@@ -132,13 +133,8 @@ public final class InstanceRefresh {
             ProjectRoom.demand(reader, instance.project());
             return instance;
         });
-        var limited = source.within(volumes.settings(instance));
-        if (!work.within(
-                instance.id(),
-                DifferencePulls.LONGEST_WAIT,
-                held -> refresh(held, select(instance, offered, excludeOlder), limited))) {
-            throw new ApiException(409, "The target is busy with another operation");
-        }
+        procedure.fromOutside(
+                instance.id(), offered, excludeOlder, source.within(volumes.settings(instance)));
     }
 
     private static StoredInstance original(
@@ -170,38 +166,23 @@ public final class InstanceRefresh {
     private void refresh(Held held, StoredInstance original, InstanceSource source)
             throws InterruptedException {
         var offered = Optional.of(snapshots(original)).filter(_ -> !source.withoutSnapshots());
-        var selection = select(resident(held.row()), offered, source.refreshExcludeOlder());
-        var parts =
-                Stream.concat(
-                                selection.missing().stream().map(StoredInstanceSnapshot::id),
-                                Stream.of(DifferencePulls.OWN_FILES))
-                        .toList();
-        var origin = new Origin(original.member(), VolumeName.Kind.CONTAINER, original.id(), parts);
-        refresh(held, selection, (clone, names) -> pulls.pull(origin, clone, names));
+        procedure.fromMember(
+                held,
+                offered,
+                source.refreshExcludeOlder(),
+                missing ->
+                        new Origin(
+                                original.member(),
+                                VolumeName.Kind.CONTAINER,
+                                original.id(),
+                                missing.stream().map(StoredInstanceSnapshot::id).toList(),
+                                DifferencePulls.OWN_FILES));
     }
 
-    private SnapshotSelection<StoredInstanceSnapshot> select(
-            StoredInstance instance,
-            Optional<List<StoredInstanceSnapshot>> offered,
-            boolean excludeOlder) {
-        return offered.map(all ->
-                        SnapshotSelection.of(
-                                all,
-                                snapshots(instance),
-                                one -> new SnapshotIdentity(one.name(), one.createdAt()),
-                                excludeOlder))
-                .orElseGet(SnapshotSelection::none);
-    }
-
-    private void refresh(
-            Held held, SnapshotSelection<StoredInstanceSnapshot> selection, RefreshSource source)
-            throws InterruptedException {
-        var instance = resident(held.row());
+    private Target target(long row) {
+        var instance = resident(row);
         demandReplaceable(instance);
-        var steps = new Steps(instance, source, selection);
-        pulls.refresh().run(held, steps.volume, steps.names(), steps);
-        events.publish(
-                LifecycleEvent.of("instance-updated", instance.url()).in(instance.project()));
+        return new Target(instance);
     }
 
     private StoredInstance resident(long row) {
@@ -216,29 +197,28 @@ public final class InstanceRefresh {
 
     /// Writes a snapshot's files before its row, and deletes them after it: [InstanceRecovery]
     /// removes files that have no row.
-    private final class Steps implements RefreshSteps {
+    private final class Target implements RefreshTarget<StoredInstanceSnapshot> {
         private final StoredInstance instance;
-        private final RefreshSource source;
-        private final SnapshotSelection<StoredInstanceSnapshot> selection;
         private final PoolVolume volume;
 
-        Steps(
-                StoredInstance instance,
-                RefreshSource source,
-                SnapshotSelection<StoredInstanceSnapshot> selection) {
+        Target(StoredInstance instance) {
             this.instance = instance;
-            this.source = source;
-            this.selection = selection;
             this.volume = volumes.of(instance);
         }
 
-        List<String> names() {
-            return selection.missing().stream().map(StoredInstanceSnapshot::name).toList();
+        @Override
+        public PoolVolume volume() {
+            return volume;
         }
 
         @Override
-        public void fetch(PoolVolume clone) throws InterruptedException {
-            source.update(clone, names());
+        public List<StoredInstanceSnapshot> snapshots() {
+            return InstanceRefresh.this.snapshots(instance);
+        }
+
+        @Override
+        public SnapshotIdentity identity(StoredInstanceSnapshot snapshot) {
+            return new SnapshotIdentity(snapshot.name(), snapshot.createdAt());
         }
 
         @Override
@@ -247,26 +227,30 @@ public final class InstanceRefresh {
         }
 
         @Override
-        public void deleteSurplus() {
-            for (var snapshot : selection.surplus()) {
-                database.change(_ -> InstanceStatements.deleteSnapshot(snapshot));
-                volume.deleteSnapshot(snapshot.name());
-                publish("instance-snapshot-deleted", snapshot.name());
-            }
+        public void deleteSnapshot(StoredInstanceSnapshot snapshot) {
+            database.change(_ -> InstanceStatements.deleteSnapshot(snapshot));
+            volume.deleteSnapshot(snapshot.name());
+            publish("instance-snapshot-deleted", snapshot.name());
         }
 
         @Override
-        public void record(String name, Taking take) throws InterruptedException {
-            var snapshot = selection.missing().get(names().indexOf(name));
+        public void addSnapshot(StoredInstanceSnapshot snapshot, Taking take)
+                throws InterruptedException {
             take.run();
             database.change(_ ->
                     InstanceStatements.snapshot(
                             instance.id(),
-                            name,
+                            snapshot.name(),
                             snapshot.content(),
                             snapshot.createdAt(),
                             snapshot.expiresAt()));
-            publish("instance-snapshot-created", name);
+            publish("instance-snapshot-created", snapshot.name());
+        }
+
+        @Override
+        public void publishUpdate() {
+            events.publish(
+                    LifecycleEvent.of("instance-updated", instance.url()).in(instance.project()));
         }
 
         private void publish(String action, String snapshot) {

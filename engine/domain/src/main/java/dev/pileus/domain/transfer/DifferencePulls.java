@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// Brings a volume of this member up to date with one on any member. This member sends a
 /// description of its files ([Pull]), and before the other one answers, it sends each difference
@@ -65,6 +66,11 @@ public final class DifferencePulls {
         public Origin {
             parts = List.copyOf(parts);
         }
+
+        public Origin(
+                long member, VolumeName.Kind kind, long row, List<Long> snapshots, long last) {
+            this(member, kind, row, Stream.concat(snapshots.stream(), Stream.of(last)).toList());
+        }
     }
 
     /// The receiving side alone; see [DifferencePulls#pull].
@@ -94,7 +100,7 @@ public final class DifferencePulls {
     }
 
     /// Returns the local side of a refresh, whose steps call [#pull].
-    public VolumeRefresh refresh() {
+    VolumeRefresh refresh() {
         return new VolumeRefresh(differences);
     }
 

@@ -21,16 +21,15 @@ import dev.pileus.domain.storage.VolumeName;
 import dev.pileus.domain.transfer.DifferencePulls;
 import dev.pileus.domain.transfer.DifferencePulls.FoundVolume;
 import dev.pileus.domain.transfer.DifferencePulls.Origin;
-import dev.pileus.domain.transfer.SnapshotSelection;
+import dev.pileus.domain.transfer.RefreshProcedure;
+import dev.pileus.domain.transfer.RefreshTarget;
 import dev.pileus.domain.transfer.SnapshotSelection.SnapshotIdentity;
 import dev.pileus.domain.transfer.VolumeRefresh.RefreshSource;
-import dev.pileus.domain.transfer.VolumeRefresh.RefreshSteps;
 import dev.pileus.domain.transfer.VolumeRefresh.Taking;
 import dev.pileus.domain.volumes.StoredVolume.StoredVolumeSnapshot;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Gives a custom volume of this member the files and snapshots of another one, for `storage volume
 /// copy --refresh`. Its configuration stays. Thread-safe.
@@ -43,6 +42,7 @@ public final class CustomVolumeRefresh {
     private final CustomVolumes places;
     private final VolumeCopying copying;
     private final DifferencePulls pulls;
+    private final RefreshProcedure<StoredVolumeSnapshot> procedure;
 
     public CustomVolumeRefresh(
             Database database,
@@ -61,6 +61,7 @@ public final class CustomVolumeRefresh {
         this.places = places;
         this.copying = copying;
         this.pulls = pulls;
+        this.procedure = new RefreshProcedure<>(pulls, work, this::target);
     }
 
     /// Lets members read this member's custom volumes.
@@ -140,13 +141,8 @@ public final class CustomVolumeRefresh {
                     .checkSnapshots();
         }
         demandUnused(volume);
-        var limited = source.within(places.settings(volume));
-        if (!work.within(
-                volume.id(),
-                DifferencePulls.LONGEST_WAIT,
-                held -> refresh(held, select(held, rows, excludeOlder), limited))) {
-            throw new ApiException(409, "The target is busy with another operation");
-        }
+        procedure.fromOutside(
+                volume.id(), rows, excludeOlder, source.within(places.settings(volume)));
     }
 
     private void demandUnused(StoredVolume volume) {
@@ -160,40 +156,25 @@ public final class CustomVolumeRefresh {
         var snapshot = VolumeCopying.snapshot(wanted);
         var offered =
                 Optional.of(whole(source)).filter(_ -> !wanted.volumeOnly() && snapshot.isEmpty());
-        var selection = select(held, offered, wanted.refreshExcludeOlder());
         var last =
                 snapshot.isEmpty()
                         ? DifferencePulls.OWN_FILES
                         : VolumeSnapshotsService.known(source, snapshot).id();
-        var parts =
-                Stream.concat(
-                                selection.missing().stream().map(StoredVolumeSnapshot::id),
-                                Stream.of(last))
-                        .toList();
-        var origin = new Origin(source.member(), VolumeName.Kind.CUSTOM, source.id(), parts);
-        refresh(held, selection, (clone, names) -> pulls.pull(origin, clone, names));
+        procedure.fromMember(
+                held,
+                offered,
+                wanted.refreshExcludeOlder(),
+                missing ->
+                        new Origin(
+                                source.member(),
+                                VolumeName.Kind.CUSTOM,
+                                source.id(),
+                                missing.stream().map(StoredVolumeSnapshot::id).toList(),
+                                last));
     }
 
-    private SnapshotSelection<StoredVolumeSnapshot> select(
-            Held held, Optional<List<StoredVolumeSnapshot>> offered, boolean excludeOlder) {
-        return offered.map(all ->
-                        SnapshotSelection.of(
-                                all,
-                                whole(resident(held.row())),
-                                one -> new SnapshotIdentity(one.name(), one.createdAt()),
-                                excludeOlder))
-                .orElseGet(SnapshotSelection::none);
-    }
-
-    private void refresh(
-            Held held, SnapshotSelection<StoredVolumeSnapshot> selection, RefreshSource source)
-            throws InterruptedException {
-        var volume = resident(held.row());
-        var steps = new Steps(volume, source, selection);
-        pulls.refresh().run(held, places.of(volume), steps.names(), steps);
-        events.publish(
-                LifecycleEvent.of("storage-volume-updated", volume.url(here.isClustered()))
-                        .in(volume.project()));
+    private Target target(long row) {
+        return new Target(resident(row));
     }
 
     private static List<StoredVolumeSnapshot> whole(StoredVolume volume) {
@@ -210,27 +191,26 @@ public final class CustomVolumeRefresh {
 
     /// Keeps a snapshot's row incomplete while its files are written or deleted: [VolumeRecovery]
     /// removes such snapshots.
-    private final class Steps implements RefreshSteps {
+    private final class Target implements RefreshTarget<StoredVolumeSnapshot> {
         private final StoredVolume volume;
-        private final RefreshSource source;
-        private final SnapshotSelection<StoredVolumeSnapshot> selection;
 
-        Steps(
-                StoredVolume volume,
-                RefreshSource source,
-                SnapshotSelection<StoredVolumeSnapshot> selection) {
+        Target(StoredVolume volume) {
             this.volume = volume;
-            this.source = source;
-            this.selection = selection;
-        }
-
-        List<String> names() {
-            return selection.missing().stream().map(StoredVolumeSnapshot::name).toList();
         }
 
         @Override
-        public void fetch(PoolVolume clone) throws InterruptedException {
-            source.update(clone, names());
+        public PoolVolume volume() {
+            return places.of(volume);
+        }
+
+        @Override
+        public List<StoredVolumeSnapshot> snapshots() {
+            return whole(volume);
+        }
+
+        @Override
+        public SnapshotIdentity identity(StoredVolumeSnapshot snapshot) {
+            return new SnapshotIdentity(snapshot.name(), snapshot.createdAt());
         }
 
         @Override
@@ -239,28 +219,33 @@ public final class CustomVolumeRefresh {
         }
 
         @Override
-        public void deleteSurplus() {
-            for (var snapshot : selection.surplus()) {
-                database.change(_ -> VolumesRepository.whole(snapshot, false));
-                places.of(volume).deleteSnapshot(snapshot.name());
-                database.change(_ -> VolumesRepository.delete(snapshot));
-                publish("storage-volume-snapshot-deleted", snapshot.name());
-            }
+        public void deleteSnapshot(StoredVolumeSnapshot snapshot) {
+            database.change(_ -> VolumesRepository.whole(snapshot, false));
+            places.of(volume).deleteSnapshot(snapshot.name());
+            database.change(_ -> VolumesRepository.delete(snapshot));
+            publish("storage-volume-snapshot-deleted", snapshot.name());
         }
 
         @Override
-        public void record(String name, Taking take) throws InterruptedException {
-            var snapshot = selection.missing().get(names().indexOf(name));
+        public void addSnapshot(StoredVolumeSnapshot snapshot, Taking take)
+                throws InterruptedException {
             database.change(_ -> VolumesRepository.insert(volume, snapshot));
             take.run();
             database.change(reader ->
                     VolumesRepository.whole(
                             VolumesService.latest(reader, volume.id()).snapshots().stream()
-                                    .filter(one -> one.name().equals(name))
+                                    .filter(one -> one.name().equals(snapshot.name()))
                                     .findFirst()
                                     .orElseThrow(VolumeSnapshotsService::unknown),
                             true));
-            publish("storage-volume-snapshot-created", name);
+            publish("storage-volume-snapshot-created", snapshot.name());
+        }
+
+        @Override
+        public void publishUpdate() {
+            events.publish(
+                    LifecycleEvent.of("storage-volume-updated", volume.url(here.isClustered()))
+                            .in(volume.project()));
         }
 
         private void publish(String action, String snapshot) {

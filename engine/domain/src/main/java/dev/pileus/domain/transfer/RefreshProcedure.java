@@ -1,0 +1,112 @@
+package dev.pileus.domain.transfer;
+
+import dev.pileus.api.ApiException;
+import dev.pileus.domain.KeyedLocks;
+import dev.pileus.domain.KeyedLocks.Held;
+import dev.pileus.domain.storage.PoolVolume;
+import dev.pileus.domain.transfer.DifferencePulls.Origin;
+import dev.pileus.domain.transfer.VolumeRefresh.RefreshSource;
+import dev.pileus.domain.transfer.VolumeRefresh.RefreshSteps;
+import dev.pileus.domain.transfer.VolumeRefresh.Taking;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+
+/// Selects the snapshots that a `copy --refresh` copies and deletes, and runs the [VolumeRefresh].
+/// Instances and custom volumes differ only in their [RefreshTarget]. Thread-safe.
+///
+/// @param <S> the row of a snapshot
+public final class RefreshProcedure<S> {
+    private final DifferencePulls pulls;
+    private final KeyedLocks locks;
+    private final LongFunction<RefreshTarget<S>> targets;
+
+    /// @param targets loads the target of a locked row; throws if it is no longer on this member
+    public RefreshProcedure(
+            DifferencePulls pulls, KeyedLocks locks, LongFunction<RefreshTarget<S>> targets) {
+        this.pulls = pulls;
+        this.locks = locks;
+        this.targets = targets;
+    }
+
+    /// Refreshes a locked row from a member of this cluster.
+    ///
+    /// @param offered the source's snapshots; empty to leave the snapshots alone
+    /// @param origin says where to read, given the snapshots to copy
+    public void fromMember(
+            Held held,
+            Optional<List<S>> offered,
+            boolean excludeOlder,
+            Function<List<S>, Origin> origin)
+            throws InterruptedException {
+        var target = targets.apply(held.row());
+        var selection = select(target, offered, excludeOlder);
+        var from = origin.apply(selection.missing());
+        run(held, target, selection, (clone, names) -> pulls.pull(from, clone, names));
+    }
+
+    /// Locks a row and refreshes it from another server, like [#fromMember].
+    ///
+    /// @throws ApiException 409 if it stays busy
+    public void fromOutside(
+            long row, Optional<List<S>> offered, boolean excludeOlder, RefreshSource source)
+            throws InterruptedException {
+        if (!locks.within(
+                row,
+                DifferencePulls.LONGEST_WAIT,
+                held -> {
+                    var target = targets.apply(row);
+                    run(held, target, select(target, offered, excludeOlder), source);
+                })) {
+            throw new ApiException(409, "The target is busy with another operation");
+        }
+    }
+
+    private SnapshotSelection<S> select(
+            RefreshTarget<S> target, Optional<List<S>> offered, boolean excludeOlder) {
+        return offered.map(all ->
+                        SnapshotSelection.of(
+                                all, target.snapshots(), target::identity, excludeOlder))
+                .orElseGet(SnapshotSelection::none);
+    }
+
+    private void run(
+            Held held,
+            RefreshTarget<S> target,
+            SnapshotSelection<S> selection,
+            RefreshSource source)
+            throws InterruptedException {
+        var names = selection.missing().stream().map(one -> target.identity(one).name()).toList();
+        pulls.refresh()
+                .run(held, target.volume(), names, new Steps<>(target, selection, names, source));
+        target.publishUpdate();
+    }
+
+    private record Steps<S>(
+            RefreshTarget<S> target,
+            SnapshotSelection<S> selection,
+            List<String> names,
+            RefreshSource source)
+            implements RefreshSteps {
+        @Override
+        public void fetch(PoolVolume clone) throws InterruptedException {
+            source.update(clone, names);
+        }
+
+        @Override
+        public void confirm() {
+            target.confirm();
+        }
+
+        @Override
+        public void deleteSurplus() {
+            selection.surplus().forEach(target::deleteSnapshot);
+        }
+
+        @Override
+        public void record(String name, Taking take) throws InterruptedException {
+            target.addSnapshot(selection.missing().get(names.indexOf(name)), take);
+        }
+    }
+}
