@@ -42,17 +42,7 @@ final class BackupWiring {
         this.storage = storage;
         var time = base.sources.time();
         var archives = ArchiveFolder.in(stateDir.resolve("backups"));
-        var exporter =
-                new Exporter(
-                        base.global,
-                        new Exporter.InstanceAccess(
-                                instances.instances,
-                                instances.snapshots,
-                                instances.volumes,
-                                instances.containers,
-                                instances.work),
-                        new Exporter.VolumeAccess(storage.volumes, storage.places, storage.work),
-                        time);
+        var exporter = new Exporter(base.global, instances.reading(), storage.reading(), time);
         exports =
                 new ExportService(
                         base.global,

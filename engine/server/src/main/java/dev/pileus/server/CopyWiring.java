@@ -1,6 +1,5 @@
 package dev.pileus.server;
 
-import dev.pileus.domain.backups.Exporter;
 import dev.pileus.domain.copies.CopyOperations;
 import dev.pileus.domain.copies.CopySource;
 import dev.pileus.domain.copies.InstanceCopyTarget;
@@ -35,16 +34,7 @@ final class CopyWiring {
         return new CopyRequests(
                 base.here,
                 new CopySource(
-                        base.global,
-                        operations,
-                        base.differences,
-                        new Exporter.InstanceAccess(
-                                instances.instances,
-                                instances.snapshots,
-                                instances.volumes,
-                                instances.containers,
-                                instances.work),
-                        new Exporter.VolumeAccess(storage.volumes, storage.places, storage.work)),
+                        operations, base.differences, instances.reading(), storage.reading()),
                 new InstanceCopyTarget(
                         operations,
                         base.differences,

@@ -2,6 +2,7 @@ package dev.pileus.server;
 
 import dev.pileus.domain.KeyedLocks;
 import dev.pileus.domain.backups.BackupMemberHooks;
+import dev.pileus.domain.backups.VolumeAccess;
 import dev.pileus.domain.images.ImageAliasesService;
 import dev.pileus.domain.images.ImageCache;
 import dev.pileus.domain.images.ImageCopies;
@@ -228,5 +229,9 @@ final class ImageAndVolumeWiring {
                         backups,
                         serverCopies),
                 new VolumeSnapshotRoutes(volumes, snapshots, homes, serverCopies));
+    }
+
+    VolumeAccess reading() {
+        return new VolumeAccess(base.global, volumes, places, work);
     }
 }

@@ -2,6 +2,7 @@ package dev.pileus.server;
 
 import dev.pileus.domain.KeyedLocks;
 import dev.pileus.domain.backups.BackupsService;
+import dev.pileus.domain.backups.InstanceAccess;
 import dev.pileus.domain.config.ConfigValues;
 import dev.pileus.domain.evacuation.OfflineMoveService;
 import dev.pileus.domain.guest.GuestApiService;
@@ -271,6 +272,10 @@ final class InstanceWiring implements AutoCloseable {
     /// Creates the service that makes instances of files from outside the cluster.
     InstanceImport imports(InstanceDelivery delivery) {
         return new InstanceImport(base.global, creation, checks, volumes, delivery);
+    }
+
+    InstanceAccess reading() {
+        return new InstanceAccess(base.global, instances, snapshots, volumes, containers, work);
     }
 
     /// Creates the service that publishes instances as images.

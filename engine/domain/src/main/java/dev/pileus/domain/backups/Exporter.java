@@ -2,22 +2,13 @@ package dev.pileus.domain.backups;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.InstanceSnapshot;
+import dev.pileus.api.VolumeSnapshot;
 import dev.pileus.api.yaml.YamlWriter;
 import dev.pileus.database.Database;
-import dev.pileus.domain.KeyedLocks;
 import dev.pileus.domain.backups.Archives.ArchiveWriter;
-import dev.pileus.domain.instances.Containers;
-import dev.pileus.domain.instances.InstanceVolumes;
-import dev.pileus.domain.instances.Instances;
-import dev.pileus.domain.instances.InstancesService;
-import dev.pileus.domain.instances.SnapshotsService;
 import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.PoolVolume;
 import dev.pileus.domain.storage.VolumeName.Purpose;
-import dev.pileus.domain.volumes.CustomVolumes;
-import dev.pileus.domain.volumes.StoredVolume.StoredVolumeSnapshot;
-import dev.pileus.domain.volumes.Volumes;
-import dev.pileus.domain.volumes.VolumesService;
 import java.time.InstantSource;
 import java.util.List;
 
@@ -28,17 +19,6 @@ public final class Exporter {
     private final InstanceAccess instances;
     private final VolumeAccess volumes;
     private final InstantSource time;
-
-    /// The services that give access to this member's instances.
-    public record InstanceAccess(
-            InstancesService service,
-            SnapshotsService snapshots,
-            InstanceVolumes volumes,
-            Containers containers,
-            KeyedLocks locks) {}
-
-    /// The services that give access to this member's custom volumes.
-    public record VolumeAccess(VolumesService service, CustomVolumes volumes, KeyedLocks locks) {}
 
     public Exporter(
             Database database, InstanceAccess instances, VolumeAccess volumes, InstantSource time) {
@@ -68,10 +48,7 @@ public final class Exporter {
 
     private void instance(long id, boolean withSnapshots, ArchiveWriter archive)
             throws InterruptedException {
-        var instance =
-                database.readLatest(reader -> Instances.find(reader, id))
-                        .filter(found -> found.whole() && instances.service().isHere(found))
-                        .orElseThrow(() -> new ApiException(404, "Instance not found"));
+        var instance = instances.reload(id);
         var files = instances.volumes().whole(instance);
         var snapshots =
                 withSnapshots ? instances.snapshots().list(instance) : List.<InstanceSnapshot>of();
@@ -80,7 +57,7 @@ public final class Exporter {
                         instance.withoutState(), snapshots, files.pool(), driver(files));
         addSnapshots(description, files, archive);
         var directory = ArchiveKind.INSTANCE.current();
-        if (instances.containers().power(instance.handle()).isUp()) {
+        if (instances.isUp(instance)) {
             addInUse(directory, files, id, archive);
         } else {
             addIdle(directory, files, archive);
@@ -93,21 +70,9 @@ public final class Exporter {
 
     private void volume(long id, boolean withSnapshots, ArchiveWriter archive)
             throws InterruptedException {
-        var volume =
-                database.readLatest(Volumes::all).stream()
-                        .filter(found ->
-                                found.id() == id
-                                        && found.whole()
-                                        && volumes.service().isHere(found))
-                        .findFirst()
-                        .orElseThrow(() -> new ApiException(404, "Storage volume not found"));
-        var files = volumes.volumes().of(volume);
-        files.replaceWith(files.temporary(Purpose.RESTORED, id));
-        var snapshots =
-                volume.snapshots().stream()
-                        .filter(snapshot -> withSnapshots && snapshot.whole())
-                        .map(StoredVolumeSnapshot::shown)
-                        .toList();
+        var volume = volumes.reload(id);
+        var files = volumes.files(volume);
+        var snapshots = withSnapshots ? volumes.snapshots(volume) : List.<VolumeSnapshot>of();
         addSnapshots(
                 ArchiveDescription.of(
                         volumes.service().show(volume), snapshots, files.pool(), driver(files)),

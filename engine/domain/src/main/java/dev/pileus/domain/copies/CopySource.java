@@ -2,22 +2,18 @@ package dev.pileus.domain.copies;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Operation;
-import dev.pileus.database.Database;
-import dev.pileus.domain.backups.Exporter.InstanceAccess;
-import dev.pileus.domain.backups.Exporter.VolumeAccess;
+import dev.pileus.api.VolumeSnapshot;
+import dev.pileus.domain.backups.InstanceAccess;
+import dev.pileus.domain.backups.VolumeAccess;
 import dev.pileus.domain.copies.CopyLink.Selection;
 import dev.pileus.domain.copies.CopyOffer.OfferedInstance;
 import dev.pileus.domain.copies.CopyOperations.CopySubject;
-import dev.pileus.domain.instances.Instances;
 import dev.pileus.domain.instances.StoredInstance;
 import dev.pileus.domain.storage.PoolVolume;
-import dev.pileus.domain.storage.VolumeName.Purpose;
 import dev.pileus.domain.transfer.DifferencePulls;
 import dev.pileus.domain.transfer.VolumeDifferences;
 import dev.pileus.domain.volumes.StoredVolume;
-import dev.pileus.domain.volumes.StoredVolume.StoredVolumeSnapshot;
 import dev.pileus.domain.volumes.VolumeSnapshotsService;
-import dev.pileus.domain.volumes.Volumes;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -32,19 +28,16 @@ public final class CopySource {
     /// suffices for ten million files or five terabytes.
     private static final long LARGEST_DESCRIPTION = 1L << 30;
 
-    private final Database database;
     private final CopyOperations operations;
     private final VolumeDifferences differences;
     private final InstanceAccess instances;
     private final VolumeAccess volumes;
 
     public CopySource(
-            Database database,
             CopyOperations operations,
             VolumeDifferences differences,
             InstanceAccess instances,
             VolumeAccess volumes) {
-        this.database = database;
         this.operations = operations;
         this.differences = differences;
         this.instances = instances;
@@ -73,7 +66,7 @@ public final class CopySource {
     public Operation sendInstance(StoredInstance instance, String snapshot, SendRequest wanted) {
         if (!snapshot.isEmpty()) {
             var _ = instances.snapshots().get(instance, snapshot);
-        } else if (wanted.live() && isUp(instance)) {
+        } else if (wanted.live() && instances.isUp(instance)) {
             throw liveRefusal();
         }
         return start(
@@ -124,21 +117,14 @@ public final class CopySource {
                 });
     }
 
-    private boolean isUp(StoredInstance instance) {
-        return instances.containers().power(instance.handle()).isUp();
-    }
-
     private void instance(long id, String snapshot, SendRequest wanted, CopyLink link)
             throws InterruptedException {
-        var instance =
-                database.readLatest(reader -> Instances.find(reader, id))
-                        .filter(found -> found.whole() && instances.service().isHere(found))
-                        .orElseThrow(() -> new ApiException(404, "Instance not found"));
+        var instance = instances.reload(id);
         if (!snapshot.isEmpty()) {
             var _ = instances.snapshots().get(instance, snapshot);
         }
         var all = snapshot.isEmpty() && wanted.withSnapshots();
-        var running = snapshot.isEmpty() && isUp(instance);
+        var running = snapshot.isEmpty() && instances.isUp(instance);
         var offered =
                 new OfferedInstance(
                         instance.own(),
@@ -152,25 +138,13 @@ public final class CopySource {
 
     private void volume(long id, String snapshot, SendRequest wanted, CopyLink link)
             throws InterruptedException {
-        var volume =
-                database.readLatest(Volumes::all).stream()
-                        .filter(found ->
-                                found.id() == id
-                                        && found.whole()
-                                        && volumes.service().isHere(found))
-                        .findFirst()
-                        .orElseThrow(() -> new ApiException(404, "Storage volume not found"));
+        var volume = volumes.reload(id);
         if (!snapshot.isEmpty()) {
             var _ = VolumeSnapshotsService.known(volume, snapshot);
         }
-        var files = volumes.volumes().of(volume);
-        files.replaceWith(files.temporary(Purpose.RESTORED, id));
+        var files = volumes.files(volume);
         var all = snapshot.isEmpty() && wanted.withSnapshots();
-        var snapshots =
-                volume.snapshots().stream()
-                        .filter(one -> all && one.whole())
-                        .map(StoredVolumeSnapshot::shown)
-                        .toList();
+        var snapshots = all ? volumes.snapshots(volume) : List.<VolumeSnapshot>of();
         // an instance can start to use it at any time
         var offered = new OfferedFiles(files, id, snapshot, snapshot.isEmpty());
         send(new CopyOffer(all, null, snapshots), offered, link);
