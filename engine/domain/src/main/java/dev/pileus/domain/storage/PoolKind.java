@@ -16,7 +16,6 @@ import dev.pileus.domain.definitions.DefinitionsService;
 import dev.pileus.domain.storage.StoragePoolsService.PoolUse;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,7 +27,6 @@ final class PoolKind implements DefinitionKind {
     private static final Logger LOG = LoggerFactory.getLogger(PoolKind.class);
     static final DefinitionTables TABLES =
             new DefinitionTables("storage_pools", "storage_pool_id", "driver");
-    private static final Set<String> ABSENT_DRIVERS = Set.of("btrfs", "lvm", "zfs", "ceph");
 
     private final Map<String, PoolDriver> drivers;
     private final List<PoolUse> uses;
@@ -66,10 +64,6 @@ final class PoolKind implements DefinitionKind {
         checkName(wanted.name());
         if (wanted.type().isEmpty()) {
             throw new ApiException(400, "No driver provided");
-        }
-        if (ABSENT_DRIVERS.contains(wanted.type()) && !drivers.containsKey(wanted.type())) {
-            throw new ApiException(
-                    400, "Storage driver \"%s\" is not available".formatted(wanted.type()));
         }
         PoolOptions.check(driver(wanted.type()).keys(), wanted.config());
         PoolDefaults.of(wanted.name(), wanted.type(), wanted.config())

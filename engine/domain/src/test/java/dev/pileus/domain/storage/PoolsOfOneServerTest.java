@@ -133,8 +133,7 @@ class PoolsOfOneServerTest {
                 "a b|dir|Storage name cannot contain white space",
                 "..|dir|Invalid storage pool name \"..\"",
                 "p|``|No driver provided",
-                "p|zap|Unknown driver",
-                "p|zfs|Storage driver \"zfs\" is not available"
+                "p|zap|Unknown driver"
             })
     void refusesNamesAndDrivers(String name, String driver, String text) {
         assertRefused(
