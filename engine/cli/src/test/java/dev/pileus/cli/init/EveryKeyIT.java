@@ -3,113 +3,28 @@ package dev.pileus.cli.init;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.ConfigUpdate;
-import dev.pileus.api.ImageAlias;
-import dev.pileus.api.InstanceSource;
-import dev.pileus.api.InstanceState.InstanceStateChange;
-import dev.pileus.api.InstanceUpdate;
 import dev.pileus.api.Json;
 import dev.pileus.api.MemberUpdate;
-import dev.pileus.api.NewInstance;
-import dev.pileus.api.Operation;
 import dev.pileus.api.Profile.ProfileUpdate;
-import dev.pileus.cli.CommandException;
-import dev.pileus.client.Accepted;
-import dev.pileus.client.ClientException;
-import dev.pileus.client.ClientSettings;
-import dev.pileus.client.OperationCalls.OperationOutcome;
-import dev.pileus.client.ServerClient;
 import dev.pileus.domain.options.KeyCatalog;
 import dev.pileus.domain.options.KeyDescription;
-import dev.pileus.server.Daemon;
-import dev.pileus.server.DaemonOptions;
-import dev.pileus.testkit.Command;
 import dev.pileus.testkit.FreePorts;
-import dev.pileus.testkit.GuestImage;
 import dev.pileus.testkit.RealContainers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// Sends the samples of every key through a creation, a repeated preseed and an update, and starts
 /// an instance with them. Round N takes the Nth sample of each key.
 @RealContainers
-class EveryKeyIT {
-    private static final String DEFAULT = "default";
-    private static final String BRIDGE = "pltbr8";
-    private static final String LINK = "pltlink8";
-
-    /// The parent of macvlan and physical networks, which no bridge advertises addresses to.
-    private static final String CARD = "pltcard8";
-
-    private static final Duration TIMEOUT = Duration.ofMinutes(3);
-    private static final Map<String, Map<String, String>> ROOT =
-            Map.of("root", Map.of("type", "disk", "path", "/", "pool", DEFAULT));
-
-    private final List<String> faults = new ArrayList<>();
-    private final String self = "127.0.0.1:" + FreePorts.free();
-
-    @TempDir Path folder;
-    private ServerSocket own;
-    private Daemon daemon;
-    private ServerClient server;
-
-    @BeforeEach
-    void start() throws IOException {
-        // containers' users have to get through to their files
-        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx--x--x"));
-        own = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
-        daemon = Daemon.start(DaemonOptions.in(folder.resolve("m1")));
-        server = ServerClient.open(ClientSettings.unix(daemon.socket()));
-        Command.of("ip", "link", "add", LINK, "type", "veth", "peer", "name", LINK + "b").output();
-        Command.of("ip", "link", "add", CARD, "type", "veth", "peer", "name", CARD + "b").output();
-        preseed(
-                """
-                config: {core.https_address: "%s"}
-                storage_pools: [{name: default, driver: dir}]
-                storage_volumes: [{name: v1, pool: default}]
-                networks:
-                - name: pltbr7
-                  config: {ipv4.address: 10.211.15.1/24, ipv6.address: "fd42:211:15::1/64", ipv6.dhcp.stateful: true}
-                cluster: {enabled: true, server_name: m1}
-                """
-                        .formatted(self));
-        var image = done(server.images().upload(GuestImage.write(folder))).text("fingerprint");
-        server.images().name(new ImageAlias("busybox", "", image, "container"));
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        try {
-            deleteInstances();
-            server.networks().listAll().stream()
-                    .filter(network -> network.managed())
-                    .forEach(
-                            network -> server.networks().delete(network.project(), network.name()));
-        } finally {
-            server.close();
-            daemon.close();
-            own.close();
-            Command.of("ip", "link", "delete", LINK).output();
-            Command.of("ip", "link", "delete", CARD).output();
-        }
-    }
-
+class EveryKeyIT extends SampleServer {
     @Test
     void noAcceptedValueEndsInAnInternalError() {
         var rounds =
@@ -338,90 +253,6 @@ class EveryKeyIT {
                     : value;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-    }
-
-    private void preseed(String text) {
-        new PreseedRun(server, PreseedFormat.read(text)).run();
-    }
-
-    private void launch(
-            String project, Map<String, String> config, Map<String, Map<String, String>> devices) {
-        var instance =
-                new NewInstance(
-                        "c1",
-                        "",
-                        "",
-                        InstanceSource.image("busybox"),
-                        config,
-                        devices,
-                        List.of(),
-                        false,
-                        false,
-                        "",
-                        false);
-        done(server.instances().create(project, instance, "m1"));
-        change(project, "start");
-    }
-
-    private void update(
-            String project, Map<String, String> config, Map<String, Map<String, String>> devices) {
-        var keys = new TreeMap<>(server.instances().get(project, "c1").value().config());
-        keys.keySet().removeIf(key -> !key.startsWith("volatile."));
-        keys.putAll(config);
-        done(
-                server.instances()
-                        .update(
-                                project,
-                                "c1",
-                                new InstanceUpdate(
-                                        "", keys, devices, false, List.of(), false, "", ""),
-                                ""));
-    }
-
-    private void change(String project, String action) {
-        done(
-                server.instances()
-                        .change(project, "c1", new InstanceStateChange(action, -1, true, false)));
-    }
-
-    private void deleteInstances() {
-        for (var instance : server.instances().list()) {
-            answers("stop", () -> change(instance.project(), "stop"));
-            // ends the protection against deletion
-            answers("reset", () -> update(instance.project(), Map.of(), ROOT));
-            done(server.instances().delete(instance.project(), instance.name()));
-        }
-    }
-
-    private Operation done(Accepted accepted) {
-        var outcome = server.operations().await(((Accepted.Running) accepted).operation(), TIMEOUT);
-        return switch (outcome) {
-            case OperationOutcome.Succeeded succeeded -> succeeded.operation();
-            case OperationOutcome.Failed failed -> throw new CommandException(failed.error());
-            default -> throw new AssertionError(outcome);
-        };
-    }
-
-    private void succeeds(String step, Runnable request) {
-        record(step, request, refusal -> true);
-    }
-
-    /// Allows a refusal that gives a reason.
-    private void answers(String step, Runnable request) {
-        record(
-                step,
-                request,
-                refusal -> refusal.contains("Internal error") || refusal.contains("Exception"));
-    }
-
-    private void record(String step, Runnable request, Predicate<String> isFault) {
-        try {
-            request.run();
-        } catch (ClientException | CommandException e) {
-            if (isFault.test(String.valueOf(e.getMessage()))) {
-                faults.add(step + ": " + e.getMessage());
-            }
         }
     }
 }
