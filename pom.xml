@@ -66,6 +66,7 @@
     <logback.version>1.6.0</logback.version>
     <nullaway.version>0.13.8</nullaway.version>
     <okhttp.version>5.5.1</okhttp.version>
+    <jmdns.version>3.6.5</jmdns.version>
     <jsch.version>2.28.8</jsch.version>
     <pebble.version>4.1.2</pebble.version>
     <picocli.version>4.7.7</picocli.version>
@@ -104,6 +105,11 @@
       <dependency>
         <groupId>dev.pileus</groupId>
         <artifactId>pileus-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.pileus</groupId>
+        <artifactId>pileus-cloud</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -206,6 +212,11 @@
         <groupId>com.github.mwiede</groupId>
         <artifactId>jsch</artifactId>
         <version>${jsch.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jmdns</groupId>
+        <artifactId>jmdns</artifactId>
+        <version>${jmdns.version}</version>
       </dependency>
       <dependency>
         <groupId>com.squareup.okhttp3</groupId>

@@ -16,6 +16,7 @@
     <module>starlark</module>
     <module>scriptlet</module>
     <module>client</module>
+    <module>cloud</module>
     <module>database</module>
     <module>domain</module>
     <module>runtime</module>

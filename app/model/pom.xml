@@ -25,6 +25,10 @@
     </dependency>
     <dependency>
       <groupId>dev.pileus</groupId>
+      <artifactId>pileus-cloud</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.pileus</groupId>
       <artifactId>pileus-scriptlet</artifactId>
     </dependency>
     <dependency>

@@ -21,6 +21,10 @@
     </dependency>
     <dependency>
       <groupId>dev.pileus</groupId>
+      <artifactId>pileus-cloud</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.pileus</groupId>
       <artifactId>pileus-database</artifactId>
     </dependency>
     <dependency>

@@ -1,0 +1,54 @@
+package dev.pileus.cloud;
+
+import java.util.List;
+
+/// Ceph's files and daemons on one server. A daemon is named after its member, runs as a systemd
+/// unit, and is up when the call returns.
+public interface CephSetup {
+    /// Creates a Ceph cluster with authentication and this server's monitor, and configures the
+    /// server as its client.
+    ///
+    /// @param fsid the new cluster's id
+    /// @param address this server's, in the public network
+    CephAccess bootstrap(String fsid, String member, String address, CloudSpec.Ceph settings);
+
+    /// Writes the configuration and keyrings of a cluster. Refuses to replace those of another.
+    void configure(CephAccess access);
+
+    /// Adds a monitor, a manager and a metadata server.
+    ///
+    /// @param address this server's, in the public network
+    void addControlDaemons(String member, String address);
+
+    /// Adds an OSD.
+    ///
+    /// @param device what [HostSetup#claimDisk] has returned; empty for a loop file
+    void addOsd(String member, DiskChoice disk, String device);
+
+    /// Starts `cloud serve` as a systemd unit.
+    ServiceAddress startService(String address);
+
+    /// Stops and disables the server's Ceph daemons, and deletes their files and the keyrings.
+    /// Refuses while Ceph still needs one of them. `cloud serve` ends after it has answered.
+    void remove(String member);
+
+    /// What a server needs to take part in a Ceph cluster.
+    ///
+    /// @param monitors as in `mon_host`
+    /// @param adminKey the secret of `client.admin`; never log it
+    record CephAccess(
+            String fsid,
+            List<String> monitors,
+            String publicNetwork,
+            String internalNetwork,
+            String adminKey) {
+        public CephAccess {
+            monitors = List.copyOf(monitors);
+        }
+
+        @Override
+        public String toString() {
+            return "CephAccess[" + fsid + "]";
+        }
+    }
+}

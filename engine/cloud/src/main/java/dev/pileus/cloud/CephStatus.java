@@ -1,0 +1,42 @@
+package dev.pileus.cloud;
+
+import java.util.List;
+import java.util.Optional;
+
+/// The state of a Ceph cluster.
+///
+/// @param health `HEALTH_OK`, `HEALTH_WARN` or `HEALTH_ERR`
+/// @param checks what Ceph complains of
+/// @param copies of each object, the least of any pool; 0 without pools
+/// @param used raw bytes
+/// @param capacity raw bytes
+public record CephStatus(
+        String health,
+        List<Check> checks,
+        List<Member> members,
+        int copies,
+        long used,
+        long capacity) {
+    public CephStatus {
+        checks = List.copyOf(checks);
+        members = List.copyOf(members);
+    }
+
+    public Optional<Member> member(String name) {
+        return members.stream().filter(member -> member.name().equals(name)).findFirst();
+    }
+
+    /// One of Ceph's health checks.
+    ///
+    /// @param code such as `OSD_DOWN`
+    /// @param summary Ceph's own words
+    public record Check(String code, boolean error, String summary) {}
+
+    /// The daemons of one member.
+    ///
+    /// @param monitor whether it has one
+    /// @param inQuorum whether its monitor takes part
+    /// @param noout whether that flag is set for its OSDs, on the host or for the whole cluster
+    public record Member(
+            String name, boolean monitor, boolean inQuorum, int osds, int osdsUp, boolean noout) {}
+}

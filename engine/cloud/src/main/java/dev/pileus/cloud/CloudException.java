@@ -1,0 +1,42 @@
+package dev.pileus.cloud;
+
+import org.jspecify.annotations.Nullable;
+
+/// An expected failure of a server or of the way to it. Its notice crosses the network unchanged.
+public final class CloudException extends RuntimeException {
+    private final transient Notice notice;
+    private final boolean connectionLost;
+
+    public CloudException(Notice notice) {
+        this(notice, false, null);
+    }
+
+    public CloudException(Notice notice, Throwable cause) {
+        this(notice, false, cause);
+    }
+
+    private CloudException(Notice notice, boolean connectionLost, @Nullable Throwable cause) {
+        super(notice.text(), cause);
+        this.notice = notice;
+        this.connectionLost = connectionLost;
+    }
+
+    /// Returns a failure with the error of that key.
+    public static CloudException of(String key, Object... arguments) {
+        return new CloudException(Notice.error(key, arguments));
+    }
+
+    /// Returns the failure of a call that got no answer, and so may or may not have taken effect.
+    public static CloudException connectionLost(Notice notice, @Nullable Throwable cause) {
+        return new CloudException(notice, true, cause);
+    }
+
+    public Notice notice() {
+        return notice;
+    }
+
+    /// Returns whether the server did not answer, as opposed to reporting a failure.
+    public boolean isConnectionLost() {
+        return connectionLost;
+    }
+}

@@ -1,0 +1,78 @@
+package dev.pileus.cloud;
+
+import dev.pileus.api.MemberConfigKey;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The Incus, LXD or engine of a server. Calls about the cluster go to a server that is a member.
+public interface DaemonSetup {
+    /// Describes the daemon's cluster; empty if the daemon is standalone.
+    Optional<ClusterFacts> cluster();
+
+    /// Makes the daemon listen on the address and the first member of a new cluster.
+    void bootstrap(String name, String address);
+
+    /// Issues a join token, and revokes earlier ones for that name.
+    Invitation invite(String name);
+
+    /// Revokes the join tokens for that name.
+    void revoke(String name);
+
+    /// Joins the cluster that has issued the invitation.
+    ///
+    /// @param config the member's own keys of the cluster's pools and networks
+    void join(Invitation invitation, String address, List<MemberConfigKey> config);
+
+    /// Removes the entry of a member whose join broke off, and which is therefore not online.
+    /// Refuses one that is online or has instances.
+    void forget(String name);
+
+    /// Sets a member's failure domain, unless that is empty, and adds keys to its configuration. An
+    /// empty value removes the key.
+    void configureMember(String name, String failureDomain, Map<String, String> config);
+
+    /// Defines a storage pool on each member, and creates it.
+    void createPool(Definition pool);
+
+    /// Defines a network on each member, and creates it.
+    void createNetwork(Definition network);
+
+    /// Adds devices to the default profile, and keys to the server's configuration.
+    void setDefaults(Map<String, Map<String, String>> devices, Map<String, String> config);
+
+    /// Gives a client full access.
+    ///
+    /// @param certificate in PEM format
+    void trust(String name, String certificate);
+
+    /// Returns a token with which one client gets full access.
+    String trustToken(String name);
+
+    /// What a server needs to join.
+    ///
+    /// @param token the encoded join token; never log it
+    /// @param address `host:port` of the member that has issued it
+    /// @param certificate the cluster's, in PEM format
+    record Invitation(String name, String token, String address, String certificate) {
+        @Override
+        public String toString() {
+            return "Invitation[" + name + "]";
+        }
+    }
+
+    /// A storage pool or a network.
+    ///
+    /// @param type the pool's driver, or the network's type
+    /// @param members the keys of each member, by its name
+    record Definition(
+            String name,
+            String type,
+            Map<String, String> config,
+            Map<String, Map<String, String>> members) {
+        public Definition {
+            config = Map.copyOf(config);
+            members = Map.copyOf(members);
+        }
+    }
+}

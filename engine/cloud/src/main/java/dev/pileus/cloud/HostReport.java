@@ -1,0 +1,131 @@
+package dev.pileus.cloud;
+
+import dev.pileus.api.Product;
+import java.util.List;
+import java.util.Optional;
+
+/// What a server is and has, before any choice is made.
+///
+/// @param name the host name without its domain
+/// @param version of Pileus on the server
+/// @param memory in bytes
+/// @param freeSpace in bytes, on the file system that would hold loop files
+/// @param daemon empty if none answers; `problems` then says why
+/// @param problems what keeps the server from taking part at all, or deserves a warning
+/// @param unfinished the choices of a set-up that has begun on this server and has not ended
+public record HostReport(
+        String name,
+        String version,
+        int cpus,
+        long memory,
+        long freeSpace,
+        Optional<Daemon> daemon,
+        List<Disk> disks,
+        List<Nic> nics,
+        List<Feature> features,
+        List<Notice> problems,
+        Optional<CloudSpec> unfinished) {
+    public HostReport {
+        disks = List.copyOf(disks);
+        nics = List.copyOf(nics);
+        features = List.copyOf(features);
+        problems = List.copyOf(problems);
+    }
+
+    /// Returns why a feature cannot be used on this server; empty if it can.
+    public Optional<Notice> lacks(String feature) {
+        return features.stream()
+                .filter(one -> one.name().equals(feature))
+                .findFirst()
+                .map(Feature::obstacle)
+                .orElseGet(() -> Optional.of(Notice.error("plan.feature.unknown", feature)));
+    }
+
+    /// Returns the disk that a path names, directly or as a link.
+    public Optional<Disk> disk(String path) {
+        return disks.stream()
+                .filter(disk -> disk.path().equals(path) || disk.links().contains(path))
+                .findFirst();
+    }
+
+    /// The server's Incus, LXD or engine.
+    ///
+    /// @param memberName its name in its cluster; empty if it is standalone
+    /// @param fingerprint of the certificate that it presents, which is the cluster's on a member
+    /// @param listensOn `core.https_address`; empty if unset
+    /// @param holdings what a join would erase or collide with, such as `instance c1` or `storage
+    ///   pool default`
+    public record Daemon(
+            Product product,
+            String version,
+            String memberName,
+            String fingerprint,
+            String listensOn,
+            List<String> holdings) {
+        public Daemon {
+            holdings = List.copyOf(holdings);
+        }
+    }
+
+    /// A whole disk.
+    ///
+    /// @param path such as `/dev/sdb`
+    /// @param links its other paths, such as those under `/dev/disk/by-id`
+    /// @param type `nvme`, `ssd`, `hdd` or `loop`
+    /// @param size in bytes
+    /// @param identity changes when another disk has the path, or its partitions or file system
+    ///   change
+    /// @param reason what it holds, or why it cannot be used; empty if it is free
+    public record Disk(
+            String path,
+            List<String> links,
+            String model,
+            String type,
+            long size,
+            String identity,
+            State state,
+            Optional<Notice> reason) {
+        public Disk {
+            links = List.copyOf(links);
+        }
+
+        /// Whether a disk may be chosen.
+        public enum State {
+            /// No partition table and no known signature.
+            FREE,
+            /// Offered only to be erased.
+            HOLDS_DATA,
+            /// Erased by the unfinished set-up, which goes on using it.
+            CLAIMED,
+            /// Mounted, held by another device or program, read-only or too small.
+            UNUSABLE
+        }
+    }
+
+    /// A network interface.
+    ///
+    /// @param addresses with prefix lengths, such as `192.0.2.5/24`; none that is link-local
+    /// @param obstacle why it cannot be the parent of the instances' network; empty if it can
+    public record Nic(String name, List<String> addresses, int mtu, Optional<Notice> obstacle) {
+        public Nic {
+            addresses = List.copyOf(addresses);
+        }
+    }
+
+    /// Something that a set-up may choose, and that needs programs or kernel modules.
+    ///
+    /// @param name a constant of this type, or one of [#LOCAL_DRIVERS]
+    /// @param obstacle what is missing, with the command that installs it; empty if nothing is
+    public record Feature(String name, Optional<Notice> obstacle) {
+        /// Ceph's daemons, systemd, and a daemon that can use RBD images here.
+        public static final String CEPH = "ceph";
+
+        public static final String CEPHFS = "cephfs";
+        public static final String FAN = "fan";
+        public static final String BRIDGE = "bridge";
+        public static final String MACVLAN = "macvlan";
+
+        /// The drivers of the local pool, the preferred one first.
+        public static final List<String> LOCAL_DRIVERS = List.of("zfs", "btrfs", "lvm", "dir");
+    }
+}

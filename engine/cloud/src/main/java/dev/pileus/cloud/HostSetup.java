@@ -1,0 +1,41 @@
+package dev.pileus.cloud;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/// The operating system of a server: its inventory, its disks and the record of its set-up.
+public interface HostSetup {
+    /// Describes the server. Changes nothing, and reports a missing daemon instead of failing.
+    HostReport inspect();
+
+    /// Returns the time on the server's clock.
+    Instant clock();
+
+    /// Accepts and closes connections on the ports for a minute, or until [#stopListening], so that
+    /// other servers can probe them.
+    ///
+    /// @return the ports that another program holds
+    List<Integer> listen(List<Integer> ports);
+
+    void stopListening();
+
+    /// Connects to every port of every address at once, for a few seconds.
+    ///
+    /// @return by address, the ports that did not accept; addresses without any are left out
+    Map<String, List<Integer>> probe(List<String> addresses, List<Integer> ports);
+
+    /// Records on the server's disk that it takes part in a set-up, so that a later run can go on.
+    /// Replaces the choices of an earlier run with the same id, and keeps its claims.
+    void begin(CloudSpec spec);
+
+    /// Erases a disk for a set-up, once: a disk that this set-up has claimed is left as it is.
+    /// Refuses a disk that is in use, that differs from the one chosen, or that holds data without
+    /// [DiskChoice#wipe].
+    ///
+    /// @return a path of the disk that is the same after a reboot, where the system has one
+    String claimDisk(String setupId, DiskChoice disk);
+
+    /// Records that the set-up is complete, which also ends `cloud join`.
+    void finish(String setupId);
+}

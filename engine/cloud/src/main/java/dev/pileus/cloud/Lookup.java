@@ -1,0 +1,46 @@
+package dev.pileus.cloud;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// The search for servers that wait in `cloud join`. Thread-safe.
+public interface Lookup extends AutoCloseable {
+    /// Returns the words to type on each server, separated by spaces.
+    String passphrase();
+
+    /// Returns when the search ends. Servers that were found by then stay connected.
+    Instant expires();
+
+    /// Returns the interfaces on which announcements are heard, such as `eth0 (192.0.2.0/24)`.
+    List<String> interfaces();
+
+    /// Returns why no more servers are found: the time is up, or too many tries have failed.
+    Optional<Notice> ended();
+
+    /// Returns the servers that were heard of or added, by name.
+    List<Candidate> candidates();
+
+    /// Adds a server that multicast does not reach, and keeps trying it. Returns at once.
+    ///
+    /// @param address a host name or IP address, with or without a port
+    /// @throws CloudException if that is no address
+    void add(String address);
+
+    /// Ends the search and closes the connections to all servers.
+    @Override
+    void close();
+
+    /// A server that waits, or an address at which one is expected.
+    ///
+    /// @param name as the server gives it; the address until it has answered
+    /// @param address the IP address at which it was reached
+    /// @param host present once both sides have proved that they know the passphrase
+    /// @param problem why there is no `host`; empty while the exchange runs
+    record Candidate(
+            String name,
+            String address,
+            String version,
+            Optional<CloudHost> host,
+            Optional<Notice> problem) {}
+}

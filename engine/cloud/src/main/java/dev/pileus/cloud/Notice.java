@@ -1,0 +1,67 @@
+package dev.pileus.cloud;
+
+import java.text.MessageFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.MissingResourceException;
+import java.util.ResourceBundle;
+
+/// A message for the administrator that is put into words where it is shown, in that language.
+///
+/// @param key names a pattern in a bundle of this package; the part before the first dot is the
+///   bundle's name
+/// @param arguments strings and numbers, as [MessageFormat] takes them
+public record Notice(Level level, String key, List<Object> arguments) {
+    private static final String BUNDLES = "dev.pileus.cloud.";
+
+    public Notice {
+        arguments = List.copyOf(arguments);
+    }
+
+    /// How much a notice matters, in rising order.
+    public enum Level {
+        INFO,
+        WARNING,
+        /// Prevents the action.
+        ERROR
+    }
+
+    public static Notice info(String key, Object... arguments) {
+        return new Notice(Level.INFO, key, List.of(arguments));
+    }
+
+    public static Notice warning(String key, Object... arguments) {
+        return new Notice(Level.WARNING, key, List.of(arguments));
+    }
+
+    public static Notice error(String key, Object... arguments) {
+        return new Notice(Level.ERROR, key, List.of(arguments));
+    }
+
+    /// Returns whether any of the notices prevents the action.
+    public static boolean anyError(List<Notice> notices) {
+        return notices.stream().anyMatch(Notice::isError);
+    }
+
+    public boolean isError() {
+        return level == Level.ERROR;
+    }
+
+    /// Returns the message in English.
+    public String text() {
+        return text(Locale.ENGLISH);
+    }
+
+    /// Returns the message in Japanese for that locale, else in English. A key that only a later
+    /// version knows is shown with its arguments.
+    public String text(Locale locale) {
+        var language = locale.getLanguage().equals("ja") ? Locale.JAPANESE : Locale.ROOT;
+        try {
+            var bundle =
+                    ResourceBundle.getBundle(BUNDLES + key.replaceFirst("\\..*", ""), language);
+            return new MessageFormat(bundle.getString(key), locale).format(arguments.toArray());
+        } catch (MissingResourceException | IllegalArgumentException unknown) {
+            return key + " " + arguments;
+        }
+    }
+}
