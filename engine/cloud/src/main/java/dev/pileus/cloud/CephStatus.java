@@ -26,6 +26,23 @@ public record CephStatus(
         return members.stream().filter(member -> member.name().equals(name)).findFirst();
     }
 
+    /// Returns whether a member has a monitor or an OSD.
+    public boolean hasDaemons(String name) {
+        return member(name).filter(member -> member.monitor() || member.osds() > 0).isPresent();
+    }
+
+    /// Returns why Ceph's word on a member cannot be relied on: it has no daemons under that name,
+    /// but some under a name that no member has, so the member may have been renamed.
+    ///
+    /// @param names of all members of the cluster
+    public Optional<Notice> obstacleToNaming(String name, List<String> names) {
+        return members.stream()
+                .map(Member::name)
+                .filter(other -> !hasDaemons(name) && hasDaemons(other) && !names.contains(other))
+                .findFirst()
+                .map(other -> Notice.error("removal.renamed", name, other));
+    }
+
     /// One of Ceph's health checks.
     ///
     /// @param code such as `OSD_DOWN`

@@ -1,0 +1,316 @@
+package dev.pileus.cloud.removal;
+
+import dev.pileus.api.ClusterMember;
+import dev.pileus.api.MemberStatus;
+import dev.pileus.api.MemberUpdate;
+import dev.pileus.client.ServerApi;
+import dev.pileus.cloud.CephAdmin;
+import dev.pileus.cloud.CephServices;
+import dev.pileus.cloud.CephStatus;
+import dev.pileus.cloud.CloudException;
+import dev.pileus.cloud.CloudHost;
+import dev.pileus.cloud.Notice;
+import dev.pileus.cloud.ServiceAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+
+/// Takes a member out of Ceph without losing data. Move its instances away first: they lose their
+/// way to Ceph. Afterwards the member can leave the cluster.
+///
+/// Nothing is remembered between calls: each asks Ceph what is left, so a removal that was cut off
+/// anywhere is finished by running it again. The marker goes last, and stands for "not finished".
+public final class CephRemoval {
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+
+    private final List<ClusterMember> members;
+    private final ClusterMember leaving;
+    private final CephServices services;
+    private final Runnable clearMarker;
+    private final Duration pollInterval;
+
+    /// The parts of a removal, in order.
+    public enum Step {
+        /// Gives a spare member a monitor, a manager and a metadata server.
+        HAND_OVER,
+        /// Moves the data off the member's OSDs.
+        DRAIN,
+        /// Deletes its daemons from Ceph's maps.
+        PURGE,
+        /// Deletes Ceph's files on the member, and clears its marker.
+        CLEAN_UP
+    }
+
+    /// Receives the progress of a removal, on the thread that runs it.
+    public interface Progress {
+        default void started(Step step) {
+            // not shown
+        }
+
+        /// Reports the placement groups that are still to be moved, of the most that were seen.
+        default void draining(int left, int total) {
+            // not shown
+        }
+
+        /// Reports something that is left to the administrator.
+        default void warn(Notice notice) {
+            // not shown
+        }
+
+        /// Returns whether the user has cancelled. A cancelled drain takes the OSDs back in.
+        default boolean isStopped() {
+            return false;
+        }
+    }
+
+    CephRemoval(
+            List<ClusterMember> members,
+            String member,
+            CephServices services,
+            Runnable clearMarker,
+            Duration pollInterval) {
+        this.members = List.copyOf(members);
+        this.leaving =
+                members.stream()
+                        .filter(one -> one.serverName().equals(member))
+                        .findFirst()
+                        .orElseThrow(() -> CloudException.of("removal.unknown", member));
+        this.services = services;
+        this.clearMarker = clearMarker;
+        this.pollInterval = pollInterval;
+    }
+
+    /// Reads the cluster's members, and returns the removal of one.
+    ///
+    /// @throws CloudException if there is no such member
+    /// @throws dev.pileus.client.ClientException if the cluster does not answer
+    public static CephRemoval of(ServerApi server, CephServices services, String member) {
+        return new CephRemoval(
+                server.members().list(),
+                member,
+                services,
+                () -> server.members().change(member, CephRemoval::unmarked),
+                POLL_INTERVAL);
+    }
+
+    private static MemberUpdate unmarked(MemberUpdate old) {
+        var config = new HashMap<>(old.config());
+        config.remove(ServiceAddress.KEY);
+        return new MemberUpdate(
+                old.roles(), old.failureDomain(), old.description(), config, old.groups());
+    }
+
+    /// Asks Ceph, and changes nothing. A Ceph that cannot be asked is an error among the notices.
+    public RemovalCheck check() {
+        if (!ServiceAddress.isMarked(leaving)) {
+            return RemovalCheck.NOTHING;
+        }
+        if (others().isEmpty()) {
+            return RemovalCheck.refused(Notice.error("removal.last", name()));
+        }
+        try (var other = services.openAny(others())) {
+            return check(other.cephAdmin());
+        } catch (CloudException e) {
+            return new RemovalCheck(
+                    List.of(Notice.error("removal.unasked", name()), e.notice()),
+                    List.of(),
+                    List.of(),
+                    0);
+        }
+    }
+
+    private RemovalCheck check(CephAdmin ceph) {
+        var status = ceph.status();
+        var renamed = status.obstacleToNaming(name(), names(members));
+        if (renamed.isPresent()) {
+            return RemovalCheck.refused(renamed.get());
+        }
+        var own = status.member(name());
+        int osds = own.map(CephStatus.Member::osds).orElse(0);
+        var notices = new ArrayList<Notice>();
+        var steps = new ArrayList<Step>();
+        if (status.hasDaemons(name())) {
+            notices.addAll(ceph.checkRemoval(name()));
+        }
+        if (hasMonitor(status, leaving)) {
+            steps.add(Step.HAND_OVER);
+        }
+        if (osds > 0) {
+            steps.add(Step.DRAIN);
+        }
+        steps.addAll(List.of(Step.PURGE, Step.CLEAN_UP));
+        return new RemovalCheck(notices, steps, names(successors(status)), osds);
+    }
+
+    /// Checks, and runs all steps. Does nothing for a member without the marker.
+    ///
+    /// @throws CloudException if the removal is refused, fails or is cancelled
+    public void run(Progress progress) {
+        var check = check();
+        refuseOnError(check);
+        check.steps().forEach(step -> run(step, progress));
+    }
+
+    /// Runs one step, which refuses if those before it have not made it safe.
+    ///
+    /// @throws CloudException if the step is refused, fails or is cancelled
+    public void run(Step step, Progress progress) {
+        if (!ServiceAddress.isMarked(leaving)) {
+            return;
+        }
+        if (progress.isStopped()) {
+            throw CloudException.of("removal.stopped");
+        }
+        progress.started(step);
+        try (var other = services.openAny(others())) {
+            var ceph = other.cephAdmin();
+            refuseOnError(check(ceph));
+            switch (step) {
+                case HAND_OVER -> handOver(ceph, progress);
+                case DRAIN -> drain(ceph, progress);
+                case PURGE -> purge(ceph, progress);
+                case CLEAN_UP -> cleanUp(ceph, progress);
+            }
+        }
+    }
+
+    private static void refuseOnError(RemovalCheck check) {
+        var error = check.notices().stream().filter(Notice::isError).findFirst();
+        if (error.isPresent()) {
+            throw new CloudException(error.get());
+        }
+    }
+
+    /// Also visits the members that have a monitor already: one of them may be the successor of an
+    /// attempt that ended before the manager or the metadata server was added.
+    private void handOver(CephAdmin ceph, Progress progress) {
+        var status = ceph.status();
+        if (!hasMonitor(status, leaving)) {
+            return;
+        }
+        var successors = successors(status);
+        for (var member : others()) {
+            if (successors.contains(member)) {
+                try (var host = services.open(member)) {
+                    addControlDaemons(host, member, ceph);
+                }
+            } else if (hasMonitor(status, member)) {
+                try (var host = tryOpen(member).orElse(null)) {
+                    if (host == null) {
+                        progress.warn(Notice.warning("removal.unchecked", member.serverName()));
+                    } else {
+                        addControlDaemons(host, member, ceph);
+                    }
+                }
+            }
+        }
+    }
+
+    private static void addControlDaemons(CloudHost host, ClusterMember member, CephAdmin ceph) {
+        var address = ServiceAddress.of(member.config()).map(ServiceAddress::host).orElse("");
+        host.ceph().configure(ceph.access());
+        host.ceph().addControlDaemons(member.serverName(), address);
+    }
+
+    private void drain(CephAdmin ceph, Progress progress) {
+        int total = 0;
+        while (true) {
+            int left = ceph.drain(name());
+            total = Math.max(total, left);
+            progress.draining(left, total);
+            if (left == 0) {
+                return;
+            }
+            if (progress.isStopped()) {
+                ceph.cancelDrain(name());
+                throw CloudException.of("removal.drain.cancelled", name());
+            }
+            try {
+                Thread.sleep(pollInterval);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new CloudException(Notice.error("removal.drain.interrupted", name()), e);
+            }
+        }
+    }
+
+    /// Also gives the others the new list of monitors, without which their clients would lose Ceph
+    /// once all the monitors that they know have left.
+    private void purge(CephAdmin ceph, Progress progress) {
+        ceph.purge(name());
+        var access = ceph.access();
+        for (var member : others()) {
+            try (var host = services.open(member)) {
+                host.ceph().configure(access);
+            } catch (CloudException e) {
+                progress.warn(Notice.warning("removal.monitors.stale", member.serverName()));
+            }
+        }
+    }
+
+    /// A service that does not answer is no obstacle: the member is dead, or an earlier attempt has
+    /// ended the service.
+    private void cleanUp(CephAdmin ceph, Progress progress) {
+        if (ceph.status().hasDaemons(name())) {
+            throw CloudException.of("removal.unpurged", name());
+        }
+        try (var host = tryOpen(leaving).orElse(null)) {
+            if (host == null) {
+                progress.warn(Notice.warning("removal.files.left", name()));
+            } else {
+                host.ceph().remove(name());
+            }
+        }
+        clearMarker.run();
+    }
+
+    private Optional<CloudHost> tryOpen(ClusterMember member) {
+        try {
+            return Optional.of(services.open(member));
+        } catch (CloudException e) {
+            if (Thread.currentThread().isInterrupted()) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    /// Returns the members that bring the other monitors back to their number. Those in a failure
+    /// domain without one come first.
+    private List<ClusterMember> successors(CephStatus status) {
+        if (!hasMonitor(status, leaving)) {
+            return List.of();
+        }
+        var holders = others().stream().filter(one -> hasMonitor(status, one)).toList();
+        var covered = holders.stream().map(ClusterMember::failureDomain).toList();
+        return others().stream()
+                .filter(one -> !holders.contains(one) && one.condition() == MemberStatus.ONLINE)
+                .sorted(
+                        Comparator.comparing((ClusterMember one) ->
+                                        covered.contains(one.failureDomain()))
+                                .thenComparing(ClusterMember::serverName))
+                .limit(Math.max(0, CephAdmin.REDUNDANCY - holders.size()))
+                .toList();
+    }
+
+    private static boolean hasMonitor(CephStatus status, ClusterMember member) {
+        return status.member(member.serverName()).filter(CephStatus.Member::monitor).isPresent();
+    }
+
+    private List<ClusterMember> others() {
+        return members.stream()
+                .filter(one -> !one.equals(leaving) && ServiceAddress.isMarked(one))
+                .toList();
+    }
+
+    private static List<String> names(List<ClusterMember> members) {
+        return members.stream().map(ClusterMember::serverName).toList();
+    }
+
+    private String name() {
+        return leaving.serverName();
+    }
+}
