@@ -186,7 +186,7 @@ enum Peer {
 
     /// Locates the launcher script `pileus` in or above the working directory, which runs the
     /// engine that the build has packaged.
-    private static final class PileusScript {
+    static final class PileusScript {
         /// The name of each module's Maven build directory; `./pileus bench` sets another one.
         private static final String BUILD =
                 Optional.ofNullable(System.getenv("PILEUS_BUILD")).orElse("target");

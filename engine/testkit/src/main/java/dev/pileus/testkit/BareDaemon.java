@@ -1,0 +1,82 @@
+package dev.pileus.testkit;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/// The daemons that a [BareHost] can run, each as a unit with the name and paths of its package.
+enum BareDaemon {
+    ENGINE("pileus-engine.service", "pileus/engine"),
+    INCUS("incus.service", "incus");
+
+    /// See [Peer#daemonEnvironment] for the variables.
+    private static final String INCUS_UNIT =
+            """
+            [Service]
+            Environment=HOME=/root INCUS_SKIP_INSTANCE_TYPES=true INCUS_LXC_TEMPLATE_CONFIG=/run/incus-templates
+            RuntimeDirectory=incus-templates
+            ExecStart=/opt/incus7/bin/incusd --group root
+            ExecStop=/bin/sh -c 'test "$(systemctl is-system-running)" != stopping || exec incus admin shutdown'
+            KillMode=process
+            Delegate=yes
+            Restart=on-failure
+
+            [Install]
+            WantedBy=multi-user.target
+            """;
+
+    private final String unit;
+    private final String stateDir;
+
+    BareDaemon(String unit, String stateDir) {
+        this.unit = unit;
+        this.stateDir = stateDir;
+    }
+
+    /// Returns the state directory, relative to `/var/lib`.
+    String stateDir() {
+        return stateDir;
+    }
+
+    /// Installs, enables and starts the unit, without waiting for the daemon.
+    void start(BareHost host) {
+        host.write("/etc/systemd/system/" + unit, this == ENGINE ? packagedUnit() : INCUS_UNIT);
+        host.run("systemctl", "enable", "--now", unit);
+    }
+
+    /// Writes the script that becomes a host's `/usr/bin/pileus-engine`, if the engine is built.
+    static void writeAdminTool(Path file) {
+        var variables = Peer.PileusScript.environment(file);
+        Peer.PileusScript.find()
+                .ifPresent(script -> {
+                    try {
+                        Files.writeString(
+                                file,
+                                """
+                                #!/bin/sh
+                                export HOME="${HOME:-/root}" LANG="${LANG:-C.UTF-8}" JAVA_HOME='%s' PILEUS_BUILD='%s' PILEUS_SHORT_LIVED='%s'
+                                exec '%s' engine "$@"
+                                """
+                                        .formatted(
+                                                variables.get("JAVA_HOME"),
+                                                variables.get("PILEUS_BUILD"),
+                                                variables.get("PILEUS_SHORT_LIVED"),
+                                                script));
+                    } catch (IOException e) {
+                        throw new UncheckedIOException("Cannot write " + file, e);
+                    }
+                });
+    }
+
+    private String packagedUnit() {
+        var script =
+                Peer.PileusScript.find()
+                        .orElseThrow(() -> new IllegalStateException("The engine is not built"));
+        try {
+            return Files.readString(script.resolveSibling("installers").resolve(unit));
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot read " + unit, e);
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package dev.pileus.testkit;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What [BareHosts] share: a directory with the scripts, and the keeper, a process that holds the
+/// switch in a network namespace of its own and removes the hosts when this JVM closes its input or
+/// dies. Thread-safe.
+final class BareLan {
+    static final Map<String, String> ENVIRONMENT =
+            Map.of("PATH", Programs.PATH, "LANG", "C.UTF-8", "HOME", "/root");
+
+    private static final List<String> SCRIPTS =
+            List.of(
+                    "common",
+                    "keeper",
+                    "power-on",
+                    "power-off",
+                    "boot",
+                    "install",
+                    "enter",
+                    "disk");
+
+    private final Path root;
+    private final Process keeper;
+
+    private BareLan(Path root, Process keeper) {
+        this.root = root;
+        this.keeper = keeper;
+    }
+
+    static BareLan create() {
+        HostTraces.eraseAbandoned();
+        var root = HostTraces.inNewDirectory().root();
+        try {
+            for (var name : SCRIPTS) {
+                try (var script = BareLan.class.getResourceAsStream("bare/" + name + ".sh")) {
+                    Files.copy(Objects.requireNonNull(script), root.resolve(name + ".sh"));
+                }
+            }
+            // a session of its own spares it the signals to the process group of the JVM
+            var keeper = start(List.of("setsid", "unshare", "--net", "bash", root + "/keeper.sh"));
+            var line = keeper.inputReader(UTF_8).readLine();
+            if (!"ready".equals(line)) {
+                new HostTraces(root).erase();
+                throw new IllegalStateException("Cannot create the LAN: " + line);
+            }
+            return new BareLan(root, keeper);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot create the LAN", e);
+        }
+    }
+
+    /// Starts a process whose errors are part of its output.
+    static Process start(List<String> words) {
+        var builder = new ProcessBuilder(words).redirectErrorStream(true);
+        builder.environment().clear();
+        builder.environment().putAll(ENVIRONMENT);
+        try {
+            return builder.start();
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot run " + words, e);
+        }
+    }
+
+    static String address(int number) {
+        return "10.232.0." + number;
+    }
+
+    Path root() {
+        return root;
+    }
+
+    /// Returns the path of the network namespace that holds the switch.
+    String switchNamespace() {
+        return "/proc/" + keeper.pid() + "/ns/net";
+    }
+
+    Command script(String name, List<String> arguments) {
+        var words = Stream.concat(Stream.of("bash", root + "/" + name + ".sh"), arguments.stream());
+        return Command.of(words.toList()).in(ENVIRONMENT).within(Duration.ofMinutes(5));
+    }
+
+    /// Runs commands of `ip` on the switch, one per line.
+    void configureSwitch(String commands) {
+        Command.of("nsenter", "--net=" + switchNamespace(), "ip", "-batch", "-")
+                .in(ENVIRONMENT)
+                .reading(commands)
+                .output();
+    }
+
+    /// Tells the keeper to remove something at the end.
+    ///
+    /// @param kind `host` or `loop`
+    synchronized void register(String kind, String name) {
+        try {
+            keeper.getOutputStream().write((kind + " " + name + "\n").getBytes(UTF_8));
+            keeper.getOutputStream().flush();
+        } catch (IOException e) {
+            throw new UncheckedIOException("The hosts are closed", e);
+        }
+    }
+
+    /// Removes the hosts, their disks and the directory.
+    synchronized void erase() {
+        try {
+            keeper.getOutputStream().close();
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot reach the keeper of " + root, e);
+        }
+        var complaints = keeper.inputReader(UTF_8).lines().collect(Collectors.joining("\n"));
+        if (keeper.onExit().join().exitValue() != 0) {
+            throw new IllegalStateException("Cannot remove " + root + ": " + complaints);
+        }
+    }
+}
