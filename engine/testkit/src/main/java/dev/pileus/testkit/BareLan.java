@@ -2,6 +2,7 @@ package dev.pileus.testkit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.pileus.trust.files.DirectoryTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -39,10 +40,11 @@ final class BareLan {
         this.keeper = keeper;
     }
 
+    /// Creates the directory directly in `/tmp`, since the path of a Unix socket is limited to 108
+    /// bytes, and starts the keeper.
     static BareLan create() {
-        HostTraces.eraseAbandoned();
-        var root = HostTraces.inNewDirectory().root();
         try {
+            var root = Files.createTempDirectory(Path.of("/tmp"), "pileus-bare-");
             for (var name : SCRIPTS) {
                 try (var script = BareLan.class.getResourceAsStream("bare/" + name + ".sh")) {
                     Files.copy(Objects.requireNonNull(script), root.resolve(name + ".sh"));
@@ -52,7 +54,7 @@ final class BareLan {
             var keeper = start(List.of("setsid", "unshare", "--net", "bash", root + "/keeper.sh"));
             var line = keeper.inputReader(UTF_8).readLine();
             if (!"ready".equals(line)) {
-                new HostTraces(root).erase();
+                DirectoryTree.delete(root);
                 throw new IllegalStateException("Cannot create the LAN: " + line);
             }
             return new BareLan(root, keeper);
