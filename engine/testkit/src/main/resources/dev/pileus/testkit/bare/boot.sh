@@ -78,7 +78,7 @@ mount_kernel() {
 connect
 mount_root
 if [ ! -e "$home/installed" ]; then
-    chroot "$new" bash -es "$name" "$(tr -d - </proc/sys/kernel/random/uuid)" <"$root/install.sh"
+    chroot "$new" bash -s "$name" "$(tr -d - </proc/sys/kernel/random/uuid)" <"$root/install.sh"
     [ ! -e "$home/pileus-engine" ] || install "$home/pileus-engine" "$new/usr/bin/"
     touch "$home/installed"
 fi

@@ -1,6 +1,7 @@
 # shellcheck shell=bash
 # Functions of the other scripts, which lie in the directory of the hosts.
 root=$(dirname "$0")
+# shellcheck disable=SC2034 # boot.sh and enter.sh use it
 restricted=(setpriv --bounding-set '-sys_time,-sys_module,-sys_boot')
 
 # Prints the control group of a host in each hierarchy. Version 1 nests it in the caller's group, whose limits then apply;

@@ -1,5 +1,6 @@
 # shellcheck shell=bash
 # Turns the copy of this machine's files into a new server. Runs in the root of the host, before its first boot. Arguments: HOST MACHINE-ID
+set -e
 [ "$(stat --file-system --format %T /)" = overlayfs ]
 
 echo "$1" >/etc/hostname
