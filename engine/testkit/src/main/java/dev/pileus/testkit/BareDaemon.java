@@ -56,6 +56,7 @@ enum BareDaemon {
                                 """
                                 #!/bin/sh
                                 export HOME="${HOME:-/root}" LANG="${LANG:-C.UTF-8}" JAVA_HOME='%s' PILEUS_BUILD='%s' PILEUS_SHORT_LIVED='%s'
+                                export PILEUS_DIR="${PILEUS_DIR:-/var/lib/pileus/engine}"
                                 exec '%s' engine "$@"
                                 """
                                         .formatted(

@@ -75,7 +75,7 @@ class BareHostsIT {
     }
 
     @Test
-    void runsAContainerOnEachDaemon() throws IOException {
+    void runsAContainerOnEachDaemonOverAReboot() throws IOException {
         Traces traces;
         try (var hosts = BareHosts.start(2)) {
             hosts.host("srv-a").startEngine();
@@ -93,6 +93,11 @@ class BareHostsIT {
                 host.importBusybox();
                 host.incus("launch", "busybox", "c1", "-s", "local", "-n", "br0").output();
                 assertThat(host.incus("exec", "c1", "hostname").output()).isEqualTo("c1");
+                host.reboot();
+                host.awaitDaemon();
+                var state = host.incus("list", "-c", "ns", "-f", "csv");
+                await().atMost(Duration.ofMinutes(2)).until(state::output, "c1,RUNNING"::equals);
+                assertThat(host.journal()).doesNotContain("Control process exited");
             }
             assertThat(hosts.admin().run("pileus-engine", "--help")).contains("sandbox");
             traces = new Traces(hosts.root(), hosts.admin().addDisk(DISK));
