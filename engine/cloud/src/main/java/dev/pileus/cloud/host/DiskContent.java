@@ -1,0 +1,144 @@
+package dev.pileus.cloud.host;
+
+import dev.pileus.api.Json;
+import dev.pileus.cloud.CloudException;
+import dev.pileus.cloud.Notice;
+import dev.pileus.cloud.os.Programs;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import tools.jackson.core.JacksonException;
+
+/// The partitions and signatures of a disk, read from the disk itself: what `lsblk` says of them
+/// comes from udev, which may be absent or out of date.
+///
+/// @param signatures of the disk and of its partitions
+/// @param partitions the sizes of those that the kernel knows, in bytes
+record DiskContent(List<Signature> signatures, List<Long> partitions) {
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final int EDGE = 1 << 20;
+    private static final int IDENTITY_BYTES = 12;
+    private static final Set<String> TABLES =
+            Set.of("dos", "gpt", "PMBR", "atari", "bsd", "mac", "sgi", "sun");
+    private static final String BLUESTORE = "ceph_bluestore";
+    private static final String LVM = "LVM2_member";
+    private static final String ZFS = "zfs_member";
+
+    /// @param type as libblkid names it, such as `ext4` or `gpt`
+    record Signature(String type, String uuid) {}
+
+    /// @throws CloudException if any part of the disk cannot be probed
+    static DiskContent read(BlockDevice disk, Programs programs, SystemFiles files) {
+        readEdges(disk, files);
+        var signatures = new ArrayList<>(probe(disk.path(), programs));
+        for (var partition : disk.partitions()) {
+            if (files.exists(partition.path())) {
+                signatures.addAll(probe(partition.path(), programs));
+            }
+        }
+        return new DiskContent(
+                signatures.stream().distinct().toList(),
+                disk.partitions().stream().map(BlockDevice::size).toList());
+    }
+
+    /// `wipefs` reports a disk that fails to read as one without signatures.
+    private static void readEdges(BlockDevice disk, SystemFiles files) {
+        var buffer = new byte[(int) Math.min(EDGE, disk.size())];
+        try (var device = new RandomAccessFile(files.path(disk.path()).toFile(), "r")) {
+            device.readFully(buffer);
+            device.seek(disk.size() - buffer.length);
+            device.readFully(buffer);
+        } catch (IOException e) {
+            throw new CloudException(
+                    Notice.error("host.device.failed", disk.path(), e.toString()), e);
+        }
+    }
+
+    private static List<Signature> probe(String path, Programs programs) {
+        var command = List.of("wipefs", "--json", "--output", "TYPE,UUID", path);
+        var json = programs.run(command, "", LIMIT).orThrow();
+        try {
+            var answer = Json.mapper().readTree(json);
+            // some versions print nothing for a blank disk
+            if (!json.isBlank() && !answer.path("signatures").isArray()) {
+                throw CloudException.of("host.output", "wipefs");
+            }
+            return answer.path("signatures")
+                    .valueStream()
+                    .map(node ->
+                            new Signature(
+                                    node.path("type").asString(""), node.path("uuid").asString("")))
+                    .toList();
+        } catch (JacksonException e) {
+            throw new CloudException(Notice.error("host.output", "wipefs"), e);
+        }
+    }
+
+    boolean isEmpty() {
+        return signatures.isEmpty() && partitions.isEmpty();
+    }
+
+    /// Returns whether a storage pool or an OSD could have written this to an erased disk.
+    boolean fitsPoolOrOsd() {
+        return isEmpty() || has(BLUESTORE) || has(LVM) || has(ZFS) || has("btrfs");
+    }
+
+    private boolean has(String type) {
+        return signatures.stream().anyMatch(signature -> signature.type.equals(type));
+    }
+
+    /// Returns a digest of the disk and of this content.
+    String identity(WholeDisk disk) {
+        var text = new StringBuilder(disk.hardware()).append(partitions);
+        signatures.forEach(one -> text.append('\n').append(one.type).append(' ').append(one.uuid));
+        try {
+            var digest =
+                    MessageDigest.getInstance("SHA-256")
+                            .digest(text.toString().getBytes(StandardCharsets.UTF_8));
+            return HexFormat.of().formatHex(digest, 0, IDENTITY_BYTES);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /// Says what an erase would destroy; empty for a blank disk.
+    Optional<Notice> description() {
+        if (isEmpty()) {
+            return Optional.empty();
+        }
+        var types =
+                signatures.stream()
+                        .map(Signature::type)
+                        .filter(type -> !TABLES.contains(type))
+                        .distinct()
+                        .collect(Collectors.joining(", "));
+        if (!partitions.isEmpty()) {
+            return Optional.of(
+                    types.isEmpty()
+                            ? Notice.warning("host.disk.partitions", partitions.size())
+                            : Notice.warning("host.disk.partitionsWith", partitions.size(), types));
+        }
+        return Optional.of(
+                switch (types) {
+                    case "" -> Notice.warning("host.disk.table");
+                    case BLUESTORE -> Notice.warning("host.disk.bluestore");
+                    case LVM -> Notice.warning("host.disk.lvm");
+                    case ZFS -> Notice.warning("host.disk.zfs");
+                    case "crypto_LUKS", "BitLocker" -> Notice.warning("host.disk.encrypted", types);
+                    case "ext2", "ext3", "ext4", "xfs", "btrfs", "f2fs", "vfat", "exfat", "ntfs" ->
+                            Notice.warning("host.disk.fileSystem", types);
+                    case String raid when raid.contains("raid_member") ->
+                            Notice.warning("host.disk.raid");
+                    default -> Notice.warning("host.disk.signature", types);
+                });
+    }
+}
