@@ -1,0 +1,128 @@
+package dev.pileus.cloud.session;
+
+import dev.pileus.client.HostAddress;
+import dev.pileus.cloud.Notice;
+import dev.pileus.cloud.discovery.LanInterface;
+import dev.pileus.cloud.session.JoinMessages.Refusal;
+import dev.pileus.cloud.wire.RemoteCloudHost;
+import dev.pileus.cloud.wire.TlsConnection;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+
+/// Connects an initiator to waiting servers. Thread-safe.
+///
+/// A run of `cloud join` is known by the fingerprint of its certificate, which is also the id of
+/// its announcement. Each run has one connection, at however many addresses it is reached, and a
+/// run with another passphrase costs both sides one try.
+final class JoinDialer {
+    private static final int HANDSHAKES = 16;
+
+    private final InitiatorHandshake handshake;
+    private final Semaphore handshakes = new Semaphore(HANDSHAKES, true);
+    private final Set<String> connected = ConcurrentHashMap.newKeySet();
+    private final Map<String, Notice> refusals = new ConcurrentHashMap<>();
+
+    /// A run of `cloud join`.
+    ///
+    /// @param address the IP address at which it was reached or announced; else as it was typed
+    record Joiner(String id, String name, String address, String version) {}
+
+    /// The result of reaching a server.
+    sealed interface Contact {
+        Joiner joiner();
+    }
+
+    /// Both sides have proved the passphrase. [#release] has to follow the end of the connection.
+    record Admitted(Joiner joiner, RemoteCloudHost host) implements Contact {}
+
+    /// The server is connected, or being connected, at another of its addresses.
+    record Duplicate(Joiner joiner) implements Contact {}
+
+    /// There is no connection.
+    ///
+    /// @param isFinal whether only a new run of `cloud join` can change that
+    record Refused(Joiner joiner, Notice problem, boolean isFinal) implements Contact {}
+
+    JoinDialer(InitiatorHandshake handshake) {
+        this.handshake = handshake;
+    }
+
+    boolean isExhausted() {
+        return handshake.budget().isExhausted();
+    }
+
+    boolean isConnected(String id) {
+        return connected.contains(id);
+    }
+
+    void release(String id) {
+        connected.remove(id);
+    }
+
+    Contact dial(HostAddress address) throws IOException, InterruptedException {
+        handshakes.acquire();
+        try {
+            var connection = TlsConnection.connect(address, handshake.identity());
+            boolean admitted = false;
+            try {
+                var contact = greet(connection);
+                admitted = contact instanceof Admitted;
+                return contact;
+            } finally {
+                if (!admitted) {
+                    connection.channel().close();
+                }
+            }
+        } finally {
+            handshakes.release();
+        }
+    }
+
+    private Contact greet(TlsConnection connection) throws IOException {
+        var greeting = connection.channel().read(Greeting.class);
+        var address = LanInterface.text(connection.address());
+        var name = greeting.name().isEmpty() ? address : greeting.name();
+        var joiner = new Joiner(connection.peer().hex(), name, address, greeting.version());
+        if (!greeting.service().equals(Greeting.JOIN)) {
+            return new Refused(joiner, Notice.error("session.lookup.otherService", address), true);
+        }
+        if (greeting.protocol() != Greeting.PROTOCOL) {
+            return new Refused(joiner, Refusal.OTHER_PROTOCOL.forInitiator(name), true);
+        }
+        if (!connected.add(joiner.id())) {
+            return new Duplicate(joiner);
+        }
+        boolean admitted = false;
+        try {
+            var refused = exchange(connection, joiner);
+            if (refused.isPresent()) {
+                return refused.get();
+            }
+            admitted = true;
+            return new Admitted(joiner, RemoteCloudHost.over(connection.channel(), name));
+        } finally {
+            if (!admitted) {
+                release(joiner.id());
+            }
+        }
+    }
+
+    private Optional<Refused> exchange(TlsConnection connection, Joiner joiner) throws IOException {
+        var earlier = refusals.get(joiner.id());
+        if (earlier != null) {
+            return Optional.of(new Refused(joiner, earlier, true));
+        }
+        var refused =
+                handshake
+                        .prove(connection)
+                        .map(why ->
+                                new Refused(
+                                        joiner, why.forInitiator(joiner.name()), why.isFinal()));
+        refused.filter(Refused::isFinal).ifPresent(one -> refusals.put(joiner.id(), one.problem()));
+        return refused;
+    }
+}

@@ -1,0 +1,68 @@
+package dev.pileus.cloud.session;
+
+import dev.pileus.cloud.Notice;
+import dev.pileus.cloud.session.PassphraseProof.FirstRound;
+import dev.pileus.cloud.session.PassphraseProof.Share;
+import java.util.Optional;
+
+/// The messages that follow the [Greeting] of `cloud join`, in their order.
+final class JoinMessages {
+    private JoinMessages() {}
+
+    /// From the initiator.
+    record Offer(int protocol, FirstRound firstRound) {}
+
+    /// From the joiner: a refusal, or both rounds.
+    record Challenge(
+            Optional<Refusal> refusal,
+            Optional<FirstRound> firstRound,
+            Optional<Share> secondRound) {
+        static Challenge refusing(Refusal refusal) {
+            return new Challenge(Optional.of(refusal), Optional.empty(), Optional.empty());
+        }
+    }
+
+    /// From the initiator.
+    record Response(Share secondRound, String confirmation) {}
+
+    /// From the joiner.
+    ///
+    /// @param confirmation empty unless the initiator has proved the passphrase
+    record Decision(Optional<Refusal> refusal, String confirmation) {
+        static Decision refusing(Refusal refusal) {
+            return new Decision(Optional.of(refusal), "");
+        }
+    }
+
+    /// Why a joiner does not admit an initiator. A code, so that a stranger cannot choose the text
+    /// that the administrator reads.
+    enum Refusal {
+        WRONG_PASSPHRASE("session.refused.passphrase", "session.agent.passphrase"),
+        INVALID_EXCHANGE("session.refused.exchange", "session.agent.exchange"),
+        OTHER_PROTOCOL("session.refused.protocol", "session.agent.protocol"),
+        OTHER_INITIATOR("session.refused.initiator", "session.agent.initiator"),
+        TOO_MANY_TRIES("session.refused.tries", "session.agent.tries"),
+        BUSY("session.refused.busy", "session.agent.busy");
+
+        private final String initiatorKey;
+        private final String joinerKey;
+
+        Refusal(String initiatorKey, String joinerKey) {
+            this.initiatorKey = initiatorKey;
+            this.joinerKey = joinerKey;
+        }
+
+        /// Returns whether the same run of `cloud join` would refuse again.
+        boolean isFinal() {
+            return this != BUSY && this != TOO_MANY_TRIES;
+        }
+
+        Notice forInitiator(String joiner) {
+            return Notice.error(initiatorKey, joiner);
+        }
+
+        Notice forJoiner(String initiator) {
+            return Notice.warning(joinerKey, initiator);
+        }
+    }
+}

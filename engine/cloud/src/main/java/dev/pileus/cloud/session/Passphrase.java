@@ -1,0 +1,91 @@
+package dev.pileus.cloud.session;
+
+import dev.pileus.cloud.CloudException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.text.Normalizer;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/// The words that the initiator shows and the administrator types on each server. Only [#text]
+/// reveals them.
+public final class Passphrase {
+    /// The number of words that are drawn, and the least that are accepted.
+    public static final int WORDS = 4;
+
+    private static final Pattern SEPARATOR = Pattern.compile("(?U)\\s+");
+
+    static final List<String> VOCABULARY = readVocabulary();
+
+    private final List<String> words;
+
+    private Passphrase(List<String> words) {
+        this.words = words;
+    }
+
+    /// Draws different words from the list.
+    public static Passphrase random(SecureRandom random) {
+        return new Passphrase(
+                random.ints(0, VOCABULARY.size())
+                        .distinct()
+                        .limit(WORDS)
+                        .mapToObj(VOCABULARY::get)
+                        .toList());
+    }
+
+    /// Reads any words. Ignores case, spacing and the full-width forms of a Japanese keyboard.
+    ///
+    /// @throws CloudException if there are fewer than [#WORDS]
+    public static Passphrase parse(String text) {
+        var words =
+                split(Normalizer.normalize(text, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT));
+        if (words.size() < WORDS) {
+            throw CloudException.of("session.passphrase.short", WORDS, words.size());
+        }
+        return new Passphrase(words);
+    }
+
+    /// Returns the words that [#random] never draws. They are mistyped, unless a preseed has chosen
+    /// them.
+    public List<String> typos() {
+        return words.stream().filter(word -> !VOCABULARY.contains(word)).distinct().toList();
+    }
+
+    /// Returns the words in lower case, separated by single spaces.
+    public String text() {
+        return String.join(" ", words);
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Passphrase that && words.equals(that.words);
+    }
+
+    @Override
+    public int hashCode() {
+        return words.size();
+    }
+
+    @Override
+    public String toString() {
+        return "Passphrase[]";
+    }
+
+    private static List<String> split(String text) {
+        return SEPARATOR.splitAsStream(text).filter(word -> !word.isEmpty()).toList();
+    }
+
+    private static List<String> readVocabulary() {
+        try (var resource = Passphrase.class.getResourceAsStream("words.txt")) {
+            if (resource == null) {
+                throw new IllegalStateException("words.txt is missing in this build");
+            }
+            return split(new String(resource.readAllBytes(), StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package dev.pileus.cloud.session;
+
+import dev.pileus.cloud.CloudException;
+import dev.pileus.cloud.CloudHost;
+import dev.pileus.cloud.Notice;
+import dev.pileus.cloud.ServiceAddress;
+import dev.pileus.cloud.wire.FrameChannel;
+import dev.pileus.cloud.wire.RemoteCloudHost;
+import java.io.IOException;
+import java.util.Optional;
+
+/// The messages that follow the [Greeting] of `cloud serve`, and the client's side of them.
+final class ServiceHandshake {
+    private ServiceHandshake() {}
+
+    /// From the client.
+    ///
+    /// @param target the member that a client of the unix socket wants; empty for the one that
+    ///   answers
+    record Request(int protocol, Optional<Target> target) {}
+
+    record Target(String member, ServiceAddress address) {}
+
+    /// From the service.
+    record Answer(Optional<Notice> refusal, boolean connectionLost) {
+        static final Answer ADMITTED = new Answer(Optional.empty(), false);
+
+        static Answer refusing(CloudException reason) {
+            return new Answer(Optional.of(reason.notice()), reason.isConnectionLost());
+        }
+    }
+
+    /// Asks an authenticated service for admission, and closes the channel unless it is given.
+    ///
+    /// @param name of the member, for messages
+    /// @throws CloudException if the service refuses
+    static CloudHost open(FrameChannel channel, String name, Optional<Target> target)
+            throws IOException {
+        try {
+            var greeting = channel.read(Greeting.class);
+            if (greeting.protocol() != Greeting.PROTOCOL) {
+                throw CloudException.of("session.refused.protocol", name);
+            }
+            channel.write(new Request(Greeting.PROTOCOL, target));
+            var answer = channel.read(Answer.class);
+            if (answer.refusal().isPresent()) {
+                throw answer.connectionLost()
+                        ? CloudException.connectionLost(answer.refusal().get(), null)
+                        : new CloudException(answer.refusal().get());
+            }
+            return RemoteCloudHost.over(channel, name);
+        } catch (IOException | RuntimeException e) {
+            channel.close();
+            throw e;
+        }
+    }
+}

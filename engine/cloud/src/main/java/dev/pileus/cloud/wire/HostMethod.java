@@ -1,0 +1,61 @@
+package dev.pileus.cloud.wire;
+
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toUnmodifiableMap;
+
+import dev.pileus.cloud.CloudHost;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// A method of one of the parts of [CloudHost]. No other method can be called remotely.
+///
+/// @param part the method of [CloudHost] that returns the part
+record HostMethod(Method part, Method method) {
+    private static final Map<String, HostMethod> BY_SIGNATURE =
+            instanceMethods(CloudHost.class)
+                    .filter(part -> part.getReturnType().isInterface())
+                    .flatMap(part ->
+                            instanceMethods(part.getReturnType())
+                                    .map(method -> new HostMethod(part, method)))
+                    .collect(toUnmodifiableMap(HostMethod::signature, method -> method));
+
+    static Optional<HostMethod> find(String signature) {
+        return Optional.ofNullable(BY_SIGNATURE.get(signature));
+    }
+
+    /// Returns the name on the wire, such as `HostSetup.claimDisk(String,DiskChoice)`.
+    static String signature(Class<?> part, Method method) {
+        return Arrays.stream(method.getParameterTypes())
+                .map(Class::getSimpleName)
+                .collect(joining(",", part.getSimpleName() + "." + method.getName() + "(", ")"));
+    }
+
+    String signature() {
+        return signature(part.getReturnType(), method);
+    }
+
+    /// Calls the method, and throws what it throws.
+    @Nullable Object invoke(CloudHost host, List<Object> arguments) {
+        try {
+            return method.invoke(part.invoke(host), arguments.toArray());
+        } catch (InvocationTargetException e) {
+            throw e.getCause() instanceof RuntimeException unchecked
+                    ? unchecked
+                    : new IllegalStateException(e.getCause());
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static Stream<Method> instanceMethods(Class<?> type) {
+        return Arrays.stream(type.getMethods())
+                .filter(method -> !Modifier.isStatic(method.getModifiers()));
+    }
+}
