@@ -30,7 +30,8 @@ final class BareLan {
                     "boot",
                     "install",
                     "enter",
-                    "disk");
+                    "disk",
+                    "lsblk");
 
     private final Path root;
     private final Process keeper;

@@ -48,7 +48,11 @@ class BareHostsIT {
                     .containsExactlyInAnyOrder(disk, disk + "p1", disk + "p2");
             assertThat(b.command("test", "-e", disk).run().exitCode()).isOne();
             a.run("truncate", "--size=1M", "/var/lib/ceph/block");
-            a.run("losetup", "--find", "/var/lib/ceph/block");
+            var loop = a.run("losetup", "--find", "--show", "/var/lib/ceph/block");
+            assertThat(a.run("lsblk", "-nplo", "NAME").lines())
+                    .containsExactlyInAnyOrder(loop, disk, disk + "p1", disk + "p2");
+            assertThat(b.run("lsblk", "--json"))
+                    .isEqualToIgnoringWhitespace("{\"blockdevices\": []}");
 
             var unit = "/etc/systemd/system/bare-hosts-test.service";
             a.write(

@@ -80,6 +80,7 @@ mount_root
 if [ ! -e "$home/installed" ]; then
     chroot "$new" bash -s "$name" "$(tr -d - </proc/sys/kernel/random/uuid)" <"$root/install.sh"
     [ ! -e "$home/pileus-engine" ] || install "$home/pileus-engine" "$new/usr/bin/"
+    install "$root/lsblk.sh" "$new/usr/local/bin/lsblk"
     touch "$home/installed"
 fi
 mount_devices
