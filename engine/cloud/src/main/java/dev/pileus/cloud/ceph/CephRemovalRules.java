@@ -1,0 +1,92 @@
+package dev.pileus.cloud.ceph;
+
+import dev.pileus.cloud.Notice;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+
+/// Decides from Ceph's maps whether a member can leave. Calls nothing.
+final class CephRemovalRules {
+    /// The share of an OSD at which Ceph calls it nearly full.
+    private static final double USABLE = 0.85;
+
+    private static final double GIB = 1L << 30;
+
+    private CephRemovalRules() {}
+
+    /// Checks that the other monitors keep a quorum.
+    static List<Notice> monitors(String member, MonitorMap map) {
+        if (!map.has(member)) {
+            return List.of();
+        }
+        var others = map.without(List.of(member));
+        if (others.isEmpty()) {
+            return List.of(Notice.error("ceph.removal.lastMonitor", member));
+        }
+        long working = others.stream().filter(MonitorMap.Monitor::inQuorum).count();
+        return 2 * working > others.size()
+                ? List.of()
+                : List.of(Notice.error("ceph.removal.quorum", member));
+    }
+
+    /// Checks that enough working members are left for all copies.
+    static List<Notice> hosts(String member, OsdMap map) {
+        var leaving = List.of(member);
+        var own = map.on(leaving);
+        var found = new ArrayList<Notice>();
+        if (own.stream().noneMatch(OsdMap.Osd::everUp)) {
+            return found;
+        }
+        int left = OsdMap.hostsOf(map.takingDataWithout(leaving)).size();
+        if (left < map.mostCopies()) {
+            found.add(Notice.error("ceph.removal.hosts", member, map.mostCopies(), left));
+        }
+        var down = map.downWithout(leaving);
+        if (!down.isEmpty()) {
+            found.add(Notice.error("ceph.osds.down", String.join(", ", down)));
+        }
+        if (own.stream().anyMatch(osd -> osd.everUp() && !osd.up())) {
+            found.add(Notice.warning("ceph.removal.dead", member));
+        }
+        return found;
+    }
+
+    /// Checks that all data can be read, and so be copied.
+    static List<Notice> data(CephSummary summary) {
+        int damaged =
+                summary.count(
+                        "down",
+                        "incomplete",
+                        "stale",
+                        "unknown",
+                        "inconsistent",
+                        "recovery_unfound",
+                        "backfill_unfound");
+        if (damaged > 0) {
+            return List.of(Notice.error("ceph.removal.damaged", damaged));
+        }
+        int degraded = summary.count("degraded", "undersized");
+        return degraded > 0
+                ? List.of(Notice.warning("ceph.removal.degraded", degraded))
+                : List.of();
+    }
+
+    /// Checks that all copies fit on the other members. A member holds at most one copy of each
+    /// object, so its space beyond the size of one copy does not help.
+    ///
+    /// @param data the bytes in one copy of all objects
+    static List<Notice> space(String member, OsdMap map, OsdUsage usage, long data) {
+        var capacities = new HashMap<String, Long>();
+        for (var osd : map.takingDataWithout(List.of(member))) {
+            capacities.merge(osd.host(), usage.capacities().getOrDefault(osd.id(), 0L), Long::sum);
+        }
+        long room =
+                capacities.values().stream()
+                        .mapToLong(bytes -> Math.min(data, (long) (bytes * USABLE)))
+                        .sum();
+        long needed = data * map.mostCopies();
+        return room >= needed
+                ? List.of()
+                : List.of(Notice.error("ceph.removal.space", member, needed / GIB, room / GIB));
+    }
+}

@@ -1,0 +1,57 @@
+package dev.pileus.cloud.ceph;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+
+/// Lets an OSD find its disk at every start. A script looks for the disk with the OSD's label and
+/// creates a device node that belongs to Ceph's user. udev does not know that node, and so does not
+/// reset its owner.
+final class OsdActivation {
+    private static final String SCRIPT = "find-osd-disk.sh";
+    private static final Path NODES = Path.of("/dev/pileus-osd");
+
+    private final CephFiles files;
+    private final DaemonUnits units;
+
+    OsdActivation(CephFiles files, DaemonUnits units) {
+        this.files = files;
+        this.units = units;
+    }
+
+    /// Returns the node that the OSD's link `block` points to.
+    static Path node(String uuid) {
+        return NODES.resolve(uuid);
+    }
+
+    /// Makes the OSD's unit run the script as root before the daemon.
+    void install(int id, OsdRecord record) {
+        var script = files.state().resolve(SCRIPT);
+        CephFiles.write(script, script(), CephFiles.PUBLIC);
+        var words =
+                List.of(
+                        script.toString(),
+                        record.uuid(),
+                        record.source(),
+                        node(record.uuid()).toString());
+        units.extend(
+                DaemonUnits.OSD,
+                id,
+                "[Service]\nExecStartPre=+/bin/sh " + ServiceUnit.commandLine(words) + "\n");
+    }
+
+    void uninstall() {
+        CephFiles.delete(files.state().resolve(SCRIPT));
+    }
+
+    private static String script() {
+        try (var stream = Objects.requireNonNull(OsdActivation.class.getResourceAsStream(SCRIPT))) {
+            return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot read " + SCRIPT, e);
+        }
+    }
+}
