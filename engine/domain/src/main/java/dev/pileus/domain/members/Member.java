@@ -35,10 +35,18 @@ public record Member(
     /// The name of the only member of a standalone server, which has no address.
     static final String STANDALONE = "none";
 
+    /// The key by which `cloud init` marks the members on which it has set up Ceph.
+    private static final String CEPH_MARKER = "user.pileus.ceph";
+
     public Member {
         roles = List.copyOf(roles);
         config = Map.copyOf(config);
         groups = List.copyOf(groups);
+    }
+
+    /// Returns whether the member takes part in a Ceph that Pileus has set up.
+    boolean hasManagedCeph() {
+        return !config.getOrDefault(CEPH_MARKER, "").isEmpty();
     }
 
     /// Checks that a joining server differs from this member in both name and address.

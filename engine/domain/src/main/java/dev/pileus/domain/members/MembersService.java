@@ -114,8 +114,8 @@ public final class MembersService {
 
     /// Renames a member.
     ///
-    /// @throws ApiException 400 if the new name is invalid, 404 if there is no such member, 409 if
-    ///   the new name is taken
+    /// @throws ApiException 400 if the new name is invalid or the member is part of Ceph, 404 if
+    ///   there is no such member, 409 if the new name is taken
     public void rename(String name, String newName) {
         MemberNames.check(newName);
         database.change(reader -> {
@@ -123,6 +123,12 @@ public final class MembersService {
             var member = MembersReader.known(members, name);
             if (name.equals(newName)) {
                 return Batch.empty();
+            }
+            if (member.hasManagedCeph()) {
+                throw new ApiException(
+                        400,
+                        "Member \"%s\" cannot be renamed: its Ceph daemons are found by its name"
+                                .formatted(name));
             }
             if (members.stream().anyMatch(other -> other.name().equals(newName))) {
                 throw new ApiException(409, "Conflict");

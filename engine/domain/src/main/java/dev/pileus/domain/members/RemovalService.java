@@ -27,8 +27,8 @@ public final class RemovalService {
     ///
     /// @param force whether to accept the loss of the member's data; the last member still cannot
     ///   be removed
-    /// @throws ApiException 400 if the server is not clustered, or the member is not empty or is
-    ///   the last one; 404 if there is no such member
+    /// @throws ApiException 400 if the server is not clustered, or the member is not empty, is part
+    ///   of Ceph or is the last one; 404 if there is no such member
     public Member check(String name, boolean force) {
         if (!force) {
             database.readLatest(reader -> MembersRepository.find(reader, name))
@@ -110,11 +110,22 @@ public final class RemovalService {
         var member = MembersReader.known(reader, name);
         if (!force) {
             demandEmpty(reader, member);
+            demandOutOfCeph(member);
         }
         if (MembersRepository.accepted(reader).size() == 1) {
             throw new ApiException(400, "Member is the only member in the cluster");
         }
         return member;
+    }
+
+    private static void demandOutOfCeph(Member member) {
+        if (member.hasManagedCeph()) {
+            throw new ApiException(
+                    400,
+                    ("Member \"%s\" is still part of Ceph; remove it with \"pileus-engine cloud"
+                                    + " remove %s\", which moves its data away first")
+                            .formatted(member.name(), member.name()));
+        }
     }
 
     private void demandEmpty(Reader reader, Member member) {

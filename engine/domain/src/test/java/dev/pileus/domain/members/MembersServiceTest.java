@@ -312,6 +312,23 @@ class MembersServiceTest {
     }
 
     @Test
+    void keepsTheNameAndPlaceOfAMemberWithCephUnlessForced() {
+        var removal = new RemovalService(cluster.database, List.of());
+        var marker = Map.of("user.pileus.ceph", "1 10.0.0.4 9445 abc");
+        update("m4", old -> new MemberUpdate(old.roles(), "rack1", "", marker, old.groups()));
+
+        assertRefused(
+                400,
+                "Member \"m4\" cannot be renamed: its Ceph daemons are found by its name",
+                () -> members.rename("m4", "archive"));
+        assertThatThrownBy(() -> removal.check("m4", false))
+                .isInstanceOf(ApiException.class)
+                .hasMessageContaining("cloud remove m4");
+        removal.remove("m4", true);
+        assertThat(members.list()).hasSize(3);
+    }
+
+    @Test
     void removedMembersLeaveNothingAndTheirIdsAreNotUsedAgain() {
         var removal = new RemovalService(cluster.database, List.of());
         describe("m4");
