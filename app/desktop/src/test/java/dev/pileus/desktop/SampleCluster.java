@@ -6,9 +6,11 @@ import dev.pileus.api.Certificate;
 import dev.pileus.api.Cluster;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Instance;
+import dev.pileus.api.Json;
 import dev.pileus.api.Server;
 import dev.pileus.api.Server.ServerEnvironment;
 import dev.pileus.api.Warning;
+import dev.pileus.cloud.ServiceAddress;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Link;
@@ -21,12 +23,14 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.IntStream;
+import tools.jackson.databind.node.ObjectNode;
 
 /// The cluster of the design's pictures: six members in three failure domains, node6 silent since
 /// 15:41.
@@ -79,6 +83,37 @@ public final class SampleCluster {
                         .map(member -> member.name().equals(name) ? evacuated(member) : member)
                         .toList();
         return of(image.link(), members, image.warnings(), image.certificates(), image.unread());
+    }
+
+    /// Returns the cluster with a Ceph that Pileus has set up on all members.
+    public static ClusterImage withCeph() {
+        var image = image();
+        var marker = new ServiceAddress("192.0.2.1", 9445, "a".repeat(64)).encode();
+        var members = new ArrayList<MemberImage>();
+        for (var one : image.members()) {
+            var json = Json.mapper().<ObjectNode>valueToTree(one.member());
+            json.withObjectProperty("config").put(ServiceAddress.KEY, marker);
+            members.add(
+                    new MemberImage(
+                            Json.mapper().treeToValue(json, ClusterMember.class),
+                            one.load(),
+                            one.loadHistory(),
+                            one.silentSince()));
+        }
+        return new ClusterImage(
+                image.takenAt(),
+                image.link(),
+                image.server(),
+                image.cluster(),
+                members,
+                image.groups(),
+                image.instances(),
+                image.operations(),
+                image.warnings(),
+                image.certificates(),
+                image.unread(),
+                image.definitions(),
+                image.pending());
     }
 
     private static ClusterImage of(

@@ -5,6 +5,7 @@ import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.shell.Notice;
 import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.health.CephSurvey;
 import dev.pileus.model.health.Finding;
 import dev.pileus.model.health.HealthWatch;
 import dev.pileus.model.health.MuteBook;
@@ -67,6 +68,7 @@ public final class HealthWiring implements HealthView.Commands {
             var watch =
                     HealthWatch.start(
                             context.server(),
+                            now -> CephSurvey.take(context.connection().cephServices(), now, time),
                             image,
                             mutes,
                             time,

@@ -57,12 +57,16 @@ public final class Forecasts {
 
     /// Summarizes a removal, or gives its first obstacle.
     DragForecast of(MemberRemoval plan) {
-        var obstacles = plan.obstacles();
+        var unasked = plan.ceph().obstacles();
+        var obstacles = plan.obstacles().stream().filter(one -> !unasked.contains(one)).toList();
         if (!obstacles.isEmpty()) {
             return new DragForecast(
                     messages.text(obstacles.getFirst().headline()), "", Tone.DANGER, Map.of());
         }
-        var verdict = plan.verdicts().getFirst();
+        var verdict =
+                unasked.isEmpty()
+                        ? plan.verdicts().getFirst()
+                        : new Remark(Tone.CAUTION, Phrase.of("members.remove.ceph.later"));
         var evacuation = plan.removal().evacuation();
         var sentences = new ArrayList<Phrase>();
         sentences.add(plan.text("drop"));

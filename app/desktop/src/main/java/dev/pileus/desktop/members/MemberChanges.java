@@ -1,19 +1,24 @@
 package dev.pileus.desktop.members;
 
 import dev.pileus.api.StorageVolume;
+import dev.pileus.client.ClientException;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.plan.Proposal;
 import dev.pileus.model.definitions.PoolVolumes;
+import dev.pileus.model.members.CephDeparture;
 import dev.pileus.model.members.InstanceMove;
 import dev.pileus.model.members.MemberEdit;
 import dev.pileus.model.members.MemberRemoval;
 import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.request.MemberRequest;
+import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,37 +41,46 @@ public final class MemberChanges {
                 .draft(context.image(), volumes.map(planning::withVolumes).orElse(planning));
     }
 
-    /// Proposes the removal of a member after listing its volumes, which the cluster image lacks.
+    /// Proposes the removal of a member after listing its volumes and asking Ceph, since the
+    /// cluster image has neither.
     void remove(String member) {
-        if (!Quorum.of(context.image()).holds()) {
-            proposeRemoval(member, Optional.empty()); // listing would only hang
+        var image = context.image();
+        if (!Quorum.of(image).holds()) {
+            proposeRemoval(member, planning -> planning); // asking would only hang
             return;
         }
         context.tasks()
-                .start(
+                .<UnaryOperator<PlanningContext>>start(
                         "look for what lies on " + member,
                         context.lifetime(),
-                        this::volumes,
-                        volumes -> proposeRemoval(member, Optional.of(volumes)),
+                        () -> removalInputs(image, member),
+                        inputs -> proposeRemoval(member, inputs),
                         failure -> {
-                            LOG.warn("The volumes on {} are not known", member, failure);
-                            proposeRemoval(member, Optional.empty());
+                            LOG.warn("What lies on {} is not known", member, failure);
+                            proposeRemoval(member, planning -> planning);
                         });
     }
 
-    /// @param volumes the volumes by pool name; empty if they could not be read
-    private void proposeRemoval(String member, Optional<Map<String, List<StorageVolume>>> volumes) {
+    private void proposeRemoval(String member, UnaryOperator<PlanningContext> inputs) {
         context.plans()
                 .propose(
                         Proposal.of(new MemberRequest.Remove(member))
-                                .with(planning ->
-                                        volumes.map(planning::withVolumes).orElse(planning))
+                                .with(inputs)
                                 .retriedBy(() -> remove(member)));
     }
 
-    /// Lists the volumes and buckets, by pool name; blocks.
-    private Map<String, List<StorageVolume>> volumes() {
-        return new PoolVolumes(context.server(), context.image()).byPool();
+    /// Asks Ceph, and lists the volumes and buckets; blocks.
+    private UnaryOperator<PlanningContext> removalInputs(ClusterImage image, String member) {
+        var ceph =
+                CephDeparture.ask(
+                        context.server(), context.connection().cephServices(), image, member);
+        try {
+            var volumes = new PoolVolumes(context.server(), image).byPool();
+            return planning -> planning.withCeph(ceph).withVolumes(volumes);
+        } catch (ClientException failure) {
+            LOG.warn("The volumes on {} are not known", member, failure);
+            return planning -> planning.withCeph(ceph);
+        }
     }
 
     /// Starts the instances that a failed evacuation or restore has left stopped.

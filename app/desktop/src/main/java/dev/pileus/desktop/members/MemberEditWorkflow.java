@@ -2,6 +2,7 @@ package dev.pileus.desktop.members;
 
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.MemberUpdate;
+import dev.pileus.cloud.ServiceAddress;
 import dev.pileus.desktop.Tasks;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.Form.Note;
@@ -250,7 +251,9 @@ final class MemberEditWorkflow extends FormWorkflow {
 
     /// Returns whether the form can edit a setting: only `user.` keys with a single-line value.
     private static boolean isLine(Map.Entry<String, String> setting) {
-        return setting.getKey().startsWith(USER) && !setting.getValue().contains("\n");
+        return setting.getKey().startsWith(USER)
+                && !setting.getKey().equals(ServiceAddress.KEY)
+                && !setting.getValue().contains("\n");
     }
 
     private Stream<String> lines() {

@@ -3,12 +3,14 @@ package dev.pileus.desktop.health;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.pileus.cloud.CephStatus;
 import dev.pileus.desktop.Desktop;
 import dev.pileus.desktop.FxThread;
 import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.SampleCluster;
 import dev.pileus.desktop.SampleConsole;
 import dev.pileus.desktop.shell.Pill;
+import dev.pileus.model.health.CephSurvey;
 import dev.pileus.model.health.Finding;
 import dev.pileus.model.health.HealthChecks;
 import dev.pileus.model.health.HealthSurvey;
@@ -71,6 +73,10 @@ class HealthViewIT {
             };
 
     private void show(SampleConsole console, ClusterImage image) {
+        show(console, image, new CephSurvey.Unasked());
+    }
+
+    private void show(SampleConsole console, ClusterImage image, CephSurvey ceph) {
         var facts = new HashMap<String, MemberFacts>();
         for (var member : image.members()) {
             var version = member.name().equals("node4") ? "6.0.3" : "6.0.4";
@@ -84,7 +90,8 @@ class HealthViewIT {
                             Map.of()));
         }
         var report =
-                HealthChecks.evaluate(image, new HealthSurvey(facts, Map.of()), SampleCluster.NOW);
+                HealthChecks.evaluate(
+                        image, new HealthSurvey(facts, Map.of(), ceph), SampleCluster.NOW);
         console.show(image);
         Desktop.act(() -> {
             var view = new HealthView(console.shell(), commands, (_, _) -> new Region());
@@ -113,6 +120,31 @@ class HealthViewIT {
             var last = console.node("#settings");
             assertThat(FxThread.ask(() -> last.localToScene(last.getLayoutBounds()).getMaxX()))
                     .isLessThanOrEqualTo(FxThread.ask(() -> console.scene().getWidth()));
+        }
+    }
+
+    @Test
+    void showsTheWordsOfCeph() {
+        var status =
+                new CephStatus(
+                        "HEALTH_ERR",
+                        List.of(new CephStatus.Check("OSD_FULL", true, "1 full osd(s)")),
+                        List.of(
+                                new CephStatus.Member("node1", true, true, 1, 1, false),
+                                new CephStatus.Member("node2", true, true, 1, 1, true),
+                                new CephStatus.Member("node6", true, false, 1, 0, false)),
+                        3,
+                        0,
+                        1);
+        try (var console = open("light", "en", "1440x1300")) {
+            show(
+                    console,
+                    SampleCluster.withCeph(),
+                    new CephSurvey.Answered(status, SampleCluster.NOW));
+            console.photograph("health-ceph");
+
+            assertThat(console.shows(".finding-CEPH_HEALTH")).isTrue();
+            assertThat(console.says("1 full osd(s)")).isTrue();
         }
     }
 
@@ -146,7 +178,7 @@ class HealthViewIT {
                                     SampleCluster.SILENT_SINCE)));
             console.photograph("health-unchecked");
 
-            assertThat(console.says("Health is not fully known: 25 checks could not run."))
+            assertThat(console.says("Health is not fully known: 26 checks could not run."))
                     .isTrue();
             assertThat(FxThread.ask(() -> console.shell().health().get()).map(Pill::tone))
                     .contains(Tone.NEUTRAL);

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Product;
 import dev.pileus.api.StorageVolume;
+import dev.pileus.cloud.removal.CephRemoval;
+import dev.pileus.cloud.removal.RemovalCheck;
 import dev.pileus.desktop.Desktop;
 import dev.pileus.desktop.SampleCluster;
 import dev.pileus.desktop.plan.PlanWindow;
 import dev.pileus.desktop.theme.Theme;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.members.CephDeparture;
 import dev.pileus.model.members.InstanceMove;
 import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.members.MemberRemoval;
@@ -25,6 +28,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -99,6 +103,30 @@ class MemberPlansIT {
         window.photograph("plan-remove-" + language.name().toLowerCase(Locale.ROOT));
         assertThat(window.button("#plan-run").isDisabled()).isFalse();
         assertThat(window.says("incus cluster evacuate node5\nincus cluster remove node5"))
+                .isTrue();
+    }
+
+    @ParameterizedTest
+    @EnumSource(Language.class)
+    void aRemovalFromCeph(Language language) {
+        var check =
+                new RemovalCheck(
+                        List.of(), List.of(CephRemoval.Step.values()), List.of("node4"), 2);
+        var ceph =
+                new CephDeparture.Checked(
+                        "node5",
+                        check,
+                        _ -> {
+                            throw new AssertionError("Showing a plan asks no service");
+                        });
+        window.open(
+                MemberRemoval.of(
+                        SampleCluster.withCeph(), "node5", Optional.of(Map.of()), COMMANDS, ceph),
+                language,
+                Theme.LIGHT);
+        window.photograph("plan-remove-ceph-" + language.code());
+        assertThat(window.button("#plan-run").isDisabled()).isFalse();
+        assertThat(window.says("incus cluster evacuate node5\npileus-engine cloud remove node5"))
                 .isTrue();
     }
 

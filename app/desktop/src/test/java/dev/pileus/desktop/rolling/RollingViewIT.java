@@ -79,6 +79,14 @@ class RollingViewIT {
     }
 
     @Test
+    void showsThatTheRunWaitsForCeph() {
+        show(SampleRun.waitingForCeph(), "1440x900");
+
+        console.awaitSaid("Ceph cannot do without node3 now.");
+        console.photograph("rolling-ceph");
+    }
+
+    @Test
     void showsARunAndPassesOnItsControls() {
         show(SampleRun.rebooting(), "1440x900");
 

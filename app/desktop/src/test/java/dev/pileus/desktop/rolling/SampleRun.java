@@ -76,6 +76,21 @@ final class SampleRun {
                 .step(name, Step.REBOOT, StepState.Status.RUNNING, "");
     }
 
+    /// Returns a run in which node3 is evacuated, and waits for Ceph's consent to its reboot.
+    static SampleRun waitingForCeph() {
+        var run = rebooting();
+        requireNonNull(run.steps.get("node3")).put(Step.REBOOT, StepState.PENDING);
+        var why = Phrase.verbatim("12 placement groups would stop.");
+        run.gates =
+                List.of(
+                        gate(Gate.State.PASSED, "No new errors under Health"),
+                        new Gate(
+                                Gate.Kind.CEPH,
+                                Gate.State.OPEN,
+                                Phrase.of("rollingrun.gate.ceph.needs", "node3", why)));
+        return run;
+    }
+
     /// Returns a run in which two members wait for the three others to be updated.
     static SampleRun updating() {
         var run = new SampleRun(5);

@@ -4,19 +4,25 @@ import dev.pileus.api.Server;
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.ServerClient;
+import dev.pileus.cloud.CephServices;
+import dev.pileus.cloud.session.LocalCephServices;
+import dev.pileus.cloud.session.TlsCephServices;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.store.ClientSource;
 import dev.pileus.model.store.Intervals;
 import dev.pileus.model.store.LiveCluster;
 import dev.pileus.trust.Authority;
+import dev.pileus.trust.ClientIdentity;
 import dev.pileus.trust.Fingerprint;
 import dev.pileus.trust.ServerTrust;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// An open connection to a server that trusts this console.
 public final class ClusterConnection implements AutoCloseable {
@@ -24,24 +30,35 @@ public final class ClusterConnection implements AutoCloseable {
     private final ServerClient client;
     private final ServerTrust.Renewable trust;
     private final Server server;
+    private final CephServices cephServices;
     private volatile ConnectionMark mark;
 
     /// The settings with the pin and the authority that apply now.
     private volatile SavedConnection current;
 
     /// @param trust the server certificates that the client accepts
+    /// @param identity the client's; null on a unix socket
     ClusterConnection(
             SavedConnection connection,
             ServerClient client,
             ServerTrust.Renewable trust,
-            Server server) {
+            Server server,
+            @Nullable ClientIdentity identity) {
         this.connection = connection;
         this.current = connection;
         this.client = client;
         this.trust = trust;
         this.server = server;
+        this.cephServices = cephServices(connection, identity);
         this.mark = connection.mark();
         client.protect(mark.readOnly());
+    }
+
+    private static CephServices cephServices(
+            SavedConnection connection, @Nullable ClientIdentity identity) {
+        return identity == null && connection.endpoints().getFirst() instanceof Endpoint.Unix unix
+                ? new LocalCephServices(unix.socket())
+                : new TlsCephServices(Objects.requireNonNull(identity));
     }
 
     /// Returns the purpose and the read-only flag of this connection.
@@ -73,6 +90,12 @@ public final class ClusterConnection implements AutoCloseable {
 
     public ServerApi api() {
         return client;
+    }
+
+    /// Returns the way to the Ceph that Pileus has set up on the members. It knows no read-only
+    /// flag, so change Ceph only from a plan.
+    public CephServices cephServices() {
+        return cephServices;
     }
 
     /// Replaces the set of accepted server certificates. Those that the connection's authority

@@ -100,9 +100,11 @@ public final class Connector {
     public Opening openUnanswered(SavedConnection connection) {
         try {
             var trust = connection.trust();
-            var client = client(connection.endpoints(), trust, identities.of(connection));
+            var identity = identities.of(connection);
+            var client = client(connection.endpoints(), trust, identity);
             var unknown = ClusterImage.nothing().server();
-            return new Opening.Opened(new ClusterConnection(connection, client, trust, unknown));
+            return new Opening.Opened(
+                    new ClusterConnection(connection, client, trust, unknown, identity));
         } catch (IOException unusable) {
             return new Opening.IdentityUnusable(connection, unusable);
         }
@@ -216,7 +218,8 @@ public final class Connector {
         try {
             var server = client.server().get();
             if (server.isTrusted()) {
-                return new Opening.Opened(new ClusterConnection(connection, client, trust, server));
+                return new Opening.Opened(
+                        new ClusterConnection(connection, client, trust, server, identity));
             }
             return identity == null
                     ? new Opening.Failed(connection, new Trouble.NotTrusted(server.auth()))

@@ -28,7 +28,8 @@ public enum CheckCode {
     AUTOSTART_FAILED,
     BACKUP_PINS,
     PRIVILEGED,
-    METRICS_OPEN;
+    METRICS_OPEN,
+    CEPH_HEALTH;
 
     /// Returns what the check looks for, such as "Offline members".
     public Phrase title() {

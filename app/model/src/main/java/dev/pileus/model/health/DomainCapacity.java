@@ -22,6 +22,7 @@ import java.util.TreeMap;
 /// @param memoryTotal bytes, of the members that report it; 0 if none does
 /// @param processorShare the load per processor, 0 to 1; empty if no member reports it
 /// @param quorum the state of the database right after the loss
+/// @param ceph whether a member takes part in a Ceph that Pileus has set up
 public record DomainCapacity(
         String domain,
         List<String> members,
@@ -29,9 +30,22 @@ public record DomainCapacity(
         long memoryTotal,
         OptionalDouble processorShare,
         Quorum.State quorum,
-        Headroom headroom) {
+        Headroom headroom,
+        boolean ceph) {
     public DomainCapacity {
         members = List.copyOf(members);
+    }
+
+    /// Creates the capacity of a domain without Ceph.
+    public DomainCapacity(
+            String domain,
+            List<String> members,
+            long memoryUsed,
+            long memoryTotal,
+            OptionalDouble processorShare,
+            Quorum.State quorum,
+            Headroom headroom) {
+        this(domain, members, memoryUsed, memoryTotal, processorShare, quorum, headroom, false);
     }
 
     /// Returns the capacity of each failure domain, by name.
@@ -76,7 +90,8 @@ public record DomainCapacity(
                                 Phrase.of(
                                         "health.room.quorumUnknown",
                                         DoubtTexts.of(Doubt.aboutQuorum(image))))
-                        : estimate.without(Set.copyOf(names)));
+                        : estimate.without(Set.copyOf(names)),
+                members.stream().anyMatch(MemberImage::hasManagedCeph));
     }
 
     /// Returns the share of the memory in use, 0 to 1; empty while unknown.
@@ -98,6 +113,13 @@ public record DomainCapacity(
                     case Headroom.Lacks _, Headroom.NoTarget _ -> Tone.CAUTION;
                     case Headroom.Unknown _ -> Tone.NEUTRAL;
                 };
-        return new Remark(tone, headroom.brief(), headroom.detail());
+        if (!ceph) {
+            return new Remark(tone, headroom.brief(), headroom.detail());
+        }
+        var unasked = DoubtTexts.of(new Doubt.CephUnasked(members));
+        return new Remark(
+                tone == Tone.OK ? Tone.NEUTRAL : tone,
+                tone == Tone.OK ? Phrase.of("health.room.ceph") : headroom.brief(),
+                new Phrase.Joined(" ", List.of(headroom.detail(), unasked)));
     }
 }

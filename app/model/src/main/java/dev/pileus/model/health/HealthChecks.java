@@ -37,15 +37,25 @@ public final class HealthChecks {
     public static HealthReport check(ClusterConnection connection, InstantSource time)
             throws InterruptedException {
         var api = connection.api();
-        return check(api, FreshImage.read(api, PARTS, MEMBER_TIMEOUT, time), time);
+        var image = FreshImage.read(api, PARTS, MEMBER_TIMEOUT, time);
+        return check(api, image, CephSurvey.take(connection.cephServices(), image, time), time);
     }
 
-    /// Surveys the members afresh and checks an image, for callers that need the image too. Blocks.
+    /// Surveys the members afresh and checks an image, for callers that need the image too. Does
+    /// not ask Ceph. Blocks.
     ///
     /// @param image from [FreshImage#read], with at least [#PARTS]
     public static HealthReport check(ServerApi api, ClusterImage image, InstantSource time)
             throws InterruptedException {
-        return evaluate(image, HealthSurvey.take(api, image, MEMBER_TIMEOUT, time), time.instant());
+        return check(api, image, new CephSurvey.Unasked(), time);
+    }
+
+    /// Like [#check(ServerApi, ClusterImage, InstantSource)], with what Ceph has said.
+    public static HealthReport check(
+            ServerApi api, ClusterImage image, CephSurvey ceph, InstantSource time)
+            throws InterruptedException {
+        var survey = HealthSurvey.take(api, image, MEMBER_TIMEOUT, time);
+        return evaluate(image, survey.with(ceph), time.instant());
     }
 
     /// Checks what is known, without asking a server. Takes time linear in members and instances.
@@ -104,6 +114,7 @@ public final class HealthChecks {
             case BACKUP_PINS -> new BackupPinsCheck();
             case PRIVILEGED -> new PrivilegedCheck();
             case METRICS_OPEN -> new MetricsOpenCheck();
+            case CEPH_HEALTH -> new CephHealthCheck();
         };
     }
 }

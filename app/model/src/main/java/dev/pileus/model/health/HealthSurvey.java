@@ -17,13 +17,23 @@ import java.util.Optional;
 ///
 /// @param members by name, for those that were asked; a standalone server has the empty name
 /// @param backups the number of stored backups of each instance that could be asked
-public record HealthSurvey(Map<String, MemberFacts> members, Map<InstanceKey, Integer> backups) {
+public record HealthSurvey(
+        Map<String, MemberFacts> members, Map<InstanceKey, Integer> backups, CephSurvey ceph) {
     /// The survey before anything was asked.
     public static final HealthSurvey NONE = new HealthSurvey(Map.of(), Map.of());
 
     public HealthSurvey {
         members = Map.copyOf(members);
         backups = Collections.unmodifiableMap(new HashMap<>(backups));
+    }
+
+    /// Creates a survey in which Ceph has not been asked.
+    public HealthSurvey(Map<String, MemberFacts> members, Map<InstanceKey, Integer> backups) {
+        this(members, backups, new CephSurvey.Unasked());
+    }
+
+    public HealthSurvey with(CephSurvey answer) {
+        return new HealthSurvey(members, backups, answer);
     }
 
     /// Asks every member that is not known to be silent, a few at a time. Blocks.

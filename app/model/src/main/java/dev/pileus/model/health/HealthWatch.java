@@ -4,6 +4,7 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Link;
+import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.Repeater;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,15 +32,24 @@ public final class HealthWatch implements AutoCloseable {
     /// With [RollingSurvey#PER_ROUND], limits a large cluster's survey to twenty members a second.
     private static final Duration ROUNDS = Duration.ofSeconds(5);
 
+    private static final Duration CEPH_INTERVAL = Duration.ofSeconds(30);
+
     private final RollingSurvey rolling;
+    private final Function<ClusterImage, CephSurvey> cephSource;
     private final MuteBook mutes;
     private final InstantSource time;
     private final Consumer<State> listener;
     private final Repeater evaluation = new Repeater("health", INTERVAL, GAP, this::evaluate);
     private final Repeater surveying = new Repeater("health-survey", ROUNDS, GAP, this::survey);
+
+    /// Has its own thread, since a Ceph without quorum takes half a minute to fail.
+    private final Repeater askingCeph =
+            new Repeater("health-ceph", CEPH_INTERVAL, GAP, this::askCeph);
+
     private final AtomicBoolean outdated = new AtomicBoolean();
     private volatile ClusterImage image;
     private volatile HealthSurvey survey = HealthSurvey.NONE;
+    private volatile CephSurvey ceph = new CephSurvey.Unasked();
     private volatile boolean surveyed;
 
     /// What the watch knows.
@@ -59,18 +70,20 @@ public final class HealthWatch implements AutoCloseable {
 
     private HealthWatch(
             RollingSurvey.Source source,
+            Function<ClusterImage, CephSurvey> cephSource,
             ClusterImage first,
             MuteBook mutes,
             InstantSource time,
             Consumer<State> listener) {
         this.rolling = new RollingSurvey(source);
+        this.cephSource = cephSource;
         this.image = first;
         this.mutes = mutes;
         this.time = time;
         this.listener = listener;
     }
 
-    /// Begins to check, and returns at once.
+    /// Begins to check without asking Ceph, and returns at once.
     ///
     /// @param listener called on one thread
     public static HealthWatch start(
@@ -79,14 +92,30 @@ public final class HealthWatch implements AutoCloseable {
             MuteBook mutes,
             InstantSource time,
             Consumer<State> listener) {
+        return start(api, _ -> new CephSurvey.Unasked(), first, mutes, time, listener);
+    }
+
+    /// Begins to check, and returns at once.
+    ///
+    /// @param ceph asks Ceph; may block
+    /// @param listener called on one thread
+    public static HealthWatch start(
+            ServerApi api,
+            Function<ClusterImage, CephSurvey> ceph,
+            ClusterImage first,
+            MuteBook mutes,
+            InstantSource time,
+            Consumer<State> listener) {
         var watch =
                 new HealthWatch(
                         new Surveyor(api, HealthChecks.MEMBER_TIMEOUT, time),
+                        ceph,
                         first,
                         mutes,
                         time,
                         listener);
         watch.surveying.start();
+        watch.askingCeph.start();
         watch.evaluation.start();
         return watch;
     }
@@ -97,6 +126,9 @@ public final class HealthWatch implements AutoCloseable {
         image = newest;
         if (isDue(before, newest)) {
             evaluation.ask();
+        }
+        if (!cephMembers(newest).equals(cephMembers(before))) {
+            askingCeph.ask();
         }
         boolean grown = newest.instances().size() > before.instances().size();
         if ((grown && newest.instances().size() <= RollingSurvey.PER_ROUND)
@@ -125,8 +157,16 @@ public final class HealthWatch implements AutoCloseable {
                 .toList();
     }
 
-    /// Asks all members again soon.
+    private static List<List<Object>> cephMembers(ClusterImage image) {
+        return image.members().stream()
+                .filter(MemberImage::hasManagedCeph)
+                .map(one -> List.<Object>of(one.name(), one.condition(), one.answers()))
+                .toList();
+    }
+
+    /// Asks all members and Ceph again soon.
     public void surveyAgain() {
+        askingCeph.ask();
         outdated.set(true);
         surveying.ask();
     }
@@ -139,7 +179,16 @@ public final class HealthWatch implements AutoCloseable {
     @Override
     public void close() {
         surveying.close();
+        askingCeph.close();
         evaluation.close();
+    }
+
+    private void askCeph() {
+        var newest = cephSource.apply(image);
+        if (!newest.equals(ceph)) {
+            ceph = newest;
+            evaluation.ask();
+        }
     }
 
     private void survey() {
@@ -177,7 +226,7 @@ public final class HealthWatch implements AutoCloseable {
                         || (!isPending(now) && (surveyed || !now.isRead()));
         State state;
         try {
-            var report = mutes.apply(HealthChecks.evaluate(now, survey, time.instant()));
+            var report = mutes.apply(HealthChecks.evaluate(now, survey.with(ceph), time.instant()));
             state = new State.Checked(report, settled, mutes.notice());
         } catch (RuntimeException failure) {
             LOG.error("The health checks failed", failure);

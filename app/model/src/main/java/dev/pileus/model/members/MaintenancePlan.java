@@ -25,8 +25,13 @@ import java.util.Optional;
 /// operation, which the activity pane already shows.
 ///
 /// @param domain the member's new failure domain; empty to keep the current one
-public record MaintenancePlan(Plan plan, StockCommands commands, String domain)
+/// @param ceph whether the member is evacuated while its Ceph daemons keep running
+public record MaintenancePlan(Plan plan, StockCommands commands, String domain, boolean ceph)
         implements PlannedChange {
+    public MaintenancePlan(Plan plan, StockCommands commands, String domain) {
+        this(plan, commands, domain, false);
+    }
+
     public MaintenancePlan(Plan plan, StockCommands commands) {
         this(plan, commands, "");
     }
@@ -88,13 +93,13 @@ public record MaintenancePlan(Plan plan, StockCommands commands, String domain)
         return outcome(new MaintenanceRun(server).carryOut(plan));
     }
 
-    private Outcome outcome(PlanResult result) {
+    Outcome outcome(PlanResult result) {
         var states = new HashMap<Object, State>();
         result.instances().forEach(one -> states.put(one.instance(), state(one)));
         var stopped = result.leftStopped().stream().map(InstanceResult::instance).toList();
         return new Outcome(
                 result.isDone(),
-                OutcomeTexts.of(result),
+                ceph ? OutcomeTexts.withCeph(result) : OutcomeTexts.of(result),
                 states,
                 stopped.isEmpty()
                         ? Optional.empty()

@@ -2,11 +2,13 @@ package dev.pileus.model.members;
 
 import dev.pileus.api.MemberUpdate;
 import dev.pileus.client.ServerApi;
+import dev.pileus.cloud.ServiceAddress;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -25,7 +27,7 @@ import java.util.stream.Stream;
 ///
 /// @param undoes whether this edit undoes an earlier one
 /// @param cautions what the new roles mean for the database
-/// @param obstacles why the new roles are refused
+/// @param obstacles why the new roles or keys are refused
 public record MemberEdit(
         List<Change> changes,
         StockCommands commands,
@@ -46,6 +48,21 @@ public record MemberEdit(
 
     private static MemberEdit of(
             ClusterImage image, List<Change> changes, StockCommands commands, boolean undoes) {
+        var unmarked =
+                changes.stream()
+                        .filter(Change::touchesCephMarker)
+                        .map(change ->
+                                new Remark(
+                                        Tone.DANGER,
+                                        Phrase.of(
+                                                "members.edit.ceph",
+                                                ServiceAddress.KEY,
+                                                change.member()),
+                                        Phrase.of("members.edit.ceph.detail")))
+                        .toList();
+        if (!unmarked.isEmpty()) {
+            return new MemberEdit(changes, commands, undoes, List.of(), unmarked);
+        }
         var roles = RoleEffect.of(image, changes);
         var effect = roles.effect().stream().toList();
         return roles.isRefused()
@@ -58,6 +75,10 @@ public record MemberEdit(
     public record Change(String member, MemberUpdate before, MemberUpdate after) {
         private Change reversed() {
             return new Change(member, after, before);
+        }
+
+        boolean touchesCephMarker() {
+            return !value(before, ServiceAddress.KEY).equals(value(after, ServiceAddress.KEY));
         }
 
         /// Returns whether the member is as this change wants it.

@@ -40,11 +40,39 @@ public record MemberRemoval(
         boolean volumesKnown,
         List<String> images,
         boolean imagesKnown,
-        StockCommands commands)
+        StockCommands commands,
+        CephDeparture ceph)
         implements StepPlan {
     public MemberRemoval {
         volumes = List.copyOf(volumes);
         images = List.copyOf(images);
+    }
+
+    /// Creates the removal of a member without Ceph.
+    public MemberRemoval(
+            RemovalForecast removal,
+            List<VolumeMove> volumes,
+            boolean volumesKnown,
+            List<String> images,
+            boolean imagesKnown,
+            StockCommands commands) {
+        this(
+                removal,
+                volumes,
+                volumesKnown,
+                images,
+                imagesKnown,
+                commands,
+                new CephDeparture.None());
+    }
+
+    /// Plans the removal of a member without having asked Ceph.
+    public static MemberRemoval of(
+            ClusterImage image,
+            String member,
+            Optional<Map<String, List<StorageVolume>>> volumes,
+            StockCommands commands) {
+        return of(image, member, volumes, commands, new CephDeparture.None());
     }
 
     /// Plans the removal of a member.
@@ -55,7 +83,8 @@ public record MemberRemoval(
             ClusterImage image,
             String member,
             Optional<Map<String, List<StorageVolume>>> volumes,
-            StockCommands commands) {
+            StockCommands commands,
+            CephDeparture ceph) {
         var definitions = image.definitions();
         return new MemberRemoval(
                 RemovalForecast.of(image, member, commands.remote()),
@@ -67,7 +96,8 @@ public record MemberRemoval(
                         .distinct()
                         .toList(),
                 definitions.tellsHolders(),
-                commands);
+                commands,
+                ceph.about(image, member));
     }
 
     @Override
@@ -128,6 +158,9 @@ public record MemberRemoval(
         var left = new ArrayList<Phrase>();
         if (done.stream().anyMatch(step -> step.task() instanceof Evacuate)) {
             left.add(Phrase.of("members.remove.evacuated", removal.member()));
+        }
+        if (ceph.isBrokenOff(steps(), done)) {
+            left.add(Phrase.of("members.remove.ceph.half", removal.member()));
         }
         // servers take away the member's database role first, so a failed removal may have done
         // that
@@ -198,12 +231,13 @@ public record MemberRemoval(
                                             : "members.remove.volumes.used",
                                     kept.size())));
         }
+        obstacles.addAll(ceph.obstacles());
         return obstacles;
     }
 
     @Override
     public List<Remark> cautions() {
-        var cautions = new ArrayList<Remark>();
+        var cautions = new ArrayList<>(ceph.cautions());
         if (!volumesKnown) {
             cautions.add(
                     new Remark(
@@ -331,6 +365,7 @@ public record MemberRemoval(
             volumes.forEach(
                     volume -> volume.target().ifPresent(target -> steps.add(step(volume, target))));
         }
+        steps.addAll(ceph.steps());
         steps.add(
                 removal.answers()
                         ? new Step(

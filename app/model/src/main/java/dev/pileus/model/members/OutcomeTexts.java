@@ -27,6 +27,22 @@ final class OutcomeTexts {
         return Stream.concat(Stream.of(headline), more).toList();
     }
 
+    /// Like [#of], for an evacuated member that Ceph may still need. That is never green, since the
+    /// next thing is often to switch the host off.
+    static List<Remark> withCeph(PlanResult result) {
+        var remarks = new ArrayList<>(of(result));
+        if (result.isDone()) {
+            var first = remarks.getFirst();
+            var unasked = Phrase.of("plan.result.ceph", result.plan().member());
+            if (first.tone() == Tone.OK) {
+                remarks.set(0, new Remark(Tone.CAUTION, first.sentences(), unasked));
+            } else {
+                remarks.add(new Remark(Tone.CAUTION, unasked));
+            }
+        }
+        return remarks;
+    }
+
     /// Returns how the instances differ from the plan, the most serious difference first.
     private static List<Remark> differences(PlanResult result) {
         var remarks = new ArrayList<Remark>();

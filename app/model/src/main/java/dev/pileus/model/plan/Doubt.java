@@ -12,6 +12,7 @@ import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.store.UnreadPart.Part;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -47,6 +48,25 @@ public sealed interface Doubt {
         public InstanceStates {
             instances = List.copyOf(instances);
         }
+    }
+
+    /// Members have Ceph daemons, and only Ceph knows whether it works without them.
+    record CephUnasked(List<String> members) implements Doubt {
+        public CephUnasked {
+            members = List.copyOf(members);
+        }
+    }
+
+    /// Returns the doubt about the loss of these members; empty if none takes part in a Ceph that
+    /// Pileus has set up.
+    static Optional<Doubt> aboutCeph(ClusterImage image, Collection<String> members) {
+        var marked =
+                members.stream()
+                        .filter(name ->
+                                image.member(name).filter(MemberImage::hasManagedCeph).isPresent())
+                        .sorted()
+                        .toList();
+        return marked.isEmpty() ? Optional.empty() : Optional.of(new CephUnasked(marked));
     }
 
     /// Returns the doubts about the member list as a whole, which void every verdict on the quorum.

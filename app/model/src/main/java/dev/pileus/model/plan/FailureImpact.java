@@ -119,6 +119,7 @@ public record FailureImpact(
                                 ? Doubt.aboutQuorum(image)
                                 : List.of());
         doubts.addAll(Doubt.aboutInstances(image, there));
+        Doubt.aboutCeph(image, members).ifPresent(doubts::addFirst);
         return new FailureImpact(
                 votes,
                 before,

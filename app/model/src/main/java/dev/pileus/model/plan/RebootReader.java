@@ -58,7 +58,13 @@ record RebootReader(ClusterImage image, String name, QuorumForecast quorum) {
             work.forEach(one -> grounds.add(new Ground.RunningOperation(one.description())));
             return answer(Answer.WAIT, grounds);
         }
-        return answer(instances(grounds), grounds);
+        var answer = instances(grounds);
+        var ceph = Doubt.aboutCeph(image, List.of(name));
+        if (answer == Answer.NO || ceph.isEmpty()) {
+            return answer(answer, grounds);
+        }
+        grounds.addFirst(new Ground.Uncertain(List.of(ceph.get())));
+        return answer(Answer.UNKNOWN, grounds);
     }
 
     /// @param quorumHolds whether the quorum is known to hold, so that doubts about single voters

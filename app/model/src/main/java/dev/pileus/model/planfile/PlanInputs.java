@@ -5,6 +5,7 @@ import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.ConnectionBook;
 import dev.pileus.model.connections.Connector;
 import dev.pileus.model.definitions.PoolVolumes;
+import dev.pileus.model.members.CephDeparture;
 import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.MemberRequest;
@@ -43,7 +44,11 @@ public record PlanInputs(
                         && request.subject() instanceof Entity.Volume)) {
             return context.withVolumes(volumes.byPool());
         }
-        if (request instanceof MemberRequest.Remove && Quorum.of(image).holds()) {
+        if (request instanceof MemberRequest.Remove(var member) && Quorum.of(image).holds()) {
+            context =
+                    context.withCeph(
+                            CephDeparture.ask(
+                                    connection.api(), connection.cephServices(), image, member));
             try {
                 return context.withVolumes(volumes.byPool());
             } catch (ClientException unknown) {

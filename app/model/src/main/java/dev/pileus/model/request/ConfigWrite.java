@@ -2,6 +2,7 @@ package dev.pileus.model.request;
 
 import dev.pileus.api.MemberUpdate;
 import dev.pileus.client.ServerApi;
+import dev.pileus.cloud.ServiceAddress;
 import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.text.Phrase;
@@ -16,7 +17,7 @@ record ConfigWrite(ConfigChange change) implements StepPlan.Task {
     public void run(ServerApi server) {
         switch (change) {
             case ConfigChange.OfMember(var subject, var update, var etag) -> {
-                requireSameRoles(server, subject.name(), update, etag);
+                requireSameRolesAndCeph(server, subject.name(), update, etag);
                 server.members().update(subject.name(), update, etag);
             }
             case ConfigChange.OfInstance(var subject, var update, var etag) ->
@@ -40,13 +41,19 @@ record ConfigWrite(ConfigChange change) implements StepPlan.Task {
 
     /// Asks the server, since roles move by themselves and an image may be behind. An outdated ETag
     /// is left for the server to refuse.
-    private static void requireSameRoles(
+    private static void requireSameRolesAndCeph(
             ServerApi server, String member, MemberUpdate update, String etag) {
         var present = server.members().get(member);
-        if ((etag.isEmpty() || etag.equals(present.etag()))
-                && !Set.copyOf(present.value().writable().roles())
-                        .equals(Set.copyOf(update.roles()))) {
+        if (!etag.isEmpty() && !etag.equals(present.etag())) {
+            return;
+        }
+        if (!Set.copyOf(present.value().roles()).equals(Set.copyOf(update.roles()))) {
             throw new StepPlan.FailedException(Phrase.of("config.plan.roles"));
+        }
+        var marker = present.value().config().getOrDefault(ServiceAddress.KEY, "");
+        if (!marker.equals(update.config().getOrDefault(ServiceAddress.KEY, ""))) {
+            throw new StepPlan.FailedException(
+                    Phrase.of("members.edit.ceph", ServiceAddress.KEY, member));
         }
     }
 }

@@ -9,6 +9,7 @@ import dev.pileus.model.plan.RestoreMode;
 import dev.pileus.model.plan.RestorePlan;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.MemberImage;
 import java.util.List;
 
 /// A change of cluster members.
@@ -29,7 +30,9 @@ public sealed interface MemberRequest extends ChangeRequest {
         public MaintenancePlan draft(ClusterImage image, PlanningContext context) {
             return new MaintenancePlan(
                     EvacuationPlan.of(image, member, mode, context.remote()),
-                    context.commands(image));
+                    context.commands(image),
+                    "",
+                    image.member(member).filter(MemberImage::hasManagedCeph).isPresent());
         }
 
         @Override
@@ -61,7 +64,8 @@ public sealed interface MemberRequest extends ChangeRequest {
         }
     }
 
-    /// Removes a member from the cluster. The plan warns unless the context has the volumes.
+    /// Removes a member from the cluster. The plan warns unless the context has the volumes, and
+    /// has an obstacle if the member is part of Ceph and the context lacks the answer of Ceph.
     record Remove(String member) implements MemberRequest {
         @Override
         public Entity subject() {
@@ -70,7 +74,8 @@ public sealed interface MemberRequest extends ChangeRequest {
 
         @Override
         public MemberRemoval draft(ClusterImage image, PlanningContext context) {
-            return MemberRemoval.of(image, member, context.volumes(), context.commands(image));
+            return MemberRemoval.of(
+                    image, member, context.volumes(), context.commands(image), context.ceph());
         }
 
         @Override

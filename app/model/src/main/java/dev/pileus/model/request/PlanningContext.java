@@ -4,6 +4,7 @@ import dev.pileus.api.StorageVolume;
 import dev.pileus.model.certificates.CertificateChange;
 import dev.pileus.model.connections.Connector;
 import dev.pileus.model.connections.SavedConnection;
+import dev.pileus.model.members.CephDeparture;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
@@ -20,14 +21,32 @@ import java.util.function.Consumer;
 /// @param imageSources the other clusters from which images can be copied
 /// @param certificateListener receives the certificate of a newly formed cluster as PEM
 /// @param certificateClient follows a replacement of the cluster certificate
+/// @param ceph what Ceph has said about the member that is to be removed
 public record PlanningContext(
         String remote,
         Optional<Map<String, List<StorageVolume>>> volumes,
         Optional<ImageSources> imageSources,
         Consumer<String> certificateListener,
-        Optional<CertificateChange.Client> certificateClient) {
+        Optional<CertificateChange.Client> certificateClient,
+        CephDeparture ceph) {
     public PlanningContext {
         volumes = volumes.map(Map::copyOf);
+    }
+
+    /// Creates a context in which Ceph has not been asked.
+    public PlanningContext(
+            String remote,
+            Optional<Map<String, List<StorageVolume>>> volumes,
+            Optional<ImageSources> imageSources,
+            Consumer<String> certificateListener,
+            Optional<CertificateChange.Client> certificateClient) {
+        this(
+                remote,
+                volumes,
+                imageSources,
+                certificateListener,
+                certificateClient,
+                new CephDeparture.None());
     }
 
     /// Returns a context without volumes, other clusters or a certificate listener.
@@ -45,7 +64,12 @@ public record PlanningContext(
 
     public PlanningContext withVolumes(Map<String, List<StorageVolume>> known) {
         return new PlanningContext(
-                remote, Optional.of(known), imageSources, certificateListener, certificateClient);
+                remote,
+                Optional.of(known),
+                imageSources,
+                certificateListener,
+                certificateClient,
+                ceph);
     }
 
     public PlanningContext withImageSources(List<SavedConnection> clusters, Connector connector) {
@@ -54,16 +78,23 @@ public record PlanningContext(
                 volumes,
                 Optional.of(new ImageSources(clusters, connector)),
                 certificateListener,
-                certificateClient);
+                certificateClient,
+                ceph);
     }
 
     public PlanningContext withCertificateListener(Consumer<String> listener) {
-        return new PlanningContext(remote, volumes, imageSources, listener, certificateClient);
+        return new PlanningContext(
+                remote, volumes, imageSources, listener, certificateClient, ceph);
     }
 
     public PlanningContext withCertificateClient(CertificateChange.Client client) {
         return new PlanningContext(
-                remote, volumes, imageSources, certificateListener, Optional.of(client));
+                remote, volumes, imageSources, certificateListener, Optional.of(client), ceph);
+    }
+
+    public PlanningContext withCeph(CephDeparture answer) {
+        return new PlanningContext(
+                remote, volumes, imageSources, certificateListener, certificateClient, answer);
     }
 
     StockCommands commands(ClusterImage image) {

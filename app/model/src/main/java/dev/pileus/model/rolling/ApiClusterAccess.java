@@ -7,6 +7,7 @@ import dev.pileus.client.Endpoint;
 import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Timeouts;
+import dev.pileus.cloud.CephServices;
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.PlanRunner;
@@ -14,6 +15,7 @@ import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.health.CephSurvey;
 import dev.pileus.model.health.HealthChecks;
 import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.rolling.VersionBoard.Standing;
@@ -44,12 +46,14 @@ final class ApiClusterAccess implements ClusterAccess {
     private static final int UNAVAILABLE = 503;
 
     private final ServerApi api;
+    private final CephServices cephServices;
     private final PlanRunner runner;
     private final RunStore store;
     private final InstantSource time;
 
     ApiClusterAccess(ClusterConnection connection, RunStore store, InstantSource time) {
         api = connection.api();
+        cephServices = connection.cephServices();
         runner = PlanRunner.of(connection);
         this.store = store;
         this.time = time;
@@ -61,10 +65,16 @@ final class ApiClusterAccess implements ClusterAccess {
             var parts = EnumSet.copyOf(HealthChecks.PARTS);
             parts.add(UnreadPart.Part.PROFILES);
             var image = FreshImage.read(api, parts, PROBE, time);
-            return Survey.of(image, HealthChecks.check(api, image, time));
+            var ceph = CephSurvey.take(cephServices, image, time);
+            return Survey.of(image, HealthChecks.check(api, image, ceph, time)).with(ceph);
         } catch (InterruptedException closed) {
             throw RunContext.cancelled();
         }
+    }
+
+    @Override
+    public CephServices cephServices() {
+        return cephServices;
     }
 
     /// Over a unix socket the console has no certificate that other members would trust.

@@ -1,5 +1,6 @@
 package dev.pileus.model.rolling;
 
+import dev.pileus.cloud.CephServices;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.text.Remark;
@@ -38,6 +39,9 @@ interface ClusterAccess {
 
     /// Returns the uptime of a member's host; empty if it cannot be read.
     Optional<Duration> uptime(String member);
+
+    /// Returns the way to the Ceph that Pileus has set up. Change it only within [#guarded].
+    CephServices cephServices();
 
     Optional<RunMarker> marker();
 

@@ -19,6 +19,8 @@ public record Gate(Kind kind, State state, Phrase text) {
         /// The instances can be evacuated, and fit elsewhere.
         CAPACITY,
         HEALTH,
+        /// Ceph can do without the members whose turn it is, or has them back.
+        CEPH,
         /// The member answers, and nothing runs on it that the step would break.
         MEMBER,
         REBOOTED,

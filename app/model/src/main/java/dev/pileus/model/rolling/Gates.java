@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Set;
 
 /// The gates of one look at the cluster. The administrator may accept some that are closed, but
-/// never those on the quorum or on instances that a step would break.
+/// never those on the quorum, on what Ceph needs or on instances that a step would break.
 final class Gates {
     private final Survey survey;
     private final RollingRequest request;

@@ -35,6 +35,16 @@ final class LeftBehind {
                 one ->
                         Stream.of(Step.DOWNLOAD, Step.UPDATE, Step.COMMAND)
                                 .anyMatch(step -> one.is(step, StepState.Status.RUNNING)));
+        run.noout()
+                .forEach(name ->
+                        remarks.add(
+                                new Remark(
+                                        Tone.CAUTION,
+                                        Phrase.of(
+                                                run.hasEnded()
+                                                        ? "rollingrun.left.noout"
+                                                        : "rollingrun.left.noout.open",
+                                                name))));
         return List.copyOf(remarks);
     }
 

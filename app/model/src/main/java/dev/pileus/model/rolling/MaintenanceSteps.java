@@ -72,7 +72,7 @@ final class MaintenanceSteps implements AutoCloseable {
                         .filter(one -> one.needs(Step.SETTLE))
                         .map(MemberRun::name)
                         .toList();
-        var gates = new GateRules(context.gates(), run.members()).beforeTurn(turn);
+        var gates = context.beforeTurn(context.gates(), turn);
         if (!context.passes(gates, List.of(name), Step.EVACUATE)) {
             return false;
         }

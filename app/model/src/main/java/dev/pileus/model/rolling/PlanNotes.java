@@ -81,6 +81,9 @@ record PlanNotes(RollingRequest request, ClusterImage image, String socketMember
                 && turns.stream().anyMatch(turn -> turn.domain().matches("default|"))) {
             texts.add(Phrase.of("rollingrun.note.noDomain"));
         }
+        if (!turns.isEmpty() && !CephGates.marked(image, request.members()).isEmpty()) {
+            texts.add(Phrase.of("rollingrun.note.ceph"));
+        }
         texts.add(Phrase.of("rollingrun.note.marker", RunMarker.PROFILE));
         return texts.stream().map(text -> new Remark(Tone.NEUTRAL, text)).toList();
     }

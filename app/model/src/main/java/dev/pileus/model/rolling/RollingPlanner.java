@@ -1,11 +1,13 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.api.MemberStatus;
+import dev.pileus.model.health.CephSurvey;
 import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.MemberRun.StepState;
 import dev.pileus.model.rolling.RunState.Phase;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.text.NoticeWords;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -148,6 +150,9 @@ final class RollingPlanner {
     private void present() {
         if (!request.job().updates()) {
             absences();
+        }
+        if (survey.ceph() instanceof CephSurvey.Failed(var why)) {
+            caution(Phrase.of("rollingrun.gate.ceph.unasked", NoticeWords.of(why)), Set.of());
         }
         if (!survey.errors().isEmpty()) {
             caution(

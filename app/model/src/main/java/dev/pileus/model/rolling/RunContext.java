@@ -130,12 +130,24 @@ record RunContext(
         return gates;
     }
 
-    /// Returns the gates immediately before a reboot or a command on these members.
+    /// Returns the gates immediately before a reboot or a command on these members. Sets Ceph's
+    /// `noout` for them if all have passed.
     Gates beforeAction(List<MemberRun> members) {
         var run = run();
         var turn = run.inTurn().stream().filter(one -> one.needs(Step.SETTLE)).toList();
-        return new GateRules(gates(), run.members())
-                .beforeAction(Names.ofMembers(members), Names.ofMembers(turn));
+        var acting = Names.ofMembers(members);
+        var gates =
+                new GateRules(gates(), run.members()).beforeAction(acting, Names.ofMembers(turn));
+        return ceph().setNoout(ceph().mayStop(gates, Names.ofMembers(turn)), acting);
+    }
+
+    /// Adds the gates for members that are about to be evacuated, or to run a command in place.
+    Gates beforeTurn(Gates gates, List<String> turn) {
+        return ceph().mayStop(new GateRules(gates, run().members()).beforeTurn(turn), turn);
+    }
+
+    CephGates ceph() {
+        return new CephGates(this);
     }
 
     /// Returns the pause for a mark of the connection, where no gates can be evaluated.
@@ -186,8 +198,11 @@ record RunContext(
         }
     }
 
-    /// Releases the marker and ends the run.
+    /// Clears the run's flags in Ceph, releases the marker and ends the run.
     void end(RunState.Status status) {
+        if (!run().noout().isEmpty()) {
+            ceph().clearNoout(cluster.survey().image());
+        }
         var notes = new ArrayList<Remark>();
         try {
             cluster.release(run().id(), production());

@@ -11,6 +11,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 
 /// A [RunState] while it is being changed.
@@ -18,6 +20,7 @@ final class RunDraft {
     private final RunState before;
     private final Map<String, MemberRun> members = new LinkedHashMap<>();
     private final List<Remark> notes;
+    private final Set<String> noout;
     private RollingRequest request;
     private RunState.Status status;
     private Phase phase;
@@ -32,6 +35,7 @@ final class RunDraft {
         this.before = before;
         before.members().forEach(member -> members.put(member.name(), member));
         notes = new ArrayList<>(before.notes());
+        noout = new TreeSet<>(before.noout());
         request = before.request();
         status = before.status();
         phase = before.phase();
@@ -57,7 +61,8 @@ final class RunDraft {
                 pauseRequested,
                 versions,
                 notes,
-                baseline);
+                baseline,
+                List.copyOf(noout));
     }
 
     void member(String name, UnaryOperator<MemberRun> change) {
@@ -123,6 +128,14 @@ final class RunDraft {
 
     void note(Remark note) {
         notes.add(note);
+    }
+
+    void noout(String member, boolean set) {
+        if (set) {
+            noout.add(member);
+        } else {
+            noout.remove(member);
+        }
     }
 
     void accept(Collection<String> keys) {

@@ -21,11 +21,12 @@ import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.node.ObjectNode;
 
-/// The JSON format of a saved run: `{"version": 1, "run": …}`, with the components of [RunState].
-/// Texts are stored in every language, since a phrase may be a function.
+/// The JSON format of a saved run: `{"version": 2, "run": …}`, with the components of [RunState].
+/// Texts are stored in every language, since a phrase may be a function. Version 1 lacks `noout`.
 final class RunFile {
-    private static final int VERSION = 1;
+    private static final int VERSION = 2;
 
     private static final JsonMapper JSON =
             JsonMapper.builder()
@@ -63,10 +64,13 @@ final class RunFile {
             if (version > VERSION) {
                 return new Content.Newer();
             }
-            if (version < VERSION || !document.path("run").isObject()) {
+            if (version < 1 || !(document.path("run") instanceof ObjectNode run)) {
                 return new Content.Damaged();
             }
-            var state = JSON.treeToValue(document.path("run"), RunState.class);
+            if (version == 1) {
+                run.putArray("noout");
+            }
+            var state = JSON.treeToValue(run, RunState.class);
             return isConsistent(state) ? new Content.Run(state) : new Content.Damaged();
         } catch (JacksonException damaged) {
             return new Content.Damaged();

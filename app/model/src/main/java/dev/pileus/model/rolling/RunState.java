@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 /// @param pauseRequested whether the run pauses before the next turn or phase
 /// @param versions empty before the first look
 /// @param notes what is worth keeping, such as where the backup is
+/// @param noout the members for which the run may have set that flag of Ceph, and not cleared it
 public record RunState(
         String id,
         RollingRequest request,
@@ -36,7 +37,8 @@ public record RunState(
         boolean pauseRequested,
         VersionBoard versions,
         List<Remark> notes,
-        RunBaseline baseline) {
+        RunBaseline baseline,
+        List<String> noout) {
 
     private static final Duration RECENT = Duration.ofMinutes(15);
 
@@ -44,6 +46,39 @@ public record RunState(
         members = List.copyOf(members);
         turn = List.copyOf(turn);
         notes = List.copyOf(notes);
+        noout = List.copyOf(noout);
+    }
+
+    /// Creates the state of a run that has set no flag in Ceph.
+    public RunState(
+            String id,
+            RollingRequest request,
+            Instant startedAt,
+            Status status,
+            Phase phase,
+            List<MemberRun> members,
+            List<String> turn,
+            Optional<Waiting> waiting,
+            Optional<Hold> hold,
+            boolean pauseRequested,
+            VersionBoard versions,
+            List<Remark> notes,
+            RunBaseline baseline) {
+        this(
+                id,
+                request,
+                startedAt,
+                status,
+                phase,
+                members,
+                turn,
+                waiting,
+                hold,
+                pauseRequested,
+                versions,
+                notes,
+                baseline,
+                List.of());
     }
 
     /// Whether a run goes on.

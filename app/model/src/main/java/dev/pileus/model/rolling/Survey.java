@@ -5,6 +5,7 @@ import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Operation;
 import dev.pileus.api.StatusCode;
 import dev.pileus.api.UpgradeWait;
+import dev.pileus.model.health.CephSurvey;
 import dev.pileus.model.health.CheckCode;
 import dev.pileus.model.health.HealthChecks;
 import dev.pileus.model.health.HealthReport;
@@ -34,7 +35,8 @@ record Survey(
         ClusterImage image,
         Map<String, Phrase> errors,
         Map<String, Phrase> unchecked,
-        boolean probed) {
+        boolean probed,
+        CephSurvey ceph) {
     private static final Set<CheckCode> FIND_ERRORS =
             Set.of(
                     CheckCode.MEMBER_OFFLINE,
@@ -46,6 +48,18 @@ record Survey(
                     CheckCode.NO_TARGET,
                     CheckCode.POOL_FULL,
                     CheckCode.HALF_CREATED);
+
+    Survey(
+            ClusterImage image,
+            Map<String, Phrase> errors,
+            Map<String, Phrase> unchecked,
+            boolean probed) {
+        this(image, errors, unchecked, probed, new CephSurvey.Unasked());
+    }
+
+    Survey with(CephSurvey answer) {
+        return new Survey(image, errors, unchecked, probed, answer);
+    }
 
     /// Judges an image without asking a server.
     static Survey of(ClusterImage image) {

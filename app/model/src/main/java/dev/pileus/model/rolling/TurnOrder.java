@@ -87,12 +87,14 @@ record TurnOrder(
         return new RollingPlan.Turn(turn, domain(turn.getFirst()), turn.size() < group.size());
     }
 
-    /// Rebooting the console's own computer would end the commands to the others midway.
+    /// Rebooting the console's own computer would end the commands to the others midway. Ceph keeps
+    /// its copies on different members, whatever their failure domains.
     private boolean mayGoTogether(List<String> turn) {
         var down = new HashSet<>(unproven);
         down.addAll(turn);
         return survey.quorumWithout(down).holds()
                 && turn.stream().noneMatch(this::isThisComputer)
+                && CephGates.marked(survey.image(), turn).size() <= 1
                 && (!CapacityRules.migrates(request) || headroom.apply(turn).fits());
     }
 

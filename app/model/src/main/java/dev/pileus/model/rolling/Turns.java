@@ -57,6 +57,8 @@ final class Turns implements AutoCloseable {
             return context.passes(gates, List.of(), first);
         }
         var survey = gates.survey();
+        // a turn that was skipped has not cleared its flag
+        context.ceph().clearNoout(survey.image());
         var order = new TurnOrder(run.request(), survey, TurnOrder.unproven(run.members()));
         var left =
                 run.members().stream()
@@ -70,7 +72,7 @@ final class Turns implements AutoCloseable {
                     draft.order(order.sorted(left));
                     left.forEach(name -> draft.member(name, one -> one.with(order.role(name))));
                 });
-        if (!context.passes(new GateRules(gates, run.members()).beforeTurn(names), names, first)) {
+        if (!context.passes(context.beforeTurn(gates, names), names, first)) {
             return false;
         }
         // read again, since the administrator may have asked for either during the survey
@@ -109,6 +111,7 @@ final class Turns implements AutoCloseable {
                             draft.step(name, Step.SETTLE, state -> state.begun(context.now()))));
         }
         var gates = new GateRules(context.gates(), context.run().members()).settled(members);
+        context.ceph().settled(gates, names);
         if (!gates.allPassed()) {
             calmSince = Optional.empty();
             return context.passes(gates, names, Step.SETTLE);

@@ -31,6 +31,8 @@ public final class DoubtTexts {
             case Doubt.Restricted() -> Phrase.of("status.doubt.restricted");
             case Doubt.Pending(var part) -> Phrase.of("status.doubt.pending", name(part));
             case Doubt.Unread(var part) -> Phrase.of("status.doubt.unread", name(part.part()));
+            case Doubt.CephUnasked(var members) ->
+                    Phrase.of("status.doubt.ceph", Phrase.firstOf(members, MOST, ", "));
             case Doubt.InstanceStates(var instances) ->
                     Phrase.of(
                             "status.doubt.states",

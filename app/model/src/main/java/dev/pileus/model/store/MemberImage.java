@@ -3,6 +3,7 @@ package dev.pileus.model.store;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.MemberState;
 import dev.pileus.api.MemberStatus;
+import dev.pileus.cloud.ServiceAddress;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -72,6 +73,11 @@ public record MemberImage(
 
     public String name() {
         return member.serverName();
+    }
+
+    /// Returns whether the member takes part in a Ceph that Pileus has set up.
+    public boolean hasManagedCeph() {
+        return ServiceAddress.isMarked(member);
     }
 
     public MemberStatus condition() {

@@ -23,7 +23,7 @@ class HealthReportTest {
         var report = cluster.with(scene -> scene.running("m1", "web")).report();
 
         assertThat(report.verdict()).isEqualTo(HealthReport.Verdict.FINE);
-        assertThat(said(report.tally())).isEqualTo("22 checks passed · 3 do not apply");
+        assertThat(said(report.tally())).isEqualTo("22 checks passed · 4 do not apply");
     }
 
     @Test
@@ -53,9 +53,9 @@ class HealthReportTest {
                         HealthChecks.evaluate(
                                 ClusterImage.nothing(), HealthSurvey.NONE, HealthScene.NOW))) {
             assertThat(report.verdict()).isEqualTo(HealthReport.Verdict.UNCHECKED);
-            assertThat(report.unchecked()).hasSize(25);
+            assertThat(report.unchecked()).hasSize(26);
             assertThat(said(report.headline()))
-                    .isEqualTo("Health is not fully known: 25 checks could not run.");
+                    .isEqualTo("Health is not fully known: 26 checks could not run.");
         }
     }
 

@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -56,6 +57,7 @@ final class HealthScene {
     final List<String> extensions = new ArrayList<>(List.of("container_backup", "cluster_healing"));
     String certificate = FRESH;
     boolean readsBackups = true;
+    Function<ClusterImage, CephSurvey> ceph = _ -> new CephSurvey.Unasked();
 
     HealthScene(Software software, String... members) {
         scene = Scene.of(software, members).config("user.any", "");
@@ -184,7 +186,7 @@ final class HealthScene {
             image.instances().forEach(one -> counts.put(InstanceKey.of(one), 0));
             counts.putAll(backups);
         }
-        return HealthChecks.evaluate(image, new HealthSurvey(facts, counts), at);
+        return HealthChecks.evaluate(image, new HealthSurvey(facts, counts, ceph.apply(image)), at);
     }
 
     /// Returns what a check says, such as `error m2, unchecked`, after checking that its texts

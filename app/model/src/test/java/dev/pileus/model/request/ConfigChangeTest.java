@@ -94,6 +94,19 @@ class ConfigChangeTest {
     }
 
     @Test
+    void doesNotDropTheMarkerOfCeph() {
+        server.answers("/1.0/cluster/members/m2", "{\"config\":{\"user.pileus.ceph\":\"1\"}}");
+        var update = new MemberUpdate(List.of(), "", "", Map.of(), List.of());
+        var change = new ConfigChange.OfMember(new Entity.Member("m2"), update, "");
+
+        assertRefused(
+                () -> run(change, ConnectionMark.NONE, Consent.NONE),
+                "members.edit.ceph",
+                "user.pileus.ceph",
+                "m2");
+    }
+
+    @Test
     void triesAgainWhenTheVersionWasOutdated() throws Exception {
         server.answers("GET /1.0/profiles/web", "{}")
                 .refuses("PUT /1.0/profiles/web", 412, "ETag does not match")
@@ -125,11 +138,12 @@ class ConfigChangeTest {
                 .runOrThrow(change.plan(incus().image(), PlanningContext.of("")), consent);
     }
 
-    private void assertRefused(Runnable save, String key) {
+    private void assertRefused(Runnable save, String key, Object... arguments) {
         assertThatThrownBy(save::run)
                 .isInstanceOfSatisfying(
                         StepPlan.FailedException.class,
-                        refusal -> assertThat(refusal.words()).isEqualTo(Phrase.of(key)));
+                        refusal ->
+                                assertThat(refusal.words()).isEqualTo(Phrase.of(key, arguments)));
         assertThat(writes()).isEmpty();
     }
 

@@ -1,9 +1,12 @@
 package dev.pileus.model.rolling;
 
+import dev.pileus.cloud.CephServices;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
+import dev.pileus.model.health.CephSurvey;
 import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.plan.EvacuationPlan;
+import dev.pileus.model.plan.FakeCeph;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
 import dev.pileus.model.rolling.MemberRun.Step;
@@ -50,6 +53,7 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
     ConnectionMark mark = ConnectionMark.NONE;
     boolean tellsUptime = true;
     String leader = "m1";
+    FakeCeph ceph = new FakeCeph();
 
     private final Map<String, Instant> booted = new HashMap<>();
     private final Map<String, String> underway = new HashMap<>();
@@ -129,8 +133,15 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
         if (isHalfUpdated()) {
             scene.interrupted(new Trouble.NoAnswer("waiting"));
         }
-        extras.accept(scene);
-        return new Survey(scene.image(), Map.copyOf(errors), Map.of(), false);
+        extras.accept(ceph.mark(scene));
+        var image = scene.image();
+        return new Survey(image, Map.copyOf(errors), Map.of(), false)
+                .with(CephSurvey.take(ceph, image, this));
+    }
+
+    @Override
+    public CephServices cephServices() {
+        return ceph;
     }
 
     @Override
@@ -279,6 +290,10 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
                                     .count()
                             < 2,
                     "quorum lost");
+            expect(
+                    !ceph.names.contains(member)
+                            || (ceph.noout.contains(member) && ceph.obstacles.isEmpty()),
+                    "reboot of " + member + " without the consent of Ceph");
             reboot(member);
             return new JobState.Unreachable(Phrase.verbatim("connection closed"));
         }

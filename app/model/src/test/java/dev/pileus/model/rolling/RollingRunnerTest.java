@@ -149,12 +149,12 @@ class RollingRunnerTest {
     @Test
     void leavesTheFileOfANewerVersionAlone() throws IOException {
         Files.createDirectories(directory.resolve("here"));
-        var file = Files.writeString(store("here").file(), "{\"version\": 2}");
+        var file = Files.writeString(store("here").file(), "{\"version\": 3}");
         try (var runner = runner("here")) {
             assertThatThrownBy(() -> runner.start(plan(runner), false))
                     .hasMessageContaining("newer Pileus");
         }
-        assertThat(file).hasContent("{\"version\": 2}");
+        assertThat(file).hasContent("{\"version\": 3}");
         assertThat(cluster.marker).isEmpty();
     }
 }

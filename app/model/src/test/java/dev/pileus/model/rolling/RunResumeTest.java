@@ -3,6 +3,7 @@ package dev.pileus.model.rolling;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.plan.EvacuationMode;
+import dev.pileus.model.plan.FakeCeph;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.MemberRun.StepState;
 import dev.pileus.model.rolling.RollingRequest.Job;
@@ -26,6 +27,17 @@ class RunResumeTest {
     void takesEveryStepOnceWhereverItIsKilled(Job job) {
         killEverywhere(
                 () -> new FakeCluster(3), cluster -> FakeConsole.request(job, cluster.names));
+    }
+
+    @Test
+    void leavesNoFlagInCephWhereverItIsKilled() {
+        killEverywhere(
+                () -> {
+                    var cluster = new FakeCluster(3);
+                    cluster.ceph = new FakeCeph("m1", "m2", "m3");
+                    return cluster;
+                },
+                _ -> FakeConsole.request(Job.REBOOT, List.of("m2", "m3")));
     }
 
     @Test
@@ -64,6 +76,7 @@ class RunResumeTest {
                 assertThat(run.leftBehind()).isEmpty();
                 assertThat(cluster.evacuated).isEmpty();
                 assertThat(cluster.marker).isEmpty();
+                assertThat(cluster.ceph.changes).isEqualTo(undisturbed.ceph.changes);
             }
         }
     }

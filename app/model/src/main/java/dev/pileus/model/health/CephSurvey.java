@@ -1,0 +1,40 @@
+package dev.pileus.model.health;
+
+import dev.pileus.cloud.CephServices;
+import dev.pileus.cloud.CephStatus;
+import dev.pileus.cloud.CloudException;
+import dev.pileus.cloud.Notice;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.MemberImage;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Comparator;
+
+/// What the Ceph that Pileus has set up has said about itself.
+public sealed interface CephSurvey {
+    /// It was not asked, or the cluster has none.
+    record Unasked() implements CephSurvey {}
+
+    /// No member's service has answered, or the monitors have not.
+    record Failed(Notice why) implements CephSurvey {}
+
+    record Answered(CephStatus status, Instant at) implements CephSurvey {}
+
+    /// Asks through the first member that answers, if any member takes part in Ceph. Blocks.
+    static CephSurvey take(CephServices services, ClusterImage image, InstantSource time) {
+        var members =
+                image.members().stream()
+                        .filter(MemberImage::hasManagedCeph)
+                        .sorted(Comparator.comparing(MemberImage::isSilent))
+                        .map(MemberImage::member)
+                        .toList();
+        if (members.isEmpty()) {
+            return new Unasked();
+        }
+        try (var host = services.openAny(members)) {
+            return new Answered(host.cephAdmin().status(), time.instant());
+        } catch (CloudException e) {
+            return new Failed(e.notice());
+        }
+    }
+}

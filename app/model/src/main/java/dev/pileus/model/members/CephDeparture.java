@@ -1,0 +1,182 @@
+package dev.pileus.model.members;
+
+import dev.pileus.client.ClientException;
+import dev.pileus.client.ServerApi;
+import dev.pileus.cloud.CephServices;
+import dev.pileus.cloud.CloudException;
+import dev.pileus.cloud.Notice;
+import dev.pileus.cloud.removal.CephRemoval;
+import dev.pileus.cloud.removal.RemovalCheck;
+import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.StepPlan.Step;
+import dev.pileus.model.plan.StockCommand;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.text.NoticeWords;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.util.List;
+import java.util.Set;
+import java.util.function.DoubleConsumer;
+
+/// The part of a member's removal that takes it out of a Ceph that Pileus has set up.
+public sealed interface CephDeparture {
+    /// The member has no such Ceph.
+    record None() implements CephDeparture {}
+
+    /// Ceph has not been asked, which forbids the removal.
+    ///
+    /// @param why may be an empty text
+    record Unasked(String member, Phrase why) implements CephDeparture {
+        @Override
+        public List<Remark> obstacles() {
+            return List.of(
+                    new Remark(Tone.DANGER, Phrase.of("members.remove.ceph.unasked", member), why));
+        }
+    }
+
+    /// What Ceph has answered. Each step asks again before it changes anything.
+    record Checked(String member, RemovalCheck check, CephServices services)
+            implements CephDeparture {
+        @Override
+        public List<Remark> obstacles() {
+            var errors = check.notices().stream().filter(Notice::isError).toList();
+            return errors.isEmpty()
+                    ? List.of()
+                    : List.of(
+                            new Remark(
+                                    Tone.DANGER,
+                                    Phrase.of("members.remove.ceph.refused", member),
+                                    NoticeWords.of(errors)));
+        }
+
+        @Override
+        public List<Remark> cautions() {
+            return check.notices().stream()
+                    .filter(notice -> !notice.isError())
+                    .map(notice ->
+                            new Remark(
+                                    notice.level() == Notice.Level.WARNING
+                                            ? Tone.CAUTION
+                                            : Tone.NEUTRAL,
+                                    NoticeWords.of(notice)))
+                    .toList();
+        }
+
+        @Override
+        public List<Step> steps() {
+            return check.steps().stream().map(this::step).toList();
+        }
+
+        private Step step(CephRemoval.Step step) {
+            var key = "members.remove.ceph." + step.name();
+            var effect =
+                    step == CephRemoval.Step.HAND_OVER && check.successors().isEmpty()
+                            ? Phrase.of("members.remove.ceph.noSuccessor")
+                            : Phrase.of(
+                                    key + ".effect",
+                                    String.join(", ", check.successors()),
+                                    check.osds());
+            var command =
+                    step == check.steps().getFirst()
+                            ? "pileus-engine cloud remove " + StockCommand.quoted(member)
+                            : "";
+            return new Step(
+                    member, Phrase.of(key), effect, command, new Part(member, step, services));
+        }
+    }
+
+    /// Asks Ceph about a member, if that takes part in it. Blocks, and throws for no failure of
+    /// Ceph or the cluster.
+    static CephDeparture ask(
+            ServerApi server, CephServices services, ClusterImage image, String member) {
+        if (image.member(member).filter(MemberImage::hasManagedCeph).isEmpty()) {
+            return new None();
+        }
+        try {
+            return new Checked(member, CephRemoval.of(server, services, member).check(), services);
+        } catch (CloudException e) {
+            return new Unasked(member, NoticeWords.of(e.notice()));
+        } catch (ClientException e) {
+            return new Unasked(member, ErrorTexts.of(e));
+        }
+    }
+
+    /// Returns this answer if it is one for the member as the image shows it.
+    default CephDeparture about(ClusterImage image, String member) {
+        if (image.member(member).filter(MemberImage::hasManagedCeph).isEmpty()) {
+            return new None();
+        }
+        boolean fits =
+                switch (this) {
+                    case None() -> false;
+                    case Unasked(var asked, _) -> asked.equals(member);
+                    case Checked(var asked, var check, _) ->
+                            asked.equals(member) && !check.equals(RemovalCheck.NOTHING);
+                };
+        return fits ? this : new Unasked(member, Phrase.verbatim(""));
+    }
+
+    default List<Remark> obstacles() {
+        return List.of();
+    }
+
+    default List<Remark> cautions() {
+        return List.of();
+    }
+
+    default List<Step> steps() {
+        return List.of();
+    }
+
+    /// Returns whether a plan has ended at one of these steps.
+    default boolean isBrokenOff(List<Step> all, Set<Step> done) {
+        return all.stream()
+                .filter(step -> !done.contains(step))
+                .limit(1)
+                .anyMatch(steps()::contains);
+    }
+
+    /// Runs one step of [CephRemoval].
+    record Part(String member, CephRemoval.Step step, CephServices services)
+            implements StepPlan.Task {
+        @Override
+        public void run(ServerApi server) {
+            run(server, _ -> {});
+        }
+
+        @Override
+        public void run(ServerApi server, DoubleConsumer share) {
+            try {
+                CephRemoval.of(server, services, member).run(step, progress(share));
+            } catch (CloudException e) {
+                throw new StepPlan.FailedException(NoticeWords.of(e.notice()));
+            }
+        }
+
+        private static CephRemoval.Progress progress(DoubleConsumer share) {
+            return new CephRemoval.Progress() {
+                @Override
+                public void draining(int left, int total) {
+                    try {
+                        share.accept(total == 0 ? 1 : 1 - (double) left / total);
+                    } catch (StepPlan.FailedException cancelled) {
+                        // the drain ends by itself, after it has taken the OSDs back in
+                    }
+                }
+
+                @Override
+                public void warn(Notice notice) {
+                    DIFFERENCES.get().accept(NoticeWords.of(notice));
+                }
+
+                @Override
+                public boolean isStopped() {
+                    return StepPlan.Task.isStopped();
+                }
+            };
+        }
+    }
+}

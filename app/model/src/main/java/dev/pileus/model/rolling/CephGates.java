@@ -1,0 +1,193 @@
+package dev.pileus.model.rolling;
+
+import dev.pileus.cloud.CephAdmin;
+import dev.pileus.cloud.CephStatus;
+import dev.pileus.cloud.CloudException;
+import dev.pileus.cloud.Notice;
+import dev.pileus.model.health.CephSurvey;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.text.NoticeWords;
+import dev.pileus.model.text.Phrase;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Asks the Ceph that Pileus has set up before members go down, and keeps `noout` set for them
+/// meanwhile. A flag is saved in [RunState#noout] before it is set, and one that the administrator
+/// has set is left alone.
+record CephGates(RunContext context) {
+    private static final Logger LOG = LoggerFactory.getLogger(CephGates.class);
+
+    /// Adds the gate on whether these members may stop, which cannot be accepted while it is
+    /// closed.
+    Gates mayStop(Gates gates, List<String> turn) {
+        var image = gates.survey().image();
+        var marked = marked(image, turn);
+        if (marked.isEmpty() || !gates.isReadable()) {
+            return gates;
+        }
+        var unproven = marked(image, TurnOrder.unproven(context.run().members()));
+        var down = Stream.concat(marked.stream(), unproven.stream()).distinct().toList();
+        status(gates).ifPresent(status -> gates.add(stopGate(image, status, down)));
+        return gates;
+    }
+
+    private Gate stopGate(ClusterImage image, CephStatus status, List<String> down) {
+        var names = image.members().stream().map(MemberImage::name).toList();
+        List<Notice> obstacles =
+                down.stream()
+                        .flatMap(name -> status.obstacleToNaming(name, names).stream())
+                        .toList();
+        try {
+            if (obstacles.isEmpty()) {
+                obstacles = ask(image, ceph -> ceph.obstaclesToStop(down));
+            }
+        } catch (CloudException e) {
+            return unasked(NoticeWords.of(e.notice()));
+        }
+        return obstacles.isEmpty()
+                ? Gate.passed(Gate.Kind.CEPH, Phrase.of("rollingrun.gate.ceph", Names.of(down)))
+                : Gate.open(
+                        Gate.Kind.CEPH,
+                        Phrase.of(
+                                "rollingrun.gate.ceph.needs",
+                                Names.of(down),
+                                NoticeWords.of(obstacles)));
+    }
+
+    /// Sets `noout` for the members if all gates have passed. A failure closes a gate.
+    Gates setNoout(Gates gates, List<String> members) {
+        if (!gates.allPassed()
+                || !(gates.survey().ceph() instanceof CephSurvey.Answered(var status, _))) {
+            return gates;
+        }
+        var image = gates.survey().image();
+        for (var name : marked(image, members)) {
+            if (status.member(name).filter(one -> one.osds() > 0 && !one.noout()).isPresent()) {
+                context.journal().save(draft -> draft.noout(name, true));
+                try {
+                    change(image, name, true);
+                } catch (CloudException e) {
+                    var why = NoticeWords.of(e.notice());
+                    gates.add(
+                            Gate.unknown(
+                                    Gate.Kind.CEPH,
+                                    Phrase.of("rollingrun.gate.ceph.notSet", name, why)));
+                }
+            }
+        }
+        return gates;
+    }
+
+    /// Adds the gates after a turn, and clears `noout` once the members' daemons are back.
+    Gates settled(Gates gates, List<String> turn) {
+        var image = gates.survey().image();
+        var marked = marked(image, turn);
+        if (!marked.isEmpty() && gates.isReadable()) {
+            status(gates).ifPresent(status -> daemonsBack(gates, status, marked));
+        }
+        return gates;
+    }
+
+    private void daemonsBack(Gates gates, CephStatus status, List<String> members) {
+        var away =
+                members.stream()
+                        .filter(name -> status.member(name).filter(CephGates::isAway).isPresent())
+                        .toList();
+        var keys = away.stream().map(name -> "ceph away " + name).toList();
+        if (!keys.stream().allMatch(gates.baseline()::accepts)) {
+            gates.add(
+                    Gate.open(
+                            Gate.Kind.CEPH, Phrase.of("rollingrun.gate.ceph.away", Names.of(away))),
+                    keys);
+            return;
+        }
+        if (away.isEmpty()) {
+            gates.add(
+                    Gate.passed(
+                            Gate.Kind.CEPH,
+                            Phrase.of("rollingrun.gate.ceph.back", Names.of(members))));
+        }
+        clearNoout(gates.survey().image());
+        var left = context.run().noout().stream().filter(members::contains).toList();
+        var key = "noout " + left;
+        if (!left.isEmpty() && !gates.baseline().accepts(key)) {
+            gates.add(
+                    Gate.open(
+                            Gate.Kind.CEPH,
+                            Phrase.of("rollingrun.gate.ceph.notCleared", Names.of(left))),
+                    Set.of(key));
+        }
+    }
+
+    private static boolean isAway(CephStatus.Member member) {
+        return member.osdsUp() < member.osds() || (member.monitor() && !member.inQuorum());
+    }
+
+    /// Clears every flag that the run has set. One that cannot be cleared stays in its state.
+    void clearNoout(ClusterImage image) {
+        for (var name : context.run().noout()) {
+            try {
+                change(image, name, false);
+            } catch (CloudException | RollingRunner.RefusedException e) {
+                LOG.warn("Cannot clear noout for {}: {}", name, e.getMessage());
+                return;
+            }
+            context.journal().save(draft -> draft.noout(name, false));
+        }
+    }
+
+    /// Returns Ceph's status, or closes a gate.
+    private static Optional<CephStatus> status(Gates gates) {
+        switch (gates.survey().ceph()) {
+            case CephSurvey.Answered(var status, _) -> {
+                return Optional.of(status);
+            }
+            case CephSurvey.Failed(var why) -> gates.add(unasked(NoticeWords.of(why)));
+            case CephSurvey.Unasked() -> gates.add(unasked(Phrase.verbatim("")));
+        }
+        return Optional.empty();
+    }
+
+    private static Gate unasked(Phrase why) {
+        return Gate.unknown(Gate.Kind.CEPH, Phrase.of("rollingrun.gate.ceph.unasked", why));
+    }
+
+    private void change(ClusterImage image, String member, boolean noout) {
+        context.cluster()
+                .guarded(
+                        context.production(),
+                        () ->
+                                ask(
+                                        image,
+                                        ceph -> {
+                                            ceph.setNoout(member, noout);
+                                            return noout;
+                                        }));
+    }
+
+    private <T> T ask(ClusterImage image, Function<CephAdmin, T> question) {
+        var members =
+                image.members().stream()
+                        .sorted(Comparator.comparing(MemberImage::isSilent))
+                        .map(MemberImage::member)
+                        .toList();
+        try (var host = context.cluster().cephServices().openAny(members)) {
+            return question.apply(host.cephAdmin());
+        }
+    }
+
+    /// Returns those of the members that take part in Ceph.
+    static List<String> marked(ClusterImage image, Collection<String> members) {
+        return members.stream()
+                .filter(name -> image.member(name).filter(MemberImage::hasManagedCeph).isPresent())
+                .toList();
+    }
+}

@@ -1,0 +1,89 @@
+package dev.pileus.model.health;
+
+import static dev.pileus.model.health.HealthScene.NOW;
+import static dev.pileus.model.health.HealthScene.said;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.cloud.CephStatus;
+import dev.pileus.model.plan.FakeCeph;
+import dev.pileus.model.text.Tone;
+import java.time.InstantSource;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class CephHealthCheckTest {
+    private static final CheckCode CODE = CheckCode.CEPH_HEALTH;
+
+    private final FakeCeph ceph = new FakeCeph("m1", "m2", "m3");
+    private final HealthScene cluster = HealthScene.ofThree().with(ceph::mark);
+
+    @BeforeEach
+    void askCeph() {
+        cluster.ceph = image -> CephSurvey.take(ceph, image, InstantSource.fixed(NOW));
+    }
+
+    @Test
+    void appliesOnlyToACephOfPileus() {
+        assertThat(HealthScene.ofThree().outcome(CODE)).isEqualTo("does not apply");
+        assertThat(cluster.outcome(CODE)).isEqualTo("passed");
+    }
+
+    @Test
+    void doesNotPassWithoutARecentAnswer() {
+        ceph.answers = false;
+        assertThat(cluster.outcome(CODE)).isEqualTo("unchecked");
+
+        cluster.ceph = _ -> new CephSurvey.Unasked();
+        assertThat(cluster.outcome(CODE)).isEqualTo("unchecked");
+
+        cluster.ceph = _ -> new CephSurvey.Answered(ceph.status(), NOW.minusSeconds(600));
+        assertThat(cluster.outcome(CODE)).isEqualTo("unchecked");
+    }
+
+    @Test
+    void repeatsTheWordsOfCeph() {
+        ceph.checks.add(new CephStatus.Check("MON_DISK_LOW", false, "mon m1 is low on space"));
+        ceph.checks.add(new CephStatus.Check("OSD_FULL", true, "1 full osd(s)"));
+
+        assertThat(cluster.outcome(CODE)).isEqualTo("error OSD_FULL, warning MON_DISK_LOW");
+        assertThat(said(cluster.finding(CODE).evidence())).contains("1 full osd(s)");
+    }
+
+    @Test
+    void warnsOfNooutOutsideOfMaintenance() {
+        ceph.noout.add("m2");
+        assertThat(cluster.outcome(CODE)).isEqualTo("warning noout@m2");
+
+        cluster.scene.status("Evacuated", "m2");
+        assertThat(cluster.outcome(CODE)).isEqualTo("note noout@m2");
+    }
+
+    @Test
+    void warnsWhenNothingIsToSpare() {
+        ceph.copies = 1;
+        assertThat(cluster.outcome(CODE)).isEqualTo("warning copies");
+
+        ceph.copies = 3;
+        ceph.down.add("m1");
+        ceph.checks.add(new CephStatus.Check("PG_DEGRADED", false, "33 pgs degraded"));
+        assertThat(cluster.outcome(CODE))
+                .isEqualTo("warning PG_DEGRADED, warning copies, warning monitors");
+    }
+
+    @Test
+    void warnsOfDaemonsWithoutAMember() {
+        ceph.names.add("gone");
+
+        assertThat(cluster.outcome(CODE)).isEqualTo("warning unknown@gone");
+    }
+
+    @Test
+    void callsNoLossOfADomainFineWithoutCeph() {
+        cluster.scene.member("m3", "failure_domain", "rack");
+
+        var loss = cluster.report().capacity().getLast().ifItFails();
+
+        assertThat(loss.tone()).isEqualTo(Tone.NEUTRAL);
+        assertThat(said(loss.sentences())).contains("Ceph was not asked");
+    }
+}

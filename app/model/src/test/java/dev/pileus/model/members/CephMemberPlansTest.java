@@ -1,0 +1,206 @@
+package dev.pileus.model.members;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.api.Json;
+import dev.pileus.api.MemberUpdate;
+import dev.pileus.client.ServerClient;
+import dev.pileus.cloud.Notice;
+import dev.pileus.model.actions.PlanResult;
+import dev.pileus.model.actions.Script;
+import dev.pileus.model.change.Consent;
+import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.PlanSheet;
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.connections.SavedConnection.ConnectionMark;
+import dev.pileus.model.plan.EvacuationMode;
+import dev.pileus.model.plan.FailureImpact;
+import dev.pileus.model.plan.FakeCeph;
+import dev.pileus.model.plan.SafeToReboot;
+import dev.pileus.model.plan.Scene;
+import dev.pileus.model.plan.Software;
+import dev.pileus.model.request.MemberRequest;
+import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.status.FailureTexts;
+import dev.pileus.model.status.RebootWords;
+import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.text.Language;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/// What the console says and does about a member of a Ceph that Pileus has set up.
+class CephMemberPlansTest {
+    private static final Messages ENGLISH = new Messages(Language.ENGLISH, Clock.systemUTC());
+    private static final String MEMBER = "/1.0/cluster/members/m2";
+    private static final PlanningContext CONTEXT = PlanningContext.of("").withVolumes(Map.of());
+
+    private final FakeCeph ceph = new FakeCeph("m1", "m2", "m3", "m4");
+    private final Scene scene = ceph.mark(Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3", "m4"));
+    private final Script server = Script.start();
+    private final ServerClient client = server.client();
+    private boolean cancelsInDrain;
+
+    CephMemberPlansTest() throws Exception {
+        var members = scene.image().members().stream().map(MemberImage::member).toList();
+        server.answers("GET /1.0/cluster/members", Json.mapper().writeValueAsString(members))
+                .answers("GET " + MEMBER, Json.mapper().writeValueAsString(members.get(1)))
+                .answers("PUT " + MEMBER, "{}")
+                .answers("DELETE " + MEMBER, "{}");
+    }
+
+    @AfterEach
+    void close() {
+        client.close();
+        server.close();
+    }
+
+    private MemberRemoval removal() {
+        var answer = CephDeparture.ask(client, ceph, scene.image(), "m2");
+        return new MemberRequest.Remove("m2").draft(scene.image(), CONTEXT.withCeph(answer));
+    }
+
+    private static String texts(List<Remark> remarks) {
+        return remarks.stream()
+                .map(one -> ENGLISH.text(one.sentences()))
+                .collect(Collectors.joining("\n"));
+    }
+
+    private String run(PlannedChange plan) {
+        var progress =
+                new PlannedChange.Progress() {
+                    @Override
+                    public void tell(Phrase what, double share) {
+                        // not checked
+                    }
+
+                    @Override
+                    public void tell(Object row, PlanSheet.State state) {
+                        // not checked
+                    }
+
+                    @Override
+                    public boolean isStopped() {
+                        return cancelsInDrain && ceph.changes.contains("drain m2");
+                    }
+                };
+        var runner = new PlanRunner(client, () -> ConnectionMark.NONE);
+        return texts(runner.run(plan, Consent.to(plan), progress).remarks());
+    }
+
+    private List<String> writes() {
+        return server.requests().stream().filter(one -> !one.startsWith("GET")).toList();
+    }
+
+    @Test
+    void showsTheStepsOfCephBetweenEvacuationAndLeaving() {
+        scene.running("m2", "web");
+
+        assertThat(removal().steps())
+                .extracting(step -> ENGLISH.text(step.action()))
+                .containsExactly(
+                        "evacuate",
+                        "hand over Ceph monitor",
+                        "drain Ceph disks",
+                        "remove from Ceph",
+                        "delete Ceph’s files",
+                        "leave");
+        assertThat(removal()).isEqualTo(removal());
+    }
+
+    @Test
+    void takesTheMemberOutOfCephBeforeItLeaves() {
+        assertThat(run(removal())).startsWith("m2 has left the cluster");
+
+        assertThat(ceph.changes).containsExactly("monitor m4", "drain m2", "purge m2", "remove m2");
+        assertThat(writes()).hasSize(2);
+        assertThat(writes().getFirst())
+                .startsWith("PUT " + MEMBER)
+                .doesNotContain("user.pileus.ceph");
+        assertThat(writes().getLast()).startsWith("DELETE " + MEMBER);
+    }
+
+    @Test
+    void takesTheDisksBackInWhenCancelled() {
+        ceph.placementGroups = 9;
+        cancelsInDrain = true;
+
+        assertThat(run(removal())).contains("in use again", "may be partly out of Ceph");
+        assertThat(ceph.changes).endsWith("cancel m2");
+        assertThat(writes()).isEmpty();
+    }
+
+    @Test
+    void refusesWithTheReasonOfCephAlsoIfThatComesAfterThePlan() {
+        var earlier = removal();
+        ceph.obstacles.add(Notice.error("test.full"));
+
+        assertThat(texts(removal().obstacles()))
+                .contains("cannot be taken out of Ceph", "test.full");
+        assertThat(run(earlier)).contains("test.full");
+        assertThat(ceph.changes).isEmpty();
+        assertThat(writes()).isEmpty();
+    }
+
+    @Test
+    void removesNoMemberWithoutTheWordOfCephNotEvenByForce() {
+        scene.silent("m2");
+        ceph.answers = false;
+
+        assertThat(texts(removal().obstacles())).contains("Ceph could not be asked");
+        assertThat(run(new MemberRequest.Remove("m2").draft(scene.image(), CONTEXT)))
+                .contains("Ceph has not been asked");
+        assertThat(writes()).isEmpty();
+    }
+
+    @Test
+    void refusesAnEditThatDropsTheMarker() {
+        var changes =
+                MemberEdit.changesOf(
+                        scene.image(),
+                        List.of("m2"),
+                        old -> new MemberUpdate(old.roles(), "", "", Map.of(), old.groups()));
+
+        assertThat(run(new MemberRequest.Edit(changes).draft(scene.image(), CONTEXT)))
+                .startsWith("user.pileus.ceph of m2 cannot be changed here.");
+        assertThat(writes()).isEmpty();
+    }
+
+    @Test
+    void callsNoRebootSafe() {
+        var verdict = SafeToReboot.of(scene.image(), "m4");
+
+        assertThat(verdict.answer()).isEqualTo(SafeToReboot.Answer.UNKNOWN);
+        assertThat(RebootWords.grounds(verdict, ENGLISH)).contains("Ceph was not asked");
+        assertThat(SafeToReboot.of(scene.running("m4", "web").image(), "m4").answer())
+                .isEqualTo(SafeToReboot.Answer.UNKNOWN);
+    }
+
+    @Test
+    void callsNoFailureHarmless() {
+        var impact = FailureImpact.of(scene.image(), List.of("m4"));
+
+        assertThat(FailureTexts.tone(impact)).isEqualTo(Tone.CAUTION);
+        assertThat(ENGLISH.text(FailureTexts.of(impact))).contains("Ceph was not asked");
+    }
+
+    @Test
+    void saysAfterAnEvacuationThatCephWasNotAsked() {
+        var plan =
+                new MemberRequest.Evacuate("m4", EvacuationMode.AUTOMATIC)
+                        .draft(scene.image(), CONTEXT);
+        var result = new PlanResult(plan.plan(), new PlanResult.Ending.Done(), List.of());
+
+        var remarks = plan.outcome(result).remarks();
+
+        assertThat(remarks).extracting(Remark::tone).containsExactly(Tone.CAUTION);
+        assertThat(texts(remarks)).startsWith("m4 is evacuated. Ceph was not asked");
+    }
+}
