@@ -49,7 +49,9 @@ final class DiskInventory {
     private Disk describe(WholeDisk disk, List<Claim> claims) {
         try {
             var claim = claims.stream().filter(one -> one.isOf(disk)).findFirst();
-            if (claim.isPresent() && claim.get().covers(content(disk))) {
+            if (claim.filter(one -> one.covers(content(disk)))
+                    .filter(one -> one.erased() || obstacle(disk).isEmpty())
+                    .isPresent()) {
                 var reason = Notice.info("host.disk.claimed");
                 return disk(disk, claim.get().identity(), State.CLAIMED, Optional.of(reason));
             }

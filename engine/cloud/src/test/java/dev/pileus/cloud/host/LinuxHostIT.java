@@ -1,0 +1,142 @@
+package dev.pileus.cloud.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.pileus.api.Product;
+import dev.pileus.cloud.DiskChoice;
+import dev.pileus.cloud.HostReport.Disk;
+import dev.pileus.cloud.HostReport.Disk.State;
+import dev.pileus.cloud.HostSetup;
+import dev.pileus.cloud.os.InstalledPrograms;
+import dev.pileus.cloud.os.Programs;
+import dev.pileus.testkit.BareHosts;
+import dev.pileus.testkit.RealHosts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Real tools and a real kernel on a loop device of the test, and real daemons on a bare server.
+@RealHosts
+class LinuxHostIT {
+    private final Programs programs = new InstalledPrograms();
+
+    @Test
+    void claimsALoopDeviceOnceAndOnlyAsItWasChosen(@TempDir Path root) throws IOException {
+        var image = root.resolve("disk.img").toString();
+        programs.output("truncate", "--size=2G", image);
+        programs.output("sgdisk", "--new=1:0:+64M", "--new=2:0:+64M", image);
+        var loop = programs.output("losetup", "--find", "--show", "--partscan", image).strip();
+        try {
+            // a kernel may lack the parsers of partition tables
+            programs.run("partx", "--add", loop);
+            var second = loop + "p2";
+            programs.output("mkfs.ext4", "-q", second);
+            var host = hostWith(loop, root);
+            host.begin(FakeMachine.spec("one"));
+            var found = disk(host, loop);
+            assertThat(found.reason().orElseThrow().text())
+                    .isEqualTo("Has 2 partitions with data (ext4).");
+
+            assertThatThrownBy(() -> host.claimDisk("one", DiskChoice.of(found, false)))
+                    .hasMessageContaining("holds data");
+            assertThat(disk(host, loop)).isEqualTo(found);
+
+            assertThat(ExclusiveOpen.isRefused(loop)).isFalse();
+            var point = Files.createDirectory(root.resolve("mnt")).toString();
+            programs.output("mount", second, point);
+            try {
+                assertThat(ExclusiveOpen.isRefused(loop)).isTrue();
+                assertThatThrownBy(() -> host.claimDisk("one", DiskChoice.of(found, true)))
+                        .hasMessageContaining("is in use");
+            } finally {
+                programs.output("umount", point);
+            }
+
+            programs.output("mkfs.ext4", "-qF", second);
+            assertThatThrownBy(() -> host.claimDisk("one", DiskChoice.of(found, true)))
+                    .hasMessageContaining("content has changed");
+
+            var choice = DiskChoice.of(disk(host, loop), true);
+            host.claimDisk("one", choice);
+            assertThat(programs.output("wipefs", loop)).isEmpty();
+            var offset = String.valueOf(65 << 20);
+            assertThat(programs.run("blkid", "-p", "--offset", offset, loop).output()).isEmpty();
+
+            Files.writeString(Path.of(loop), "bluestore block device\n");
+            host.claimDisk("one", choice);
+            assertThat(programs.output("wipefs", loop)).contains("ceph_bluestore");
+            assertThat(disk(host, loop).state()).isEqualTo(State.CLAIMED);
+        } finally {
+            programs.output("losetup", "--detach", loop);
+        }
+    }
+
+    @Test
+    void readsWhatTheEngineAndIncusHold() {
+        try (var hosts = BareHosts.start(2)) {
+            hosts.host("srv-a").startEngine();
+            hosts.host("srv-b").startIncus();
+            var products = new ArrayList<Product>();
+            for (var server : hosts.servers()) {
+                assertThat(DaemonInventory.read(server.socket()).daemon().holdings()).isEmpty();
+                server.incus("storage", "create", "old", "dir").output();
+                server.incus("storage", "volume", "create", "old", "data").output();
+                server.incus("create", "--empty", "c1", "--storage", "old").output();
+                server.incus("network", "create", "lan", "--type=macvlan", "parent=eth0").output();
+
+                var inventory = DaemonInventory.read(server.socket());
+
+                products.add(inventory.daemon().product());
+                assertThat(inventory.drivers()).contains("dir");
+                assertThat(inventory.daemon().memberName()).isEmpty();
+                assertThat(inventory.daemon().holdings())
+                        .containsExactly(
+                                "instance c1",
+                                "storage pool old",
+                                "volume old/data",
+                                "network lan");
+            }
+            assertThat(products).containsExactly(Product.PILEUS, Product.INCUS);
+        }
+    }
+
+    private static Disk disk(HostSetup host, String path) {
+        return host.inspect().disk(path).orElseThrow();
+    }
+
+    /// Returns a server that sees one disk and no daemon, and keeps its record below `root`.
+    private HostSetup hostWith(String loop, Path root) throws IOException {
+        for (var folder : List.of("dev", "proc", "sys")) {
+            Files.createSymbolicLink(root.resolve(folder), Path.of("/", folder));
+        }
+        var restricted =
+                new Programs() {
+                    @Override
+                    public boolean has(String program) {
+                        return programs.has(program);
+                    }
+
+                    @Override
+                    public Result run(List<String> command, String input, Duration limit) {
+                        var words = new ArrayList<>(command);
+                        if (command.getFirst().equals("lsblk")) {
+                            words.add(loop);
+                        }
+                        return programs.run(words, input, limit);
+                    }
+                };
+        return new LinuxHost(
+                () -> DaemonInventory.read(root.resolve("unix.socket")),
+                restricted,
+                new SystemFiles(root),
+                ExclusiveOpen::isRefused,
+                InstantSource.system());
+    }
+}
