@@ -19,8 +19,9 @@ import org.slf4j.LoggerFactory;
 public record LanInterface(String name, Prefix prefix) {
     private static final Logger LOG = LoggerFactory.getLogger(LanInterface.class);
 
-    /// Returns the interfaces that are up and have multicast, each with its lowest IPv4 address or
-    /// else an IPv6 address. Leaves out loopback, tunnels and link-local addresses.
+    /// Returns the interfaces that are up and have multicast, each with one address: IPv4 if it has
+    /// one, and that of the widest subnet, since a floating address usually has none. Leaves out
+    /// loopback, tunnels and link-local addresses.
     ///
     /// @param subnet in which the address has to lie; empty for any
     /// @throws CloudException if that is no subnet
@@ -52,7 +53,7 @@ public record LanInterface(String name, Prefix prefix) {
                 .min(
                         Comparator.comparing(
                                         (Prefix own) -> !(own.address() instanceof Inet4Address))
-                                .thenComparing(
+                                .thenComparingInt(Prefix::length).thenComparing(
                                         own -> new BigInteger(1, own.address().getAddress())));
     }
 

@@ -58,7 +58,7 @@ public final class JoinAgent implements AutoCloseable {
     /// How a server waits.
     ///
     /// @param name the host name that strangers see
-    /// @param address on which to listen; empty for all
+    /// @param address on which to listen, and the only one to announce; empty for all
     /// @param port 0 for any free one
     /// @param subnet in which to announce, in CIDR notation; empty for every interface
     /// @param initiatorAddress the only host that may connect; empty for any
@@ -180,7 +180,7 @@ public final class JoinAgent implements AutoCloseable {
         acceptor.close();
     }
 
-    /// Admits nobody any more, and ends as soon as no initiator is connected.
+    /// Stops admitting initiators, and ends as soon as no initiator is connected.
     synchronized void stopWaiting(Outcome reason) {
         if (outcome == null || reason == Outcome.JOINED) {
             outcome = reason;
@@ -290,12 +290,8 @@ public final class JoinAgent implements AutoCloseable {
         if (!settings.multicast()) {
             return List.of();
         }
-        var listening = resolve(settings.address());
-        return LanInterface.usable(settings.subnet()).stream()
-                .filter(lan ->
-                        listening.stream().allMatch(InetAddress::isAnyLocalAddress)
-                                || listening.contains(lan.prefix().address()))
-                .toList();
+        var only = resolve(settings.address()).stream().filter(one -> !one.isAnyLocalAddress()).findFirst();
+        return LanInterface.usable(only.map(one -> LanInterface.text(one) + "/" + one.getAddress().length * Byte.SIZE).orElse(settings.subnet()));
     }
 
     private static Set<InetAddress> resolve(String address) {
