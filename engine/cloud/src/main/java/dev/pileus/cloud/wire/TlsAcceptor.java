@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,6 +29,7 @@ public final class TlsAcceptor implements AutoCloseable {
     private final ClientIdentity identity;
     private final Set<Socket> handshakes = new HashSet<>();
     private final Set<Socket> connections = new HashSet<>();
+    private volatile @Nullable Thread accepting;
 
     /// Authenticates a peer, on the connection's thread.
     public interface Gate {
@@ -73,18 +75,29 @@ public final class TlsAcceptor implements AutoCloseable {
 
     /// Begins to accept, and returns at once.
     public void start(Gate gate) {
-        Thread.ofVirtual().name("cloud-acceptor").start(() -> accept(gate));
+        accepting = Thread.ofVirtual().name("cloud-acceptor").start(() -> accept(gate));
     }
 
     /// Frees the port, and keeps the connections.
     public void stopListening() {
         closeQuietly(listener);
+        var thread = accepting;
+        try {
+            // the port is taken until a blocked accept has returned
+            if (thread != null) {
+                thread.join();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     @Override
-    public synchronized void close() {
+    public void close() {
         stopListening();
-        connections.forEach(TlsAcceptor::closeQuietly);
+        synchronized (this) {
+            connections.forEach(TlsAcceptor::closeQuietly);
+        }
     }
 
     private void accept(Gate gate) {
