@@ -53,7 +53,8 @@ public record LanInterface(String name, Prefix prefix) {
                 .min(
                         Comparator.comparing(
                                         (Prefix own) -> !(own.address() instanceof Inet4Address))
-                                .thenComparingInt(Prefix::length).thenComparing(
+                                .thenComparingInt(Prefix::length)
+                                .thenComparing(
                                         own -> new BigInteger(1, own.address().getAddress())));
     }
 

@@ -290,8 +290,13 @@ public final class JoinAgent implements AutoCloseable {
         if (!settings.multicast()) {
             return List.of();
         }
-        var only = resolve(settings.address()).stream().filter(one -> !one.isAnyLocalAddress()).findFirst();
-        return LanInterface.usable(only.map(one -> LanInterface.text(one) + "/" + one.getAddress().length * Byte.SIZE).orElse(settings.subnet()));
+        var only =
+                resolve(settings.address()).stream()
+                        .filter(one -> !one.isAnyLocalAddress())
+                        .findFirst();
+        return LanInterface.usable(
+                only.map(one -> LanInterface.text(one) + "/" + one.getAddress().length * Byte.SIZE)
+                        .orElse(settings.subnet()));
     }
 
     private static Set<InetAddress> resolve(String address) {
