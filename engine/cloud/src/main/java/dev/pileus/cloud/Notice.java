@@ -11,11 +11,16 @@ import java.util.ResourceBundle;
 /// @param key names a pattern in a bundle of this package; the part before the first dot is the
 ///   bundle's name
 /// @param arguments strings and numbers, as [MessageFormat] takes them
-public record Notice(Level level, String key, List<Object> arguments) {
+/// @param subject the server that the message is about, if its text does not name it; else empty
+public record Notice(Level level, String key, List<Object> arguments, String subject) {
     private static final String BUNDLES = "dev.pileus.cloud.";
 
     public Notice {
         arguments = List.copyOf(arguments);
+    }
+
+    public Notice(Level level, String key, List<Object> arguments) {
+        this(level, key, arguments, "");
     }
 
     /// How much a notice matters, in rising order.
@@ -43,6 +48,13 @@ public record Notice(Level level, String key, List<Object> arguments) {
         return notices.stream().anyMatch(Notice::isError);
     }
 
+    /// Returns this message with a server's name before it.
+    public Notice about(String server) {
+        var both =
+                server.isEmpty() || subject.isEmpty() ? server + subject : server + ": " + subject;
+        return new Notice(level, key, arguments, both);
+    }
+
     public boolean isError() {
         return level == Level.ERROR;
     }
@@ -55,6 +67,10 @@ public record Notice(Level level, String key, List<Object> arguments) {
     /// Returns the message in Japanese for that locale, else in English. A key that only a later
     /// version knows is shown with its arguments.
     public String text(Locale locale) {
+        return (subject.isEmpty() ? "" : subject + ": ") + sentence(locale);
+    }
+
+    private String sentence(Locale locale) {
         var language = locale.getLanguage().equals("ja") ? Locale.JAPANESE : Locale.ROOT;
         try {
             var bundle =

@@ -1,0 +1,129 @@
+package dev.pileus.cloud.plan;
+
+import dev.pileus.cloud.CephAdmin;
+import dev.pileus.cloud.CloudSpec;
+import dev.pileus.cloud.DiskChoice;
+import dev.pileus.cloud.Notice;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/// Tells what a cluster will survive once it is built, and what deserves a warning.
+final class Outlook {
+    private final CloudSpec spec;
+    private final Survey survey;
+
+    Outlook(CloudSpec spec, Survey survey) {
+        this.spec = spec;
+        this.survey = survey;
+    }
+
+    List<Notice> verdicts() {
+        if (spec.members().isEmpty()) {
+            return List.of();
+        }
+        var verdicts = new ArrayList<>(List.of(database()));
+        if (spec.ceph().isPresent() && osdMembers() > 0) {
+            verdicts.add(
+                    osdMembers() >= CephAdmin.REDUNDANCY
+                            ? Notice.info("plan.verdict.ceph", CephAdmin.REDUNDANCY)
+                            : Notice.warning("plan.verdict.cephFragile", osdMembers()));
+        }
+        return verdicts;
+    }
+
+    List<Notice> cautions() {
+        var cautions = new ArrayList<Notice>();
+        for (var server : survey.servers()) {
+            server.checks().stream()
+                    .filter(check -> check.level() == Notice.Level.WARNING)
+                    .forEach(check -> cautions.add(check.about(server.name())));
+        }
+        survey.existing().ifPresent(facts -> cautions.addAll(Inheritance.cautions(facts)));
+        var loops =
+                spec.members().stream()
+                        .filter(this::usesLoopDevice)
+                        .map(CloudSpec.Member::name)
+                        .toList();
+        if (!loops.isEmpty()) {
+            cautions.add(Notice.warning("plan.caution.loopDevice", NameList.some(loops)));
+        }
+        spec.ceph().ifPresent(ceph -> cautions.addAll(ceph(ceph)));
+        if (survey.existing().isEmpty()) {
+            cautions.addAll(gaps());
+        }
+        return cautions;
+    }
+
+    /// The number of voters of an existing cluster is its own setting, so nothing is promised
+    /// there.
+    private Notice database() {
+        var names = new HashSet<String>();
+        spec.members().forEach(member -> names.add(member.name()));
+        survey.existing()
+                .ifPresent(
+                        facts -> facts.members().forEach(member -> names.add(member.serverName())));
+        if (names.size() < 3) {
+            return Notice.warning("plan.verdict.fragile", names.size());
+        }
+        return Notice.info(
+                survey.existing().isPresent() ? "plan.verdict.grows" : "plan.verdict.database",
+                names.size());
+    }
+
+    private int osdMembers() {
+        var names = new HashSet<String>();
+        spec.members().stream()
+                .filter(member -> !member.osds().isEmpty())
+                .forEach(member -> names.add(member.name()));
+        survey.target().flatMap(Survey.Target::ceph).stream()
+                .flatMap(ceph -> ceph.status().members().stream())
+                .filter(member -> member.osdsUp() > 0)
+                .forEach(member -> names.add(member.name()));
+        return names.size();
+    }
+
+    private List<Notice> ceph(CloudSpec.Ceph ceph) {
+        var cautions = new ArrayList<Notice>();
+        if (spec.members().stream()
+                .flatMap(member -> member.osds().stream())
+                .anyMatch(DiskChoice::isLoopFile)) {
+            cautions.add(Notice.warning("plan.caution.loopFile"));
+        }
+        var domains =
+                spec.members().stream()
+                        .filter(member -> !member.osds().isEmpty())
+                        .map(CloudSpec.Member::failureDomain)
+                        .filter(domain -> !domain.isEmpty())
+                        .toList();
+        if (Set.copyOf(domains).size() < domains.size()) {
+            cautions.add(Notice.warning("plan.caution.domains"));
+        }
+        if (ceph.healAfter() > 0 && Proposal.defaultCeph(survey).healAfter() == 0) {
+            cautions.add(Notice.warning("plan.caution.unfenced"));
+        }
+        return cautions;
+    }
+
+    private List<Notice> gaps() {
+        var cautions = new ArrayList<Notice>();
+        if (spec.localDriver().isEmpty() && spec.ceph().isEmpty()) {
+            cautions.add(Notice.warning("plan.caution.noPool"));
+        }
+        switch (spec.network().kind()) {
+            case NONE -> cautions.add(Notice.warning("plan.caution.noNetwork"));
+            case BRIDGE -> cautions.add(Notice.info("plan.caution.bridge"));
+            case MACVLAN -> cautions.add(Notice.info("plan.caution.macvlan"));
+            case FAN -> cautions.add(Notice.info("plan.caution.fan"));
+        }
+        return cautions;
+    }
+
+    private boolean usesLoopDevice(CloudSpec.Member member) {
+        var report = survey.server(member.name()).flatMap(SurveyedServer::report);
+        return member.disks().stream()
+                .flatMap(choice -> report.flatMap(known -> DiskRules.find(known, choice)).stream())
+                .anyMatch(disk -> disk.type().equals("loop"));
+    }
+}

@@ -1,0 +1,210 @@
+package dev.pileus.cloud.plan;
+
+import dev.pileus.api.Product;
+import dev.pileus.cloud.CephAdmin;
+import dev.pileus.cloud.CloudSpec;
+import dev.pileus.cloud.DiskChoice;
+import dev.pileus.cloud.HostReport;
+import dev.pileus.cloud.Notice;
+import dev.pileus.cloud.Ports;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Suggests the choices of a set-up, and tells which others are possible.
+public final class Proposal {
+    /// Seconds; long enough for a reboot without evacuation not to move everything.
+    public static final int USUAL_HEAL_AFTER = 300;
+
+    private static final List<Integer> CEPH_PORTS =
+            Stream.concat(Ports.CEPH.stream(), Stream.of(Ports.SERVICE)).toList();
+
+    private Proposal() {}
+
+    /// Returns the choices of an unfinished set-up on these servers, else defaults. The defaults
+    /// use only disks that hold nothing, and no loop devices, which are gone after a reboot.
+    ///
+    /// @param newId the id of the set-up, unless it goes on with an unfinished one
+    public static CloudSpec of(Survey survey, String newId) {
+        var fresh = fresh(survey, newId);
+        return survey.unfinished().map(earlier -> resumed(earlier, fresh)).orElse(fresh);
+    }
+
+    /// Returns the drivers that all servers offer for the local pool, the preferred one first.
+    public static List<String> localDrivers(Survey survey) {
+        return HostReport.Feature.LOCAL_DRIVERS.stream()
+                .filter(driver -> lacking(survey, driver).isEmpty())
+                .toList();
+    }
+
+    /// Returns the kinds of network that all servers offer, the preferred one first.
+    public static List<CloudSpec.Network.Kind> networkKinds(Survey survey) {
+        return Stream.of(CloudSpec.Network.Kind.values())
+                .filter(kind -> networkObstacles(survey, kind).isEmpty())
+                .toList();
+    }
+
+    /// Returns why a kind of network is not offered; empty if it is.
+    public static List<Notice> networkObstacles(Survey survey, CloudSpec.Network.Kind kind) {
+        return switch (kind) {
+            case FAN -> lacking(survey, HostReport.Feature.FAN);
+            case MACVLAN -> lacking(survey, HostReport.Feature.MACVLAN);
+            case BRIDGE -> lacking(survey, HostReport.Feature.BRIDGE);
+            case NONE -> List.of();
+        };
+    }
+
+    /// Returns why Ceph is not offered; empty if it is.
+    public static List<Notice> cephObstacles(Survey survey) {
+        var obstacles = new ArrayList<>(lacking(survey, HostReport.Feature.CEPH));
+        for (var server : survey.probes()) {
+            var closed =
+                    survey.probes().stream()
+                            .flatMap(other ->
+                                    other
+                                            .unreachable()
+                                            .getOrDefault(server.address(), List.of())
+                                            .stream())
+                            .toList();
+            ports(closed)
+                    .ifPresent(ports ->
+                            obstacles.add(
+                                    Notice.error("plan.ceph.portsClosed", server.name(), ports)));
+            ports(server.busyPorts())
+                    .filter(_ -> server.report().flatMap(HostReport::unfinished).isEmpty())
+                    .ifPresent(ports ->
+                            obstacles.add(
+                                    Notice.error("plan.ceph.portsBusy", server.name(), ports)));
+        }
+        return obstacles;
+    }
+
+    /// Returns the usual choices for Ceph. Only our engine heals by default, since only it fences
+    /// the member that it takes for dead.
+    public static CloudSpec.Ceph defaultCeph(Survey survey) {
+        boolean fences =
+                survey.probes().stream()
+                        .flatMap(one -> one.daemon().stream())
+                        .allMatch(daemon -> daemon.product() == Product.PILEUS);
+        return new CloudSpec.Ceph(
+                lacking(survey, HostReport.Feature.CEPHFS).isEmpty(),
+                subnet(survey).map(Subnet::toString).orElse(""),
+                "",
+                fences ? USUAL_HEAL_AFTER : 0);
+    }
+
+    /// Returns a network of that kind with the usual settings.
+    public static CloudSpec.Network network(Survey survey, CloudSpec.Network.Kind kind) {
+        var underlay =
+                subnet(survey)
+                        .filter(_ -> kind == CloudSpec.Network.Kind.FAN)
+                        .map(lan -> lan.withPrefix(lan.prefix() >= 24 ? 24 : 16))
+                        .filter(Subnet::isFanUnderlay);
+        return new CloudSpec.Network(kind, underlay.map(Subnet::toString).orElse(""));
+    }
+
+    /// Returns, for each server that lacks a feature, what it lacks.
+    public static List<Notice> lacking(Survey survey, String feature) {
+        return survey.reports().stream()
+                .flatMap(report ->
+                        report.lacks(feature).map(why -> why.about(report.name())).stream())
+                .toList();
+    }
+
+    private static CloudSpec fresh(Survey survey, String id) {
+        var spec =
+                survey.target()
+                        .map(target -> Inheritance.spec(id, target))
+                        .orElseGet(() -> newCluster(survey, id));
+        var members =
+                survey.servers().stream()
+                        .flatMap(server ->
+                                server
+                                        .report()
+                                        .map(report -> member(server.address(), report, spec))
+                                        .stream())
+                        .toList();
+        return spec.withMembers(members);
+    }
+
+    private static CloudSpec newCluster(Survey survey, String id) {
+        long withDisks =
+                survey.reports().stream().filter(report -> !freeDisks(report).isEmpty()).count();
+        var ceph =
+                Optional.of(defaultCeph(survey))
+                        .filter(_ ->
+                                withDisks >= CephAdmin.REDUNDANCY
+                                        && cephObstacles(survey).isEmpty());
+        // a macvlan puts instances on the LAN, which is not done unasked
+        var network =
+                networkKinds(survey).stream()
+                        .filter(kind -> kind != CloudSpec.Network.Kind.MACVLAN)
+                        .map(kind -> network(survey, kind))
+                        .filter(one ->
+                                one.kind() != CloudSpec.Network.Kind.FAN
+                                        || !one.underlay().isEmpty())
+                        .findFirst()
+                        .orElse(CloudSpec.Network.NONE);
+        return new CloudSpec(
+                id, List.of(), localDrivers(survey).stream().findFirst().orElse(""), ceph, network);
+    }
+
+    /// Gives the smallest free disk to the local pool, unless Ceph needs it, and the others to
+    /// Ceph.
+    private static CloudSpec.Member member(String address, HostReport report, CloudSpec spec) {
+        var free = freeDisks(report);
+        boolean takesDisk = !spec.localDriver().isEmpty() && !spec.localDriver().equals("dir");
+        int local = takesDisk && free.size() > (spec.ceph().isPresent() ? 1 : 0) ? 1 : 0;
+        var uplink =
+                report.nics().stream()
+                        .filter(nic -> nic.obstacle().isEmpty())
+                        .min(Comparator.comparing(nic -> !nic.addresses().isEmpty()))
+                        .map(HostReport.Nic::name);
+        return new CloudSpec.Member(
+                report.name(),
+                address,
+                "",
+                free.stream().limit(local).findFirst(),
+                spec.ceph().isPresent() ? free.subList(local, free.size()) : List.of(),
+                uplink.orElse(""));
+    }
+
+    private static List<DiskChoice> freeDisks(HostReport report) {
+        return report.disks().stream()
+                .filter(disk ->
+                        disk.state() == HostReport.Disk.State.FREE && !disk.type().equals("loop"))
+                .sorted(Comparator.comparingLong(HostReport.Disk::size))
+                .map(disk -> DiskChoice.of(disk, false))
+                .toList();
+    }
+
+    /// Keeps the earlier members that are present, in their order, and appends new ones without
+    /// disks.
+    private static CloudSpec resumed(CloudSpec earlier, CloudSpec fresh) {
+        var kept =
+                earlier.members().stream()
+                        .filter(member -> fresh.member(member.name()).isPresent());
+        var added =
+                fresh.members().stream()
+                        .filter(member -> earlier.member(member.name()).isEmpty())
+                        .map(member -> member.withDisks(Optional.empty(), List.of()));
+        return earlier.withMembers(Stream.concat(kept, added).toList());
+    }
+
+    private static Optional<Subnet> subnet(Survey survey) {
+        return survey.servers().stream()
+                .flatMap(server ->
+                        server
+                                .report()
+                                .flatMap(report -> Subnet.around(server.address(), report))
+                                .stream())
+                .findFirst();
+    }
+
+    private static Optional<String> ports(List<Integer> among) {
+        var ports = CEPH_PORTS.stream().filter(among::contains).map(String::valueOf).toList();
+        return ports.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", ports));
+    }
+}
