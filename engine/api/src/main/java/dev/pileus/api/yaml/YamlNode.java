@@ -56,6 +56,11 @@ public final class YamlNode {
         return content instanceof Scalar(var text, var plain) && plain && NULLS.contains(text);
     }
 
+    /// Returns the line, counted from 1; for a missing key, that of its map.
+    public int line() {
+        return location.line();
+    }
+
     public boolean isScalar() {
         return content instanceof Scalar;
     }

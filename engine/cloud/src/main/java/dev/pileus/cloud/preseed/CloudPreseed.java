@@ -1,0 +1,179 @@
+package dev.pileus.cloud.preseed;
+
+import dev.pileus.api.yaml.YamlException;
+import dev.pileus.api.yaml.YamlReader;
+import dev.pileus.cloud.CloudException;
+import dev.pileus.cloud.CloudSpec;
+import dev.pileus.cloud.HostReport;
+import dev.pileus.cloud.Notice;
+import dev.pileus.cloud.plan.Survey;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/// The answers of an unattended set-up: one file for the initiator and for the servers that join.
+/// Keys that mean the same as in MicroCloud have its names. An empty text or optional leaves the
+/// choice to the proposal.
+///
+/// @param localDriver of the pool `local`, or [#NO_POOL]
+/// @param filters choose the disks of the servers that name none
+public record CloudPreseed(
+        Session session,
+        List<Server> systems,
+        Filters filters,
+        String localDriver,
+        Ceph ceph,
+        Optional<CloudSpec.Network> network) {
+    /// The version of the format.
+    static final int VERSION = 1;
+
+    /// The local driver that stands for no local pool.
+    static final String NO_POOL = "none";
+
+    public CloudPreseed {
+        systems = List.copyOf(systems);
+    }
+
+    /// Reads a preseed from a stream, which it leaves open.
+    ///
+    /// @throws CloudException with the line, if the text is no valid preseed
+    public static CloudPreseed read(InputStream input) throws IOException {
+        try {
+            return PreseedReader.read(YamlReader.read(input));
+        } catch (YamlException e) {
+            throw new CloudException(
+                    Notice.error("preseed.yaml", String.valueOf(e.getMessage())), e);
+        }
+    }
+
+    /// Returns the YAML that repeats a set-up. The passphrase is left to be filled in.
+    public static String write(CloudSpec spec, Survey survey) {
+        return PreseedWriter.write(
+                spec, survey.servers().stream().flatMap(one -> one.report().stream()).toList());
+    }
+
+    public Optional<Server> system(String name) {
+        return systems.stream().filter(one -> one.name().equalsIgnoreCase(name)).findFirst();
+    }
+
+    /// Returns whether `cloud init` directs the set-up on that host, instead of joining it. Any
+    /// host does if the file names no initiator.
+    public boolean isInitiator(HostReport host) {
+        if (!session.initiator().isEmpty()) {
+            return session.initiator().equalsIgnoreCase(host.name());
+        }
+        return session.initiatorAddress().isEmpty() || has(host, session.initiatorAddress());
+    }
+
+    /// Returns the address at which the other members are to reach a host: that of its entry, else
+    /// its address in `lookup_subnet`; empty if the file gives neither.
+    ///
+    /// @throws CloudException if the host has no such address
+    public Optional<String> addressOf(HostReport host) {
+        var given = system(host.name()).map(Server::address).orElse("");
+        if (given.isEmpty() && !session.initiatorAddress().isEmpty() && isInitiator(host)) {
+            given = session.initiatorAddress();
+        }
+        if (!given.isEmpty()) {
+            if (!has(host, given)) {
+                throw CloudException.of("preseed.address.foreign", host.name(), given);
+            }
+            return Optional.of(given);
+        }
+        var subnet = session.lookupSubnet();
+        if (subnet.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                addresses(host).stream()
+                        .filter(address -> PreseedValues.contains(subnet, address))
+                        .findFirst()
+                        .orElseThrow(() ->
+                                CloudException.of("preseed.address.outside", host.name(), subnet)));
+    }
+
+    private static boolean has(HostReport host, String address) {
+        return addresses(host).stream()
+                .map(InetAddress::ofLiteral)
+                .anyMatch(InetAddress.ofLiteral(address)::equals);
+    }
+
+    private static List<String> addresses(HostReport host) {
+        return host.nics().stream()
+                .flatMap(nic -> nic.addresses().stream())
+                .map(address -> address.replaceFirst("[%/].*", ""))
+                .toList();
+    }
+
+    /// How the servers find and trust each other.
+    ///
+    /// @param initiator the host name of the computer that directs
+    /// @param passphrase never log it
+    /// @param lookupTimeout how long the initiator waits for the servers
+    /// @param timeout how long a server waits for the initiator
+    public record Session(
+            String initiator,
+            String initiatorAddress,
+            String lookupSubnet,
+            String passphrase,
+            Optional<Duration> lookupTimeout,
+            Optional<Duration> timeout) {
+        @Override
+        public String toString() {
+            return "Session[" + initiator + initiatorAddress + "]";
+        }
+    }
+
+    /// An entry of `systems`.
+    ///
+    /// @param name its host name
+    public record Server(
+            String name,
+            String address,
+            String failureDomain,
+            String uplink,
+            Optional<NamedDisk> local,
+            List<NamedDisk> osds) {
+        public Server {
+            osds = List.copyOf(osds);
+        }
+
+        boolean namesDisks() {
+            return local.isPresent() || !osds.isEmpty();
+        }
+    }
+
+    /// A disk, or one loop file.
+    ///
+    /// @param path empty for a loop file
+    /// @param size of the loop file, in bytes
+    public record NamedDisk(String path, long size, boolean wipe) {}
+
+    /// The filters of `storage`, each list in the order in which it is applied.
+    public record Filters(List<DiskFilter> local, List<DiskFilter> ceph) {
+        public Filters {
+            local = List.copyOf(local);
+            ceph = List.copyOf(ceph);
+        }
+    }
+
+    /// The section `ceph`.
+    ///
+    /// @param healAfter in seconds; 0 for never
+    public record Ceph(
+            Optional<Boolean> cephfs,
+            String publicNetwork,
+            String internalNetwork,
+            Optional<Integer> healAfter) {
+        /// Returns whether the section asks for anything.
+        boolean isGiven() {
+            return cephfs.orElse(false)
+                    || !publicNetwork.isEmpty()
+                    || !internalNetwork.isEmpty()
+                    || healAfter.orElse(0) > 0;
+        }
+    }
+}

@@ -1,0 +1,112 @@
+package dev.pileus.cloud.preseed;
+
+import dev.pileus.cloud.CloudException;
+import dev.pileus.cloud.HostReport.Disk;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+
+/// Chooses disks by an expression such as `size > 100GiB && type == nvme`. What could be read in
+/// two ways is refused, since a wrong reading erases a disk.
+///
+/// @param find the expression as it was written
+/// @param min the fewest disks that it must choose, on all servers together
+/// @param max the most
+/// @param wipe whether it also chooses disks that hold data
+public record DiskFilter(String find, Predicate<Disk> test, int min, int max, boolean wipe) {
+    private static final List<String> TYPES = List.of("nvme", "ssd", "hdd", "loop");
+    private static final Pattern CLAUSE =
+            Pattern.compile(
+                    """
+                    \\s*+ (!?) \\s*+ (\\w++) \\s*+ (==|!=|<=|>=|<|>) \\s*+
+                    (?: '([^']*+)' | "([^"]*+)" | ([^\\s&|'"]++ (?: \\s (?i:[kmgtp]i?b) \\b )?) )
+                    \\s*+ (&&|\\|\\||$)
+                    """,
+                    Pattern.COMMENTS);
+
+    /// Parses comparisons that are all joined by `&&`, or all by `||`.
+    ///
+    /// @param line of the expression, for errors
+    static Predicate<Disk> parse(String find, int line) {
+        var clauses = new ArrayList<Predicate<Disk>>();
+        var joints = new HashSet<String>();
+        var match = CLAUSE.matcher(find);
+        while (true) {
+            if (!match.lookingAt()) {
+                throw CloudException.of("preseed.filter.syntax", line);
+            }
+            var value = match.group(match.group(4) != null ? 4 : match.group(5) != null ? 5 : 6);
+            var clause = clause(match.group(2), match.group(3), value, line);
+            clauses.add(match.group(1).isEmpty() ? clause : clause.negate());
+            if (match.group(7).isEmpty()) {
+                break;
+            }
+            joints.add(match.group(7));
+            match.region(match.end(), find.length());
+        }
+        if (joints.size() > 1) {
+            throw CloudException.of("preseed.filter.mixed", line);
+        }
+        return joints.contains("||")
+                ? disk -> clauses.stream().anyMatch(clause -> clause.test(disk))
+                : disk -> clauses.stream().allMatch(clause -> clause.test(disk));
+    }
+
+    private static Predicate<Disk> clause(String field, String operator, String value, int line) {
+        return switch (field) {
+            case "size" -> size(operator, value, line);
+            case "type" -> {
+                if (!TYPES.contains(value.toLowerCase(Locale.ROOT))) {
+                    throw CloudException.of(
+                            "preseed.choice", line, "type", String.join(", ", TYPES));
+                }
+                yield text(Disk::type, operator, value, line);
+            }
+            case "model" -> text(Disk::model, operator, value, line);
+            case "id" -> text(disk -> disk.path().replaceFirst(".*/", ""), operator, value, line);
+            default -> throw CloudException.of("preseed.filter.field", line, field);
+        };
+    }
+
+    private static Predicate<Disk> size(String operator, String value, int line) {
+        long bytes =
+                PreseedValues.size(value)
+                        .orElseThrow(() -> CloudException.of("preseed.size", line, value));
+        return switch (operator) {
+            case "==" -> disk -> disk.size() == bytes;
+            case "!=" -> disk -> disk.size() != bytes;
+            case "<" -> disk -> disk.size() < bytes;
+            case "<=" -> disk -> disk.size() <= bytes;
+            case ">" -> disk -> disk.size() > bytes;
+            default -> disk -> disk.size() >= bytes;
+        };
+    }
+
+    /// Compares without regard to case. The value is a regular expression in which `%` stands for
+    /// any text; it also matches itself.
+    private static Predicate<Disk> text(
+            Function<Disk, String> field, String operator, String value, int line) {
+        if (!operator.equals("==") && !operator.equals("!=")) {
+            throw CloudException.of("preseed.filter.operator", line, operator);
+        }
+        // "Samsung*" is meant as a wildcard, but would match as "Samsun" and any number of "g"
+        if (value.replace(".*", "").contains("*")) {
+            throw CloudException.of("preseed.filter.pattern", line, value);
+        }
+        try {
+            var pattern = Pattern.compile(value.replace("%", ".*"), Pattern.CASE_INSENSITIVE);
+            Predicate<Disk> equal =
+                    disk ->
+                            field.apply(disk).equalsIgnoreCase(value)
+                                    || pattern.matcher(field.apply(disk)).matches();
+            return operator.equals("==") ? equal : equal.negate();
+        } catch (PatternSyntaxException malformed) {
+            throw CloudException.of("preseed.filter.pattern", line, value);
+        }
+    }
+}

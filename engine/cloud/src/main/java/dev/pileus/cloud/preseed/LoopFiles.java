@@ -1,0 +1,31 @@
+package dev.pileus.cloud.preseed;
+
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// Loop files of one size, written as in MicroCeph: `loop,4G,3`.
+///
+/// @param size of each, in bytes
+public record LoopFiles(long size, int count) {
+    private static final Pattern FORM = Pattern.compile("loop *,([^,]+)(?:, *([1-9]\\d?))?");
+
+    /// Rules out a size whose unit was forgotten.
+    private static final long SMALLEST = 1L << 20;
+
+    /// Reads up to 99 files; one if the count is left out. Returns empty for any other text.
+    public static Optional<LoopFiles> parse(String text) {
+        var match = FORM.matcher(text);
+        if (!match.matches()) {
+            return Optional.empty();
+        }
+        int count = match.group(2) == null ? 1 : Integer.parseInt(match.group(2));
+        return PreseedValues.size(match.group(1))
+                .filter(size -> size >= SMALLEST)
+                .map(size -> new LoopFiles(size, count));
+    }
+
+    @Override
+    public String toString() {
+        return "loop," + PreseedValues.sizeText(size) + "," + count;
+    }
+}

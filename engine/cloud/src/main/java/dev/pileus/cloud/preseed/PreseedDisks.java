@@ -1,0 +1,174 @@
+package dev.pileus.cloud.preseed;
+
+import dev.pileus.cloud.CloudSpec;
+import dev.pileus.cloud.DiskChoice;
+import dev.pileus.cloud.HostReport;
+import dev.pileus.cloud.HostReport.Disk;
+import dev.pileus.cloud.Notice;
+import dev.pileus.cloud.preseed.CloudPreseed.NamedDisk;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Finds the disks that a preseed names or matches, server by server. It chooses no others, and one
+/// that holds data only with `wipe: true`.
+final class PreseedDisks {
+    private final CloudPreseed.Filters filters;
+    private final List<Notice> notices;
+    private final Map<DiskFilter, Integer> matches = new HashMap<>();
+    private boolean filtered;
+
+    /// @param notices receives what is wrong, and the disks that a filter has left out
+    PreseedDisks(CloudPreseed.Filters filters, List<Notice> notices) {
+        this.filters = filters;
+        this.notices = notices;
+    }
+
+    /// Returns the member with the preseed's disks in place of the proposed ones.
+    CloudSpec.Member choose(CloudPreseed.Server system, HostReport host, CloudSpec.Member member) {
+        var selection = new Selection(host, member);
+        var chosen = system.namesDisks() ? selection.named(system) : selection.matched();
+        for (var disk : host.disks()) {
+            if (disk.state() == Disk.State.CLAIMED
+                    && (among(member.osds(), disk).isPresent()
+                                    != among(chosen.osds(), disk).isPresent()
+                            || among(chosen.disks(), disk).isEmpty())) {
+                notices.add(Notice.error("preseed.disk.claimed", host.name(), disk.path()));
+            }
+        }
+        return chosen;
+    }
+
+    /// Checks `find_min` and `find_max`, once all servers have their disks.
+    void checkCounts() {
+        if (!filtered) {
+            return;
+        }
+        for (var filter :
+                Stream.concat(filters.ceph().stream(), filters.local().stream()).toList()) {
+            int count = matches.getOrDefault(filter, 0);
+            if (count < filter.min()) {
+                notices.add(Notice.error("preseed.filter.few", filter.find(), count, filter.min()));
+            } else if (count > filter.max()) {
+                notices.add(
+                        Notice.error("preseed.filter.many", filter.find(), count, filter.max()));
+            }
+        }
+    }
+
+    private static Optional<DiskChoice> among(List<DiskChoice> choices, Disk disk) {
+        return choices.stream().filter(choice -> choice.path().equals(disk.path())).findFirst();
+    }
+
+    /// The disks of one server.
+    private final class Selection {
+        private final HostReport host;
+        private final CloudSpec.Member proposed;
+        private final Set<Disk> taken = new HashSet<>();
+        private int loopFiles;
+
+        Selection(HostReport host, CloudSpec.Member proposed) {
+            this.host = host;
+            this.proposed = proposed;
+        }
+
+        CloudSpec.Member named(CloudPreseed.Server system) {
+            var osds = system.osds().stream().flatMap(disk -> resolve(disk).stream()).toList();
+            return proposed.withDisks(system.local().flatMap(this::resolve), osds);
+        }
+
+        private Optional<DiskChoice> resolve(NamedDisk named) {
+            if (named.path().isEmpty()) {
+                loopFiles++;
+                return Optional.of(DiskChoice.loopFile(loopFiles, named.size()));
+            }
+            var disk = host.disk(named.path()).orElse(null);
+            String fault;
+            if (disk == null) {
+                fault = "preseed.disk.unknown";
+            } else if (!taken.add(disk)) {
+                fault = "preseed.disk.twice";
+            } else if (disk.state() == Disk.State.UNUSABLE) {
+                fault = "preseed.disk.unusable";
+            } else if (disk.state() == Disk.State.HOLDS_DATA && !named.wipe()) {
+                fault = "preseed.disk.data";
+            } else {
+                return Optional.of(choice(disk, named.wipe()));
+            }
+            notices.add(Notice.error(fault, host.name(), named.path()));
+            return Optional.empty();
+        }
+
+        /// Applies Ceph's filters first, as MicroCloud does.
+        CloudSpec.Member matched() {
+            filtered = true;
+            var osds = new ArrayList<DiskChoice>();
+            for (var filter : filters.ceph()) {
+                osds.addAll(take(filter, proposed.osds(), Integer.MAX_VALUE));
+            }
+            var local = Optional.<DiskChoice>empty();
+            for (var filter : filters.local()) {
+                if (local.isEmpty()) {
+                    local =
+                            take(filter, proposed.local().stream().toList(), 1).stream()
+                                    .findFirst();
+                }
+            }
+            if (local.isEmpty() && !filters.local().isEmpty()) {
+                notices.add(Notice.warning("preseed.filter.no-local", host.name()));
+            }
+            return proposed.withDisks(local, osds);
+        }
+
+        /// @param earlier the disks that an unfinished run has chosen for the same purpose
+        private List<DiskChoice> take(DiskFilter filter, List<DiskChoice> earlier, int limit) {
+            var disks =
+                    host.disks().stream()
+                            .filter(disk -> !taken.contains(disk) && filter.test().test(disk))
+                            .filter(disk -> isOffered(disk, filter, earlier))
+                            .limit(limit)
+                            .toList();
+            taken.addAll(disks);
+            matches.merge(filter, disks.size(), Integer::sum);
+            return disks.stream().map(disk -> choice(disk, filter.wipe())).toList();
+        }
+
+        private boolean isOffered(Disk disk, DiskFilter filter, List<DiskChoice> earlier) {
+            return switch (disk.state()) {
+                case FREE -> true;
+                case CLAIMED -> among(earlier, disk).isPresent();
+                case UNUSABLE -> false;
+                case HOLDS_DATA -> {
+                    // MicroCloud's filters spare them, so a file written for it must do so here
+                    boolean partitioned =
+                            disk.reason()
+                                    .filter(why -> why.key().contains("partition"))
+                                    .isPresent();
+                    if (partitioned || !filter.wipe()) {
+                        notices.add(
+                                Notice.warning(
+                                        partitioned
+                                                ? "preseed.filter.partitions"
+                                                : "preseed.filter.data",
+                                        host.name(),
+                                        disk.path()));
+                    }
+                    yield filter.wipe() && !partitioned;
+                }
+            };
+        }
+
+        /// A claimed disk keeps its recorded choice, by which its server knows the claim.
+        private DiskChoice choice(Disk disk, boolean wipe) {
+            return among(proposed.disks(), disk)
+                    .filter(_ -> disk.state() == Disk.State.CLAIMED)
+                    .orElseGet(() ->
+                            DiskChoice.of(disk, wipe && disk.state() == Disk.State.HOLDS_DATA));
+        }
+    }
+}
