@@ -1,6 +1,7 @@
 package dev.pileus.cli;
 
 import dev.pileus.api.UpgradeWait;
+import dev.pileus.cli.cloud.CloudCommand;
 import dev.pileus.cli.cluster.ClusterCommand;
 import dev.pileus.cli.init.InitCommand;
 import dev.pileus.cli.sandbox.SandboxCommand;
@@ -9,6 +10,7 @@ import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
 import dev.pileus.client.Pause;
 import dev.pileus.client.ThisProgram;
+import dev.pileus.cloud.CloudException;
 import java.io.PrintWriter;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +26,7 @@ import picocli.CommandLine.Option;
         description = "Administers members of our engine on this computer.",
         subcommands = {
             InitCommand.class,
+            CloudCommand.class,
             ClusterCommand.class,
             SqlCommand.class,
             AdminMain.WaitreadyCommand.class,
@@ -44,8 +47,9 @@ public final class AdminMain {
         setVersion(line);
         return line.setExecutionExceptionHandler(
                         (fault, command, result) -> {
-                            if (fault instanceof CommandException expected) {
-                                say(command.getErr(), expected.getMessage());
+                            if (fault instanceof CommandException
+                                    || fault instanceof CloudException) {
+                                say(command.getErr(), fault.getMessage());
                                 return CommandLine.ExitCode.SOFTWARE;
                             }
                             if (fault instanceof ClientException failed) {

@@ -1,0 +1,63 @@
+package dev.pileus.cli.cloud;
+
+import dev.pileus.cloud.CephServices;
+import dev.pileus.cloud.CloudHost;
+import dev.pileus.cloud.HostReport;
+import dev.pileus.cloud.Lookup;
+import dev.pileus.cloud.discovery.LanInterface;
+import dev.pileus.cloud.plan.ExistingCluster;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The computer on which `cloud init` runs.
+///
+/// @param self has no daemon if this computer can only direct
+record Initiator(CloudHost host, HostReport self, CephServices services, PendingAddition pending) {
+    /// Returns whether a set-up that this computer takes part in has begun and has not ended.
+    private boolean isUnfinished() {
+        return self.unfinished().isPresent();
+    }
+
+    /// Returns whether this computer can be one of the new members.
+    boolean canTakePart() {
+        return self.daemon().isPresent() && cluster().isEmpty();
+    }
+
+    /// Returns the cluster to which servers are added: this computer's, once its own set-up has
+    /// ended.
+    Optional<ExistingCluster> cluster() {
+        return self.daemon()
+                .filter(daemon -> !daemon.memberName().isEmpty() && !isUnfinished())
+                .map(_ -> new ExistingCluster(host.daemon(), services));
+    }
+
+    /// Returns this computer's IP addresses.
+    List<String> addresses() {
+        return prefixes().map(prefix -> LanInterface.text(prefix.address())).toList();
+    }
+
+    /// Returns the addresses at which the servers may reach this computer: the one of an unfinished
+    /// set-up, else those in a subnet with a server, else all.
+    List<String> addressesTowards(List<Lookup.Candidate> servers) {
+        var earlier = self.unfinished().flatMap(spec -> spec.member(self.name()));
+        if (earlier.isPresent()) {
+            return List.of(earlier.get().address());
+        }
+        var others = servers.stream().map(one -> InetAddress.ofLiteral(one.address())).toList();
+        var near =
+                prefixes()
+                        .filter(prefix -> others.stream().anyMatch(prefix::contains))
+                        .map(prefix -> LanInterface.text(prefix.address()))
+                        .toList();
+        return near.isEmpty() ? addresses() : near;
+    }
+
+    private Stream<LanInterface.Prefix> prefixes() {
+        return self.nics().stream()
+                .flatMap(nic -> nic.addresses().stream())
+                .map(LanInterface.Prefix::parse)
+                .filter(prefix -> !prefix.address().isLoopbackAddress());
+    }
+}

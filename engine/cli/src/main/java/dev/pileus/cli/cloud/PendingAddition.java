@@ -1,0 +1,57 @@
+package dev.pileus.cli.cloud;
+
+import dev.pileus.cli.CommandException;
+import dev.pileus.trust.files.AtomicFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The names of the servers that this member has begun to add. The cluster lists a server as soon
+/// as it has joined, and so cannot tell a second run that its disks are still to be set up.
+record PendingAddition(Path file) {
+    private static final String VERSION = "version 1";
+
+    List<String> names() {
+        try {
+            var lines = Files.readAllLines(file);
+            if (lines.isEmpty() || !lines.getFirst().equals(VERSION)) {
+                throw new CommandException(file + " is damaged, or from a later version");
+            }
+            return lines.subList(1, lines.size());
+        } catch (NoSuchFileException none) {
+            return List.of();
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    /// Adds names to the record.
+    void begin(List<String> names) {
+        store(Stream.concat(names().stream(), names.stream()).distinct().toList());
+    }
+
+    /// Takes names from the record.
+    void finish(List<String> names) {
+        store(names().stream().filter(name -> !names.contains(name)).toList());
+    }
+
+    private void store(List<String> names) {
+        try {
+            if (names.isEmpty()) {
+                Files.deleteIfExists(file);
+            } else {
+                AtomicFile.write(file, VERSION + "\n" + String.join("\n", names) + "\n");
+            }
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    private CommandException failure(IOException cause) {
+        return new CommandException(
+                "cannot use " + file + ": " + PreseedOption.reason(cause), cause);
+    }
+}
