@@ -23,7 +23,7 @@ Summary: Cluster member with the API of LXD and Incus
 AutoReqProv: no
 Requires: shadow-utils, systemd
 Recommends: lxc, lxcfs, nftables, dnsmasq, squashfs-tools, xz, zstd
-Suggests: btrfs-progs, attr, ceph-common, ceph-fuse, qemu-img, qemu-block-rbd, xfsprogs, lvm2, device-mapper-persistent-data, e2fsprogs, zfs
+Suggests: btrfs-progs, attr, ceph-common, ceph-mon, ceph-mgr, ceph-osd, ceph-mds, ceph-fuse, qemu-img, qemu-block-rbd, xfsprogs, lvm2, device-mapper-persistent-data, e2fsprogs, zfs
 
 %description engine
 A daemon for servers: members with a replicated database, formed into a cluster
@@ -63,7 +63,9 @@ fi
 if [ $1 -eq 0 ]; then
     test ! -S /var/lib/pileus/engine/unix.socket || pileus-engine shutdown --timeout 600 || :
     systemctl disable --now pileus-engine.service >/dev/null 2>&1 || :
+    systemctl stop pileus-cloud.service >/dev/null 2>&1 || :
 fi
 
 %posttrans engine
 systemctl try-restart pileus-engine.service >/dev/null 2>&1 || :
+systemctl try-restart pileus-cloud.service >/dev/null 2>&1 || :
