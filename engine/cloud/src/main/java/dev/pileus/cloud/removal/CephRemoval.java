@@ -3,6 +3,7 @@ package dev.pileus.cloud.removal;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.MemberUpdate;
+import dev.pileus.client.Pause;
 import dev.pileus.client.ServerApi;
 import dev.pileus.cloud.CephAdmin;
 import dev.pileus.cloud.CephServices;
@@ -171,7 +172,7 @@ public final class CephRemoval {
             switch (step) {
                 case HAND_OVER -> handOver(ceph, progress);
                 case DRAIN -> drain(ceph, progress);
-                case PURGE -> purge(ceph, progress);
+                case PURGE -> ceph.purge(name());
                 case CLEAN_UP -> cleanUp(ceph, progress);
             }
         }
@@ -195,23 +196,22 @@ public final class CephRemoval {
         for (var member : others()) {
             if (successors.contains(member)) {
                 try (var host = services.open(member)) {
-                    addControlDaemons(host, member, ceph);
+                    addControlDaemons(host, member);
                 }
             } else if (hasMonitor(status, member)) {
                 try (var host = tryOpen(member).orElse(null)) {
                     if (host == null) {
                         progress.warn(Notice.warning("removal.unchecked", member.serverName()));
                     } else {
-                        addControlDaemons(host, member, ceph);
+                        addControlDaemons(host, member);
                     }
                 }
             }
         }
     }
 
-    private static void addControlDaemons(CloudHost host, ClusterMember member, CephAdmin ceph) {
+    private static void addControlDaemons(CloudHost host, ClusterMember member) {
         var address = ServiceAddress.of(member.config()).map(ServiceAddress::host).orElse("");
-        host.ceph().configure(ceph.access());
         host.ceph().addControlDaemons(member.serverName(), address);
     }
 
@@ -228,25 +228,8 @@ public final class CephRemoval {
                 ceph.cancelDrain(name());
                 throw CloudException.of("removal.drain.cancelled", name());
             }
-            try {
-                Thread.sleep(pollInterval);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new CloudException(Notice.error("removal.drain.interrupted", name()), e);
-            }
-        }
-    }
-
-    /// Also gives the others the new list of monitors, without which their clients would lose Ceph
-    /// once all the monitors that they know have left.
-    private void purge(CephAdmin ceph, Progress progress) {
-        ceph.purge(name());
-        var access = ceph.access();
-        for (var member : others()) {
-            try (var host = services.open(member)) {
-                host.ceph().configure(access);
-            } catch (CloudException e) {
-                progress.warn(Notice.warning("removal.monitors.stale", member.serverName()));
+            if (!Pause.of(pollInterval)) {
+                throw CloudException.of("removal.drain.interrupted", name());
             }
         }
     }

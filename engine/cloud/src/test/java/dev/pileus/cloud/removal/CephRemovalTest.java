@@ -100,7 +100,6 @@ class CephRemovalTest {
         var rest = List.of("m2", "m3", "m4");
         assertThat(List.of(ceph.monitors, ceph.managers, ceph.osds, ceph.files))
                 .containsOnly(Set.copyOf(rest));
-        assertThat(ceph.knownMonitors).isEqualTo(Map.of("m2", rest, "m3", rest, "m4", rest));
         assertThat(unmarked).containsExactly("m1");
     }
 

@@ -14,9 +14,7 @@ import dev.pileus.cloud.HostSetup;
 import dev.pileus.cloud.Notice;
 import dev.pileus.cloud.ServiceAddress;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -27,7 +25,6 @@ final class FakeCeph implements CephServices {
     final Set<String> osds = new TreeSet<>(List.of("m1", "m2", "m3", "m4"));
     final Set<String> files = new TreeSet<>(osds);
     final Set<String> silent = new TreeSet<>();
-    final Map<String, List<String>> knownMonitors = new HashMap<>();
     final List<Notice> objections = new ArrayList<>();
     final List<String> changes = new ArrayList<>();
     int placementGroups = 3;
@@ -69,7 +66,7 @@ final class FakeCeph implements CephServices {
 
         @Override
         public CephAccess access() {
-            return new CephAccess("fsid", List.copyOf(monitors), "", "", "key");
+            throw new UnsupportedOperationException();
         }
 
         @Override
@@ -111,7 +108,7 @@ final class FakeCeph implements CephServices {
 
         @Override
         public void configure(CephAccess access) {
-            knownMonitors.put(name, access.monitors());
+            throw new UnsupportedOperationException();
         }
 
         @Override
