@@ -5,7 +5,7 @@ import dev.pileus.client.ClientException;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.plan.Proposal;
 import dev.pileus.model.definitions.PoolVolumes;
-import dev.pileus.model.members.CephDeparture;
+import dev.pileus.model.members.CephRemovalPlan;
 import dev.pileus.model.members.InstanceMove;
 import dev.pileus.model.members.MemberEdit;
 import dev.pileus.model.members.MemberRemoval;
@@ -72,7 +72,7 @@ public final class MemberChanges {
     /// Asks Ceph, and lists the volumes and buckets; blocks.
     private UnaryOperator<PlanningContext> removalInputs(ClusterImage image, String member) {
         var ceph =
-                CephDeparture.ask(
+                CephRemovalPlan.ask(
                         context.server(), context.connection().cephServices(), image, member);
         try {
             var volumes = new PoolVolumes(context.server(), image).byPool();

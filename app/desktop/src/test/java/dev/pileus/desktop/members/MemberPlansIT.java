@@ -11,7 +11,7 @@ import dev.pileus.desktop.SampleCluster;
 import dev.pileus.desktop.plan.PlanWindow;
 import dev.pileus.desktop.theme.Theme;
 import dev.pileus.model.change.PlannedChange;
-import dev.pileus.model.members.CephDeparture;
+import dev.pileus.model.members.CephRemovalPlan;
 import dev.pileus.model.members.InstanceMove;
 import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.members.MemberRemoval;
@@ -113,7 +113,7 @@ class MemberPlansIT {
                 new RemovalCheck(
                         List.of(), List.of(CephRemoval.Step.values()), List.of("node4"), 2);
         var ceph =
-                new CephDeparture.Checked(
+                new CephRemovalPlan.Checked(
                         "node5",
                         check,
                         _ -> {

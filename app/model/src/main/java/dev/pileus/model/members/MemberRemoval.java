@@ -10,6 +10,7 @@ import dev.pileus.model.join.JoinInstructions;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.PlanStep;
 import dev.pileus.model.plan.RemovalForecast;
+import dev.pileus.model.plan.StockCommand;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.plan.VolumeMove;
 import dev.pileus.model.repair.AdminCommands;
@@ -41,7 +42,7 @@ public record MemberRemoval(
         List<String> images,
         boolean imagesKnown,
         StockCommands commands,
-        CephDeparture ceph)
+        CephRemovalPlan ceph)
         implements StepPlan {
     public MemberRemoval {
         volumes = List.copyOf(volumes);
@@ -63,7 +64,7 @@ public record MemberRemoval(
                 images,
                 imagesKnown,
                 commands,
-                new CephDeparture.None());
+                new CephRemovalPlan.None());
     }
 
     /// Plans the removal of a member without having asked Ceph.
@@ -72,7 +73,7 @@ public record MemberRemoval(
             String member,
             Optional<Map<String, List<StorageVolume>>> volumes,
             StockCommands commands) {
-        return of(image, member, volumes, commands, new CephDeparture.None());
+        return of(image, member, volumes, commands, new CephRemovalPlan.None());
     }
 
     /// Plans the removal of a member.
@@ -84,7 +85,7 @@ public record MemberRemoval(
             String member,
             Optional<Map<String, List<StorageVolume>>> volumes,
             StockCommands commands,
-            CephDeparture ceph) {
+            CephRemovalPlan ceph) {
         var definitions = image.definitions();
         return new MemberRemoval(
                 RemovalForecast.of(image, member, commands.remote()),
@@ -372,15 +373,27 @@ public record MemberRemoval(
                                 member,
                                 Phrase.of("members.remove.leave"),
                                 Phrase.of("members.remove.leave.effect"),
-                                commands.cluster("remove", member),
+                                leaveCommand(),
                                 new Remove(member, false))
                         : new Step(
                                 member,
                                 Phrase.of("members.forget.leave"),
                                 Phrase.verbatim(""),
-                                commands.cluster("remove", member, "--force", "--yes"),
+                                leaveCommand(),
                                 new Remove(member, true)));
         return steps;
+    }
+
+    /// The stock client knows nothing of Ceph, and would leave the member's data behind.
+    private String leaveCommand() {
+        var member = removal.member();
+        if (ceph instanceof CephRemovalPlan.None) {
+            return removal.answers()
+                    ? commands.cluster("remove", member)
+                    : commands.cluster("remove", member, "--force", "--yes");
+        }
+        var force = removal.answers() ? "" : " --force";
+        return "pileus-engine cloud remove " + StockCommand.quoted(member) + force;
     }
 
     private Step step(VolumeMove volume, String target) {

@@ -5,7 +5,7 @@ import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.ConnectionBook;
 import dev.pileus.model.connections.Connector;
 import dev.pileus.model.definitions.PoolVolumes;
-import dev.pileus.model.members.CephDeparture;
+import dev.pileus.model.members.CephRemovalPlan;
 import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.MemberRequest;
@@ -47,7 +47,7 @@ public record PlanInputs(
         if (request instanceof MemberRequest.Remove(var member) && Quorum.of(image).holds()) {
             context =
                     context.withCeph(
-                            CephDeparture.ask(
+                            CephRemovalPlan.ask(
                                     connection.api(), connection.cephServices(), image, member));
             try {
                 return context.withVolumes(volumes.byPool());

@@ -4,7 +4,7 @@ import dev.pileus.api.StorageVolume;
 import dev.pileus.model.certificates.CertificateChange;
 import dev.pileus.model.connections.Connector;
 import dev.pileus.model.connections.SavedConnection;
-import dev.pileus.model.members.CephDeparture;
+import dev.pileus.model.members.CephRemovalPlan;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
@@ -28,7 +28,7 @@ public record PlanningContext(
         Optional<ImageSources> imageSources,
         Consumer<String> certificateListener,
         Optional<CertificateChange.Client> certificateClient,
-        CephDeparture ceph) {
+        CephRemovalPlan ceph) {
     public PlanningContext {
         volumes = volumes.map(Map::copyOf);
     }
@@ -46,7 +46,7 @@ public record PlanningContext(
                 imageSources,
                 certificateListener,
                 certificateClient,
-                new CephDeparture.None());
+                new CephRemovalPlan.None());
     }
 
     /// Returns a context without volumes, other clusters or a certificate listener.
@@ -92,7 +92,7 @@ public record PlanningContext(
                 remote, volumes, imageSources, certificateListener, Optional.of(client), ceph);
     }
 
-    public PlanningContext withCeph(CephDeparture answer) {
+    public PlanningContext withCeph(CephRemovalPlan answer) {
         return new PlanningContext(
                 remote, volumes, imageSources, certificateListener, certificateClient, answer);
     }

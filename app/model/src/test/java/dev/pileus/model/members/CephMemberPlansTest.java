@@ -63,7 +63,7 @@ class CephMemberPlansTest {
     }
 
     private MemberRemoval removal() {
-        var answer = CephDeparture.ask(client, ceph, scene.image(), "m2");
+        var answer = CephRemovalPlan.ask(client, ceph, scene.image(), "m2");
         return new MemberRequest.Remove("m2").draft(scene.image(), CONTEXT.withCeph(answer));
     }
 
@@ -112,6 +112,8 @@ class CephMemberPlansTest {
                         "remove from Ceph",
                         "delete Ceph’s files",
                         "leave");
+        assertThat(removal().sheet(ENGLISH).commands())
+                .isEqualTo("incus cluster evacuate m2\npileus-engine cloud remove m2");
         assertThat(removal()).isEqualTo(removal());
     }
 

@@ -7,6 +7,7 @@ import dev.pileus.api.MemberUpdate;
 import dev.pileus.client.Versioned;
 import dev.pileus.model.config.ConfigDraft;
 import dev.pileus.model.config.YamlDocument;
+import dev.pileus.model.plan.FakeCeph;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,16 @@ class RoleGuardTest {
                         needed ->
                                 assertThat(needed.change())
                                         .isEqualTo(new MemberEdit.Change("m1", PRESENT, wanted)));
+        assertThat(sent).isEmpty();
+    }
+
+    @Test
+    void sendsNoTextThatChangesTheMarkerOfCeph() {
+        var wanted =
+                new MemberUpdate(PRESENT.roles(), "default", "", FakeCeph.MARKER, PRESENT.groups());
+
+        assertThatThrownBy(() -> draft(wanted).apply(document))
+                .isInstanceOf(RoleGuard.PlanNeededException.class);
         assertThat(sent).isEmpty();
     }
 

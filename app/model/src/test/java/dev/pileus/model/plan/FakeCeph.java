@@ -130,12 +130,12 @@ public final class FakeCeph implements CephServices, CloudHost, CephAdmin, CephS
 
     @Override
     public CephAccess access() {
-        return new CephAccess("fsid", List.of(), "", "", "key");
+        throw new UnsupportedOperationException();
     }
 
     @Override
     public void configure(CephAccess access) {
-        // keeps no files
+        throw new UnsupportedOperationException();
     }
 
     @Override

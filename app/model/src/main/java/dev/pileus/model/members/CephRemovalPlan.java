@@ -10,7 +10,6 @@ import dev.pileus.cloud.removal.RemovalCheck;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.Step;
-import dev.pileus.model.plan.StockCommand;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.NoticeWords;
@@ -22,14 +21,14 @@ import java.util.Set;
 import java.util.function.DoubleConsumer;
 
 /// The part of a member's removal that takes it out of a Ceph that Pileus has set up.
-public sealed interface CephDeparture {
+public sealed interface CephRemovalPlan {
     /// The member has no such Ceph.
-    record None() implements CephDeparture {}
+    record None() implements CephRemovalPlan {}
 
     /// Ceph has not been asked, which forbids the removal.
     ///
     /// @param why may be an empty text
-    record Unasked(String member, Phrase why) implements CephDeparture {
+    record Unasked(String member, Phrase why) implements CephRemovalPlan {
         @Override
         public List<Remark> obstacles() {
             return List.of(
@@ -39,7 +38,7 @@ public sealed interface CephDeparture {
 
     /// What Ceph has answered. Each step asks again before it changes anything.
     record Checked(String member, RemovalCheck check, CephServices services)
-            implements CephDeparture {
+            implements CephRemovalPlan {
         @Override
         public List<Remark> obstacles() {
             var errors = check.notices().stream().filter(Notice::isError).toList();
@@ -79,18 +78,13 @@ public sealed interface CephDeparture {
                                     key + ".effect",
                                     String.join(", ", check.successors()),
                                     check.osds());
-            var command =
-                    step == check.steps().getFirst()
-                            ? "pileus-engine cloud remove " + StockCommand.quoted(member)
-                            : "";
-            return new Step(
-                    member, Phrase.of(key), effect, command, new Part(member, step, services));
+            return new Step(member, Phrase.of(key), effect, "", new Part(member, step, services));
         }
     }
 
     /// Asks Ceph about a member, if that takes part in it. Blocks, and throws for no failure of
     /// Ceph or the cluster.
-    static CephDeparture ask(
+    static CephRemovalPlan ask(
             ServerApi server, CephServices services, ClusterImage image, String member) {
         if (image.member(member).filter(MemberImage::hasManagedCeph).isEmpty()) {
             return new None();
@@ -105,7 +99,7 @@ public sealed interface CephDeparture {
     }
 
     /// Returns this answer if it is one for the member as the image shows it.
-    default CephDeparture about(ClusterImage image, String member) {
+    default CephRemovalPlan about(ClusterImage image, String member) {
         if (image.member(member).filter(MemberImage::hasManagedCeph).isEmpty()) {
             return new None();
         }
