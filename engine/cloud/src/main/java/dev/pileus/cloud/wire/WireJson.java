@@ -10,16 +10,13 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.annotation.JsonSerialize;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.module.SimpleModule;
 
 /// The JSON form of calls and their values. Types come from the interfaces, never from the peer.
 final class WireJson {
     static final JsonMapper MAPPER =
-            Json.mapper()
-                    .rebuild()
-                    .addModule(new SimpleModule().addSerializer(Notice.class, new NoticeWriter()))
-                    .build();
+            Json.mapper().rebuild().addMixIn(Notice.class, NoticeForm.class).build();
 
     private WireJson() {}
 
@@ -47,20 +44,17 @@ final class WireJson {
             boolean connectionLost,
             boolean last) {}
 
+    /// Adds to the JSON form of a [Notice].
+    interface NoticeForm {
+        @JsonSerialize(contentUsing = ArgumentWriter.class)
+        List<Object> arguments();
+    }
+
     /// Writes arguments other than numbers as the text that a message would show for them.
-    private static final class NoticeWriter extends ValueSerializer<Notice> {
+    static final class ArgumentWriter extends ValueSerializer<Object> {
         @Override
-        public void serialize(Notice notice, JsonGenerator out, SerializationContext context) {
-            out.writeStartObject();
-            out.writeStringProperty("level", notice.level().name());
-            out.writeStringProperty("key", notice.key());
-            out.writeArrayPropertyStart("arguments");
-            for (var argument : notice.arguments()) {
-                context.writeValue(
-                        out, argument instanceof Number ? argument : argument.toString());
-            }
-            out.writeEndArray();
-            out.writeEndObject();
+        public void serialize(Object argument, JsonGenerator out, SerializationContext context) {
+            context.writeValue(out, argument instanceof Number ? argument : argument.toString());
         }
     }
 }

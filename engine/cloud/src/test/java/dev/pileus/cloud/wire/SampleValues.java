@@ -22,7 +22,7 @@ record SampleValues(boolean full) {
         }
         var plain = (Class<?>) type;
         if (plain == Notice.class) {
-            return Notice.warning("some.key", "", "テキスト", 7, 1L << 40);
+            return Notice.warning("some.key", "", "テキスト", 7, 1L << 40).about("srv");
         }
         if (plain.isEnum()) {
             return plain.getEnumConstants()[0];
