@@ -41,6 +41,13 @@
     </dependency>
     <dependency>
       <groupId>dev.pileus</groupId>
+      <artifactId>pileus-cloud</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.pileus</groupId>
       <artifactId>pileus-server</artifactId>
       <scope>test</scope>
     </dependency>

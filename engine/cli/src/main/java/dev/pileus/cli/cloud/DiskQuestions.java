@@ -60,6 +60,8 @@ final class DiskQuestions {
                             question.formatted(host.name()),
                             text(usual),
                             text -> complaint(words(text), taken, most));
+            // a second run finds a loop file by its number
+            loopFiles = (int) taken.stream().filter(DiskChoice::isLoopFile).count();
             var chosen = words(answer).stream().flatMap(word -> choices(word).stream()).toList();
             if (chosen.stream().filter(DiskChoice::wipe).allMatch(this::confirmWipe)) {
                 return chosen;
