@@ -31,7 +31,7 @@ import dev.pileus.runtime.HostFiles;
 import dev.pileus.runtime.lxc.LxcSyntax;
 import dev.pileus.runtime.network.LinuxInterfaces;
 import dev.pileus.runtime.network.NetworkDrivers;
-import dev.pileus.runtime.resources.LinuxHost;
+import dev.pileus.runtime.resources.LinuxHardware;
 import dev.pileus.runtime.storage.PoolDrivers;
 import dev.pileus.server.http.Routes;
 import dev.pileus.server.http.TargetForwarding;
@@ -107,7 +107,7 @@ final class DefinitionWiring {
                         base.global, base.sources.time(), base.sources.ids(), base.events);
         resources =
                 new ResourcesService(
-                        new LinuxHost(files, base.facts.architectures().getFirst()), pools);
+                        new LinuxHardware(files, base.facts.architectures().getFirst()), pools);
     }
 
     /// Returns the hooks that run when a member joins or is removed.

@@ -7,7 +7,7 @@ import dev.pileus.runtime.HostFiles;
 import java.util.List;
 
 /// Reports the hardware resources and load of a Linux host. Nothing is cached between calls.
-public final class LinuxHost implements Host {
+public final class LinuxHardware implements Host {
     private final Processors processors;
     private final Memory memory;
     private final NetworkCards cards;
@@ -18,7 +18,7 @@ public final class LinuxHost implements Host {
     /// Creates a reader for the host that the given files describe.
     ///
     /// @param architecture as the kernel names it, such as `x86_64`
-    public LinuxHost(HostFiles files, String architecture) {
+    public LinuxHardware(HostFiles files, String architecture) {
         processors = new Processors(files, architecture);
         memory = new Memory(files);
         cards = new NetworkCards(files);

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class LinuxHostTest {
+class LinuxHardwareTest {
     private static final String CPUS = "sys/devices/system/cpu/";
 
     @TempDir Path root;
@@ -157,7 +157,7 @@ class LinuxHostTest {
 
     @Test
     void readsThisHost() {
-        var here = new LinuxHost(HostFiles.ofThisHost(), System.getProperty("os.arch"));
+        var here = new LinuxHardware(HostFiles.ofThisHost(), System.getProperty("os.arch"));
         var resources = here.resources();
         assertThat(resources.cpu().total())
                 .isGreaterThanOrEqualTo(Runtime.getRuntime().availableProcessors());
@@ -171,7 +171,7 @@ class LinuxHostTest {
         return host().resources();
     }
 
-    private LinuxHost host() {
-        return new LinuxHost(fake.files(), "x86_64");
+    private LinuxHardware host() {
+        return new LinuxHardware(fake.files(), "x86_64");
     }
 }
