@@ -87,7 +87,7 @@ public final class HttpForwarder implements Forwarder {
     private Member online(String name) {
         var member = members.member(name);
         if (!members.isOnline(member)) {
-            throw gone();
+            throw gone(member.name());
         }
         return member;
     }
@@ -96,19 +96,20 @@ public final class HttpForwarder implements Forwarder {
     private void demandHeard(Member member) {
         try {
             if (!eventSources.awaits(member.address())) {
-                throw gone();
+                throw gone(member.name());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw gone();
+            throw gone(member.name());
         }
     }
 
     private ApiResponse relay(Request request, Member member) {
         if (request.header("Upgrade").equalsIgnoreCase("websocket")) {
             var uri = MemberUris.of("wss", member.address(), request.uri().toString());
+            var headers = ForwardedCaller.headers(request.caller());
             return new ApiResponse.Socket(
-                    SocketRelay.to(http.current(), uri, ForwardedCaller.headers(request.caller())));
+                    SocketRelay.to(http.current(), member.name(), uri, headers));
         }
         if (!request.header("Upgrade").isEmpty()) {
             return tunnel(request, member);
@@ -134,10 +135,10 @@ public final class HttpForwarder implements Forwarder {
                         }
                     });
         } catch (IOException e) {
-            throw gone();
+            throw gone(member.name());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw gone();
+            throw gone(member.name());
         }
     }
 
@@ -173,7 +174,7 @@ public final class HttpForwarder implements Forwarder {
                             tls, member.address(), uri, protocol, headers, UPGRADED_WITHIN);
             return new ApiResponse.Upgrade(protocol, new TunnelRelay(stream));
         } catch (IOException e) {
-            throw gone();
+            throw gone(member.name());
         }
     }
 
@@ -221,8 +222,12 @@ public final class HttpForwarder implements Forwarder {
         return headers;
     }
 
-    private static ApiException gone() {
-        return new ApiException(500, "Missing event connection with target cluster member");
+    /// Returns the error for a member that does not answer. It begins with the words of Incus, on
+    /// which scripts match.
+    static ApiException gone(String member) {
+        return new ApiException(
+                500,
+                "Missing event connection with target cluster member \"%s\"".formatted(member));
     }
 
     /// Relays raw bytes between a client's upgraded connection and one to another member. When

@@ -40,22 +40,22 @@ final class SocketRelay implements SocketHandler {
     /// @param uri the `wss://` URI on the other member
     /// @param headers the headers that identify the original caller
     /// @throws ApiException the member's 400, 403 or 404, or 500 for any other failure
-    static SocketRelay to(HttpClient client, URI uri, Map<String, String> headers) {
+    static SocketRelay to(HttpClient client, String member, URI uri, Map<String, String> headers) {
         var back = new Back();
         var builder = client.newWebSocketBuilder();
         headers.forEach(builder::header);
         try {
             return new SocketRelay(builder.buildAsync(uri, back).get(), back);
         } catch (ExecutionException e) {
-            throw refusal(e.getCause());
+            throw refusal(member, e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw refusal(e);
+            throw refusal(member, e);
         }
     }
 
     /// Maps a failed handshake to an error by its status, since the error text is not available.
-    private static ApiException refusal(@Nullable Throwable cause) {
+    private static ApiException refusal(String member, @Nullable Throwable cause) {
         var status =
                 cause instanceof WebSocketHandshakeException refused
                         ? refused.getResponse().statusCode()
@@ -64,7 +64,7 @@ final class SocketRelay implements SocketHandler {
             case 403 -> new ApiException(403, "Forbidden");
             case 404 -> new ApiException(404, "not found");
             case 400 -> new ApiException(400, "Invalid request: no websocket is to be had there");
-            default -> new ApiException(500, "Missing event connection with target cluster member");
+            default -> HttpForwarder.gone(member);
         };
     }
 

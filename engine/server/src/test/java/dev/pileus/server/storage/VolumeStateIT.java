@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 @RealPileus
 @RealBtrfs
 class VolumeStateIT {
-    private static final String UNREACHABLE = "Missing event connection with target cluster member";
+    private static final String UNREACHABLE =
+            "Missing event connection with target cluster member \"m2\"";
 
     @Test
     void needsTheMemberOfAVolumeOnlyOnAPoolWithQuotas() {
