@@ -182,9 +182,9 @@ public final class InstanceImport {
         var own = imported.own();
         var former = imported.formerPool();
         var pool = imported.pool();
-        if (pool.isEmpty()
-                && project.allowsPool(former)
-                && !reader.select("SELECT 1 FROM storage_pools WHERE name = ?", former).isEmpty()) {
+        if (!pool.isEmpty()) {
+            demandPool(reader, project, pool);
+        } else if (project.allowsPool(former) && isPool(reader, former)) {
             pool = former;
         }
         if (pool.isEmpty()) {
@@ -214,6 +214,20 @@ public final class InstanceImport {
                         .orElseThrow();
         devices.put(name, Map.of("type", "disk", "path", "/", "pool", pool));
         return own.withDevices(devices);
+    }
+
+    /// Rejects a requested pool before the devices are checked, which would blame the instance.
+    private static void demandPool(Reader reader, StoredProject project, String pool) {
+        project.demandPool(pool);
+        if (!isPool(reader, pool)) {
+            throw new ApiException(
+                    400,
+                    "Storage pool \"%s\" not found: choose another with --storage".formatted(pool));
+        }
+    }
+
+    private static boolean isPool(Reader reader, String name) {
+        return !reader.select("SELECT 1 FROM storage_pools WHERE name = ?", name).isEmpty();
     }
 
     private static Optional<String> profilesPool(
