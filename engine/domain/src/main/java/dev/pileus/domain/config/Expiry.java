@@ -60,8 +60,13 @@ public final class Expiry {
 
     /// Validates the value of a key such as `snapshots.expiry`.
     public static Optional<String> complaint(String text) {
-        return isValid(text)
-                ? Optional.empty()
-                : Optional.of("Invalid expiry expression \"%s\"".formatted(text));
+        if (isValid(text)) {
+            return Optional.empty();
+        }
+        var advice =
+                FORM.matcher(text).matches()
+                        ? "it must be shorter than %d years".formatted(LONGEST_YEARS)
+                        : "use whole numbers with the units S (seconds), M (minutes), H (hours), d (days), w (weeks), m (months) or y (years), such as \"1d 12H\"";
+        return Optional.of("Invalid expiry expression \"%s\": %s".formatted(text, advice));
     }
 }

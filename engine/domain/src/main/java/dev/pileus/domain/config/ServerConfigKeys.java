@@ -183,7 +183,7 @@ final class ServerConfigKeys {
         }
 
         static ValueRule expiry() {
-            return value -> unless(Expiry.isValid(value), "Invalid expiry expression");
+            return Expiry::complaint;
         }
 
         /// Accepts `host`, `host:port`, `[::]:port` and `:port`. The listener checks the port's

@@ -175,7 +175,7 @@ class ConfigServiceTest {
                     cluster.max_standby            | 6        | Value must be between 0 and 5
                     cluster.offline_threshold      | 10       | Value must be greater than '10'
                     cluster.healing_threshold      | x        | invalid integer
-                    cluster.join_token_expiry      | soon     | Invalid expiry expression
+                    cluster.join_token_expiry      | soon     | Invalid expiry expression "soon": use whole numbers with the units S (seconds), M (minutes), H (hours), d (days), w (weeks), m (months) or y (years), such as "1d 12H"
                     cluster.images_minimal_replica | 0        | Invalid value for image replica count
                     cluster.rebalance.threshold    | 9        | Value must be between 10 and 100
                     core.trust_ca_certificates     | perhaps  | invalid boolean

@@ -10,6 +10,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ExpiryTest {
     private static final Instant BEGIN = Instant.parse("2026-01-31T12:00:00Z");
 
+    @Test
+    void saysHowToMendAnExpression() {
+        assertThat(Expiry.complaint("1h").orElseThrow()).contains("\"1h\"", "H (hours)");
+        assertThat(Expiry.complaint("1000y").orElseThrow()).endsWith("shorter than 1000 years");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "30M, 2026-01-31T12:30:00Z",

@@ -126,7 +126,7 @@ class ProfilesTest {
                 "limits.memory|x|Invalid value: x",
                 "boot.autostart|x|Invalid value for a boolean \"x\"",
                 "boot.host_shutdown_timeout|x|Invalid value for an integer \"x\"",
-                "snapshots.expiry|bogus|Invalid expiry expression \"bogus\"",
+                "snapshots.expiry|bogus|Invalid expiry expression \"bogus\": use whole numbers with the units S (seconds), M (minutes), H (hours), d (days), w (weeks), m (months) or y (years), such as \"1d 12H\"",
                 "cluster.evacuate|x|Invalid value \"x\" (not one of [auto migrate live-migrate refresh-migrate stop stateful-stop force-stop])",
                 "volatile.foo|x|Volatile keys can only be set on instances",
                 "snapshots.schedule|daily|Invalid schedule \"daily\": use an alias such as @daily, or <minute> <hour> <day-of-month> <month> <day-of-week>",
