@@ -1,5 +1,6 @@
 package dev.pileus.domain.options;
 
+import java.util.regex.Pattern;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Locale;
@@ -12,6 +13,10 @@ import java.util.stream.Stream;
 public final class SnapshotSchedule {
     private static final String STARTUP = "@startup";
     private static final int LONGEST = 500;
+
+    /// Finds a comma next to an alias, or between the fifth field and five more.
+    private static final Pattern RUN_TOGETHER =
+            Pattern.compile(",@|@\\w+,\\S|^(\\S+\\s+){4}\\S+,\\S+(\\s+\\S+){4}");
 
     /// The first argument is a minute and the second an hour. They are derived from the object's
     /// ID, so that not all snapshots are taken at once.
@@ -78,6 +83,11 @@ public final class SnapshotSchedule {
             var _ = of(text, 0);
             return Optional.empty();
         } catch (IllegalArgumentException e) {
+            if (parts(text).anyMatch(RUN_TOGETHER.asPredicate())) {
+                return Optional.of(
+                        "Invalid schedule \"%s\": put a space after the comma between two entries, as in \"@daily, @weekly\""
+                                .formatted(text));
+            }
             return Optional.of(
                     "Invalid schedule \"%s\": use an alias such as @daily, or <minute> <hour> <day-of-month> <month> <day-of-week>"
                             .formatted(text));

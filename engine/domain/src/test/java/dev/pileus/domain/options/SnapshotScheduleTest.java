@@ -21,6 +21,22 @@ class SnapshotScheduleTest {
     @CsvSource(
             delimiter = '|',
             value = {
+                "@daily,@weekly|true",
+                "@daily,0 6 * * *|true",
+                "0 6 * * *,@weekly|true",
+                "0 6 * * 1,0 7 * * 2|true",
+                "0 6 * * 1,9|false",
+                "@dayly, @weekly|false"
+            })
+    void mentionsTheSpaceOnlyWhereItIsMissing(String schedule, boolean missing) {
+        assertThat(SnapshotSchedule.complaint(schedule).orElseThrow().contains("put a space"))
+                .isEqualTo(missing);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
                 "@hourly|168",
                 "@daily|7",
                 "@DAILY|7",
