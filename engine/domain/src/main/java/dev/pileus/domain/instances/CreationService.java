@@ -12,6 +12,7 @@ import dev.pileus.domain.events.LifecycleEvent;
 import dev.pileus.domain.operations.BackgroundTask;
 import dev.pileus.domain.operations.OperationsService;
 import dev.pileus.domain.operations.Progress;
+import dev.pileus.domain.options.SnapshotSchedule;
 import dev.pileus.domain.peers.Message;
 import dev.pileus.domain.peers.Message.Done;
 import dev.pileus.domain.peers.MessageHandlers;
@@ -19,6 +20,7 @@ import dev.pileus.domain.placement.PlacementService;
 import dev.pileus.domain.projects.Projects;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Map;
 
 /// Creates instances (contract 15.2) in two steps: [#place] runs on any member, chooses the
 /// instance's member and stores its row; [#build] creates its files on that member. Errors are
@@ -73,6 +75,10 @@ public final class CreationService {
     /// @throws ApiException 400 if the request is invalid, 403 if the project forbids it or the
     ///   building member is evacuated, 404 if the source is missing, 409 if the name is taken
     public PlacedInstance place(String project, NewInstance wanted, String target) {
+        // the request for a copy repeats the stored keys of its source
+        if (!wanted.source().type().equals("copy")) {
+            SnapshotSchedule.checkChange(Map.of(), wanted.config());
+        }
         return reservation.place(project, wanted, wanted, target);
     }
 
@@ -82,6 +88,7 @@ public final class CreationService {
     /// @param target a member, `@GROUP`, or empty
     public Operation fetchAndBuild(
             String project, NewInstance wanted, String target, InstanceDelivery delivery) {
+        SnapshotSchedule.checkChange(Map.of(), wanted.config());
         var name = drafts.name(wanted);
         var owner =
                 database.readLatest(reader -> {

@@ -15,6 +15,7 @@ import dev.pileus.domain.events.LifecycleEvent;
 import dev.pileus.domain.operations.BackgroundTask;
 import dev.pileus.domain.operations.OperationsService;
 import dev.pileus.domain.options.Options;
+import dev.pileus.domain.options.SnapshotSchedule;
 import dev.pileus.domain.projects.ProjectRoom;
 import dev.pileus.domain.storage.VolumeMoves;
 import java.util.HashSet;
@@ -125,7 +126,8 @@ public final class InstancesService {
 
     /// Validates and stores the edited instance.
     ///
-    /// @param limited whether the project's database quota applies; false when reverting
+    /// @param limited whether the project's database quota and the check of a new schedule apply;
+    ///   false when reverting
     /// @return the previous local configuration
     private InstanceUpdate write(
             StoredInstance instance, UnaryOperator<InstanceUpdate> edit, boolean limited) {
@@ -139,6 +141,7 @@ public final class InstancesService {
                                     NicNames.withEnds(edited.config(), present), present));
             demandChangeable(now, wanted);
             if (limited) {
+                SnapshotSchedule.checkChange(present, wanted.config());
                 ProjectRoom.demand(reader, now.project());
             }
             return new Decision<>(InstanceRules.forChange(reader, checks, now, wanted), now.own());

@@ -1,6 +1,8 @@
 package dev.pileus.domain.options;
 
 import java.time.LocalDateTime;
+import java.time.Month;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -81,6 +83,14 @@ final class CronExpression {
     /// Returns whether the hour field is a wildcard, so that the expression names no time of day.
     boolean isHourly() {
         return hour.wildcard();
+    }
+
+    /// Returns whether no date matches, as for 31 February. Every date that exists falls on every
+    /// weekday in some year.
+    boolean isNeverDue() {
+        var firstDay = Collections.min(day.values());
+        return (day.wildcard() || weekday.wildcard())
+                && month.values().stream().allMatch(one -> Month.of(one).maxLength() < firstDay);
     }
 
     /// Returns whether a minute matches. If both day fields are restricted, either may match.

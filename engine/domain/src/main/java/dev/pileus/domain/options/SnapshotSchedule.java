@@ -1,11 +1,12 @@
 package dev.pileus.domain.options;
 
-import java.util.regex.Pattern;
+import dev.pileus.api.ApiException;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The value of `snapshots.schedule`: cron expressions of five fields and aliases such as `@daily`,
@@ -99,6 +100,26 @@ public final class SnapshotSchedule {
         return includesStartup(text)
                 ? Optional.of("Only instances can have the schedule @startup")
                 : complaint(text);
+    }
+
+    /// Rejects a schedule that is new or has changed, if one of its entries names no existing date.
+    /// The rules of the keys accept such an entry, so that a stored one blocks no start, copy or
+    /// other change. They also report a malformed schedule, which passes here.
+    ///
+    /// @param before the stored keys; empty for a new object
+    /// @throws ApiException 400
+    public static void checkChange(Map<String, String> before, Map<String, String> after) {
+        for (var key : List.of("snapshots.schedule", "volume.snapshots.schedule")) {
+            var text = after.getOrDefault(key, "");
+            if (!text.equals(before.get(key))
+                    && complaint(text).isEmpty()
+                    && of(text, 0).entries.stream().anyMatch(CronExpression::isNeverDue)) {
+                throw new ApiException(
+                        400,
+                        "Invalid schedule \"%s\": it names a day that its month never has; to take no snapshots, use @never"
+                                .formatted(text));
+            }
+        }
     }
 
     /// Returns whether a snapshot is due in a minute. When the clocks change, a time of day that is

@@ -12,6 +12,7 @@ import dev.pileus.domain.Urls;
 import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.events.LifecycleEvent;
 import dev.pileus.domain.options.Options;
+import dev.pileus.domain.options.SnapshotSchedule;
 import dev.pileus.domain.profiles.ProfilesRepository.StoredProfile;
 import dev.pileus.domain.projects.Feature;
 import dev.pileus.domain.projects.ProjectRoom;
@@ -80,6 +81,7 @@ public final class ProfilesService {
         var content =
                 present(new ProfileUpdate(wanted.description(), wanted.config(), wanted.devices()));
         InstanceOptions.checkProfile(content.config());
+        SnapshotSchedule.checkChange(Map.of(), content.config());
         var home =
                 database.decide(reader -> {
                     var owner = owner(reader, project);
@@ -103,6 +105,7 @@ public final class ProfilesService {
                     var profile = known(reader, owner, name);
                     var content = present(edit.apply(profile.writable()));
                     InstanceOptions.checkProfile(content.config());
+                    SnapshotSchedule.checkChange(profile.writable().config(), content.config());
                     devices.check(reader, owner.name(), content.config(), content.devices());
                     demandRoots(reader, profile, content);
                     demandRoom(reader, owner, content);

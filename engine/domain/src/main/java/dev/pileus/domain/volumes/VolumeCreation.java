@@ -4,6 +4,7 @@ import dev.pileus.api.ApiException;
 import dev.pileus.api.StorageVolume.NewVolume;
 import dev.pileus.api.VolumeSnapshot;
 import dev.pileus.domain.instances.Restrictions;
+import dev.pileus.domain.options.SnapshotSchedule;
 import dev.pileus.domain.projects.Projects;
 import dev.pileus.domain.storage.VolumeFiller;
 import dev.pileus.domain.volumes.StoredVolume.StoredVolumeSnapshot;
@@ -26,6 +27,7 @@ public final class VolumeCreation {
     /// @throws ApiException 409 if the name is taken
     public StoredVolume create(String pool, String project, NewVolume wanted) {
         VolumeRules.check(wanted);
+        SnapshotSchedule.checkChange(Map.of(), wanted.config());
 
         var volume =
                 incomplete.insert(

@@ -15,6 +15,7 @@ import dev.pileus.domain.Urls;
 import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.events.LifecycleEvent;
 import dev.pileus.domain.options.Options;
+import dev.pileus.domain.options.SnapshotSchedule;
 import dev.pileus.domain.projects.ProjectRoom;
 import dev.pileus.domain.storage.PoolDefaults;
 import dev.pileus.domain.storage.PoolFeature;
@@ -178,6 +179,7 @@ public final class VolumesService {
                 edit.apply(new ConfigUpdate(volume.description(), new TreeMap<>(volume.config())));
         var after = volume.configured(Options.present(wanted.config()));
         VolumeRules.check(volume.name(), after.config());
+        SnapshotSchedule.checkChange(volume.config(), after.config());
         ProjectRoom.demand(reader, volume.project());
         return new Change(
                 volume,

@@ -1,12 +1,14 @@
 package dev.pileus.domain.options;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -16,6 +18,26 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SnapshotScheduleTest {
     private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "0 0 31 2 *|true",
+                "0 0 30-31 feb */2|true",
+                "@daily, 0 0 31 4,6 *|true",
+                "0 0 29 2 *|false",
+                "0 0 31 2,3 *|false",
+                "0 0 31 2 mon|false",
+                "@never|false"
+            })
+    void refusesANewDateThatNeverComes(String schedule, boolean refused) {
+        var config = Map.of("snapshots.schedule", schedule);
+
+        assertThat(catchThrowable(() -> SnapshotSchedule.checkChange(Map.of(), config)) != null)
+                .isEqualTo(refused);
+        assertThat(catchThrowable(() -> SnapshotSchedule.checkChange(config, config))).isNull();
+    }
 
     @ParameterizedTest
     @CsvSource(

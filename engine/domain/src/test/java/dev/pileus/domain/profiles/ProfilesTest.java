@@ -130,6 +130,7 @@ class ProfilesTest {
                 "cluster.evacuate|x|Invalid value \"x\" (not one of [auto migrate live-migrate refresh-migrate stop stateful-stop force-stop])",
                 "volatile.foo|x|Volatile keys can only be set on instances",
                 "snapshots.schedule|daily|Invalid schedule \"daily\": use an alias such as @daily, or <minute> <hour> <day-of-month> <month> <day-of-week>",
+                "snapshots.schedule|0 0 31 2 *|Invalid schedule \"0 0 31 2 *\": it names a day that its month never has; to take no snapshots, use @never",
                 "limits.memory.enforce|soft|Configuration key \"limits.memory.enforce\" is not supported by this server",
                 "limits.memory.swap|50%|limits.memory.swap must be true, false or a size: 50%",
                 "security.syscalls.deny|mount|Configuration key \"security.syscalls.deny\" is not supported by this server",

@@ -2,6 +2,7 @@ package dev.pileus.domain.storage;
 
 import static dev.pileus.domain.Refusals.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 
 import dev.pileus.api.ConfigUpdate;
@@ -44,6 +45,17 @@ class PoolsOfOneServerTest {
     @AfterEach
     void close() {
         database.close();
+    }
+
+    @Test
+    void refusesADefaultScheduleThatNeverComes() {
+        var never = Map.of("volume.snapshots.schedule", "0 0 31 2 *");
+        assertThatThrownBy(() -> pools.create(new NewStoragePool("p", "dir", "", never)))
+                .hasMessageContaining("never has");
+        pools.create(new NewStoragePool("p", "dir", "", Map.of()));
+
+        assertThatThrownBy(() -> pools.update("p", _ -> new ConfigUpdate("", never)))
+                .hasMessageContaining("never has");
     }
 
     @ParameterizedTest

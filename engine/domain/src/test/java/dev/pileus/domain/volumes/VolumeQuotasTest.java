@@ -35,6 +35,24 @@ class VolumeQuotasTest {
     }
 
     @Test
+    void refusesOnlyANewScheduleThatNeverComes() {
+        var never = Map.of("snapshots.schedule", "0 0 31 2 *");
+        var wanted = VolumeCluster.wanted("v", "custom", "", never, null);
+        assertThatThrownBy(() -> m1.creation.create("sized", "default", wanted))
+                .hasMessageContaining("never has");
+        var plain = create("v", "");
+        assertThatThrownBy(() -> m1.volumes.update(plain, _ -> new ConfigUpdate("", never)))
+                .hasMessageContaining("never has");
+        cluster.run(
+                "INSERT INTO storage_pools_config (storage_pool_id, key, value) VALUES (9, 'volume.snapshots.schedule', '0 0 31 2 *')");
+
+        var heir = create("w", "");
+        m1.volumes.update(heir, now -> new ConfigUpdate("kept", now.config()));
+
+        assertThat(heir.config()).containsAllEntriesOf(never);
+    }
+
+    @Test
     void newVolumesGetThePoolsDefaults() {
         cluster.run(
                 "INSERT INTO storage_pools_config (storage_pool_id, key, value) VALUES (9, 'volume.size', '1KiB'), (9, 'volume.snapshots.pattern', 'auto%d')");
