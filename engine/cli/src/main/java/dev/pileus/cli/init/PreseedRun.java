@@ -53,9 +53,10 @@ final class PreseedRun {
                     new PreseedStep(
                             "set the configuration", () -> member.server().set(preseed.config())));
         }
-        preseed.projects().forEach(seed -> steps.add(project(seed)));
         var storage = new StorageSteps(member);
         preseed.storagePools().forEach(seed -> steps.add(storage.pool(seed)));
+        // after the pools, which their limits may name
+        preseed.projects().forEach(seed -> steps.add(project(seed)));
         preseed.storageVolumes().forEach(seed -> steps.add(storage.volume(seed)));
         preseed.networks().forEach(seed -> steps.add(network(seed)));
         preseed.profiles().forEach(seed -> steps.add(profile(seed)));

@@ -22,6 +22,7 @@ import java.util.function.UnaryOperator;
 
 /// Projects (contract 18). Refusals are [ApiException]s. Safe for use by many threads.
 public final class ProjectsService {
+    private static final String POOL_LIMIT = "limits.disk.pool.";
     private static final List<String> LIMITED =
             List.of(
                     "containers",
@@ -67,6 +68,7 @@ public final class ProjectsService {
         ProjectOptions.check(config);
         database.change(reader -> {
             checkGroups(reader, config);
+            checkPools(reader, Map.of(), config);
             demandFree(reader, wanted.name());
             return Batch.builder()
                     .add(ProjectsRepository.insert(wanted.name(), wanted.description(), config))
@@ -86,6 +88,7 @@ public final class ProjectsService {
             var config = Options.present(wanted.config());
             ProjectOptions.check(config);
             checkGroups(reader, config);
+            checkPools(reader, project.config(), config);
             var batch =
                     Batch.builder()
                             .add(ProjectsRepository.update(project, wanted.description(), config));
@@ -232,6 +235,21 @@ public final class ProjectsService {
                         "Cluster group \"%s\" doesn't exist".formatted(group.strip()));
             }
         }
+    }
+
+    /// Rejects a new or changed limit for a pool that does not exist. A stored one may outlive its
+    /// pool.
+    private static void checkPools(
+            Reader reader, Map<String, String> before, Map<String, String> after) {
+        after.forEach((key, value) -> {
+            if (key.startsWith(POOL_LIMIT) && !value.equals(before.get(key))) {
+                var pool = key.substring(POOL_LIMIT.length());
+                if (reader.select("SELECT 1 FROM storage_pools WHERE name = ?", pool).isEmpty()) {
+                    throw ProjectOptions.refusal(
+                            key, "Storage pool \"%s\" doesn't exist".formatted(pool));
+                }
+            }
+        });
     }
 
     private static void demandFree(Reader reader, String name) {

@@ -59,6 +59,24 @@ class ProjectsTest {
         database.close();
     }
 
+    @Test
+    void limitsOnlyPoolsThatExistAndKeepsTheLimitOfADeletedOne() {
+        var key = "limits.disk.pool.fast";
+        var refusal =
+                "Invalid project configuration key \"%s\" value: Storage pool \"fast\" doesn't exist"
+                        .formatted(key);
+        assertRefused(400, refusal, () -> create("p", Map.of(key, "1GiB")));
+        assertRefused(400, refusal, () -> set("default", key, "1GiB"));
+        var insert = "INSERT INTO storage_pools (name, driver, state) VALUES ('fast', 'btrfs', 1)";
+        database.write(Batch.builder().run(insert).build());
+        create("p", Map.of(key, "1GiB"));
+        database.write(Batch.builder().run("DELETE FROM storage_pools").build());
+
+        set("p", "user.a", "1");
+
+        assertThat(projects.get("p").config()).containsKeys(key, "user.a");
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
     void noticesWhatChangesBetweenTwoQuestions(int moment) {
