@@ -52,7 +52,9 @@ final class Interview {
         config.put(LISTEN_KEY, reachable);
         new StorageQuestions(dialogue, surroundings).askClustered().forEach(this::addPool);
         if (!askInterface(true) && isFanAddress(address)) {
-            askFan();
+            new FanQuestions(dialogue, surroundings)
+                    .askUnderlay(HostAddress.parse(address).host())
+                    .ifPresent(this::addFan);
         }
         askImages();
         return preseed(Preseed.ClusterSeed.first(name));
@@ -124,22 +126,11 @@ final class Interview {
         return !address.startsWith("127.") && !address.startsWith("[");
     }
 
-    private void askFan() {
-        if (dialogue.confirm("Would you like to create a new Fan overlay network?", true)) {
-            var underlay =
-                    dialogue.ask(
-                            "What subnet should be used as the Fan underlay?",
-                            "auto",
-                            answer ->
-                                    answer.matches("auto|\\d+(\\.\\d+){3}/(16|24)")
-                                            ? Optional.empty()
-                                            : Optional.of(
-                                                    "The underlay must be an IPv4 subnet of size /16 or /24"));
-            addNetwork(
-                    "pileusfan0",
-                    "bridge",
-                    Map.of("bridge.mode", "fan", "fan.underlay_subnet", underlay));
-        }
+    private void addFan(String underlay) {
+        addNetwork(
+                "pileusfan0",
+                "bridge",
+                Map.of("bridge.mode", "fan", "fan.underlay_subnet", underlay));
     }
 
     private void addNetwork(String name, String type, Map<String, String> keys) {
@@ -273,6 +264,9 @@ final class Interview {
 
         /// Returns an address of this host that other servers may be able to reach.
         String address();
+
+        /// Returns this host's IPv4 addresses without loopback, those of an address or name first.
+        List<FanQuestions.InterfaceAddress> ipv4Addresses(String host);
 
         /// Returns the default parent directory of storage pools.
         String poolDirectory();

@@ -3,6 +3,7 @@ package dev.pileus.cli.init;
 import dev.pileus.api.JoinToken;
 import dev.pileus.cli.CommandException;
 import dev.pileus.cli.init.ClusterSetup.TargetMember;
+import dev.pileus.cli.init.FanQuestions.InterfaceAddress;
 import dev.pileus.cli.init.Interview.InitEnvironment;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ClientSettings;
@@ -13,11 +14,16 @@ import dev.pileus.trust.Fingerprint;
 import dev.pileus.trust.IdentityException;
 import dev.pileus.trust.IdentityFiles;
 import dev.pileus.trust.ServerTrust;
+import java.io.IOException;
+import java.net.Inet4Address;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
+import java.net.UnknownHostException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /// Provides the environment of interactive `init` from the selected member and its host.
@@ -52,6 +58,41 @@ final class ThisHost implements InitEnvironment {
                     .orElse(LOOPBACK);
         } catch (SocketException e) {
             return LOOPBACK;
+        }
+    }
+
+    @Override
+    public List<InterfaceAddress> ipv4Addresses(String host) {
+        var named = resolve(host);
+        try {
+            var routes = Files.readString(Path.of("/proc/net/route"));
+            var own = new ArrayList<InterfaceAddress>();
+            for (var link : NetworkInterface.networkInterfaces().toList()) {
+                // the second column is the destination, and zero in the default route
+                var hasGateway = routes.contains("\n" + link.getName() + "\t00000000\t");
+                for (var one : link.getInterfaceAddresses()) {
+                    if (one.getAddress() instanceof Inet4Address ip && !ip.isLoopbackAddress()) {
+                        own.add(
+                                named.contains(ip) ? 0 : own.size(),
+                                new InterfaceAddress(
+                                        ip.getHostAddress(),
+                                        one.getNetworkPrefixLength(),
+                                        hasGateway));
+                    }
+                }
+            }
+            return own;
+        } catch (IOException e) {
+            throw new CommandException(
+                    "this host's addresses cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    private static List<InetAddress> resolve(String host) {
+        try {
+            return List.of(InetAddress.getAllByName(host));
+        } catch (UnknownHostException e) {
+            return List.of();
         }
     }
 

@@ -10,6 +10,7 @@ import dev.pileus.api.MemberConfigKey;
 import dev.pileus.cli.CommandException;
 import dev.pileus.cli.Dialogue;
 import dev.pileus.cli.init.ClusterSetup.TargetMember;
+import dev.pileus.cli.init.FanQuestions.InterfaceAddress;
 import dev.pileus.cli.init.Interview.InitEnvironment;
 import java.io.BufferedReader;
 import java.io.PrintWriter;
@@ -19,11 +20,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class InterviewTest {
     private final StringWriter said = new StringWriter();
     private List<String> local = List.of("dir");
     private List<String> shared = List.of();
+    private InterfaceAddress own = new InterfaceAddress("10.0.0.2", 24, false);
 
     @Test
     void takesTheUsualAnswers() {
@@ -112,9 +116,39 @@ class InterviewTest {
                                         "ceph.osd.pg_num",
                                         "32")));
         assertThat(preseed.networks().getFirst().config())
-                .isEqualTo(Map.of("bridge.mode", "fan", "fan.underlay_subnet", "auto"));
+                .isEqualTo(Map.of("bridge.mode", "fan", "fan.underlay_subnet", "10.0.0.0/24"));
         assertThat(preseed.profiles().getFirst().devices().get("root"))
                 .containsEntry("pool", "remote");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8, 10.1.0.0/16", "22, 10.1.0.0/16", "24, 10.1.2.0/24", "28, 10.1.2.0/24"})
+    void offersTheSubnetOfTheChosenAddressAsTheUnderlay(int length, String underlay) {
+        own = new InterfaceAddress("10.1.2.3", length, false);
+
+        var preseed = ask("yes", "10.1.2.3", "no", "", "no", "no", "yes", "", "");
+
+        assertThat(preseed.networks().getFirst().config()).containsValue(underlay);
+    }
+
+    @Test
+    void asksAgainForAnUnderlayThatWouldFail() {
+        ask("yes", "", "no", "", "no", "no", "", "auto", "10.9.0.0/16", "10.0.0.2/24", "", "");
+
+        assertThat(said.toString())
+                .contains(
+                        "needs a default gateway",
+                        "no address in 10.9.0.0/16",
+                        "its subnet is 10.0.0.0/24");
+    }
+
+    @Test
+    void takesAutoOnAHostWithAGateway() {
+        own = new InterfaceAddress("10.0.0.2", 24, true);
+
+        var preseed = ask("yes", "", "no", "", "no", "no", "", "auto", "");
+
+        assertThat(preseed.networks().getFirst().config()).containsValue("auto");
     }
 
     @Test
@@ -224,6 +258,11 @@ class InterviewTest {
         @Override
         public String address() {
             return "10.0.0.2";
+        }
+
+        @Override
+        public List<InterfaceAddress> ipv4Addresses(String host) {
+            return List.of(own);
         }
 
         @Override
