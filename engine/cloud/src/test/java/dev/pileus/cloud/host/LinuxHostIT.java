@@ -2,12 +2,15 @@ package dev.pileus.cloud.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.pileus.api.Product;
 import dev.pileus.cloud.DiskChoice;
 import dev.pileus.cloud.HostReport.Disk;
 import dev.pileus.cloud.HostReport.Disk.State;
+import dev.pileus.cloud.HostReport.Nic;
 import dev.pileus.cloud.HostSetup;
+import dev.pileus.cloud.Notice;
 import dev.pileus.cloud.os.InstalledPrograms;
 import dev.pileus.cloud.os.Programs;
 import dev.pileus.testkit.BareHosts;
@@ -19,6 +22,9 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -107,6 +113,22 @@ class LinuxHostIT {
         }
     }
 
+    @Test
+    void readsTheInterfacesOfAServer(@TempDir Path root) {
+        try (var hosts = BareHosts.start(1)) {
+            var server = hosts.host("srv-a");
+            server.run("sh", "-ec", "ip link add br0 type bridge; ip link set eth1 master br0");
+            var inside = rewriting(words -> server.command(words.toArray(String[]::new)).words());
+
+            assertThat(new NicInventory(inside, new SystemFiles(root)).report())
+                    .extracting(Nic::name, Nic::addresses, nic -> nic.obstacle().map(Notice::key))
+                    .contains(
+                            tuple("eth0", List.of(server.address() + "/24"), Optional.empty()),
+                            tuple("eth1", List.of(), Optional.of("host.nic.bridgePort")),
+                            tuple("br0", List.of(), Optional.of("host.nic.down")));
+        }
+    }
+
     private static Disk disk(HostSetup host, String path) {
         return host.inspect().disk(path).orElseThrow();
     }
@@ -117,26 +139,29 @@ class LinuxHostIT {
             Files.createSymbolicLink(root.resolve(folder), Path.of("/", folder));
         }
         var restricted =
-                new Programs() {
-                    @Override
-                    public boolean has(String program) {
-                        return programs.has(program);
-                    }
-
-                    @Override
-                    public Result run(List<String> command, String input, Duration limit) {
-                        var words = new ArrayList<>(command);
-                        if (command.getFirst().equals("lsblk")) {
-                            words.add(loop);
-                        }
-                        return programs.run(words, input, limit);
-                    }
-                };
+                rewriting(words ->
+                        words.getFirst().equals("lsblk")
+                                ? Stream.concat(words.stream(), Stream.of(loop)).toList()
+                                : words);
         return new LinuxHost(
                 () -> DaemonInventory.read(root.resolve("unix.socket")),
                 restricted,
                 new SystemFiles(root),
                 ExclusiveOpen::isRefused,
                 InstantSource.system());
+    }
+
+    private Programs rewriting(UnaryOperator<List<String>> rewrite) {
+        return new Programs() {
+            @Override
+            public boolean has(String program) {
+                return programs.has(program);
+            }
+
+            @Override
+            public Result run(List<String> command, String input, Duration limit) {
+                return programs.run(rewrite.apply(command), input, limit);
+            }
+        };
     }
 }
