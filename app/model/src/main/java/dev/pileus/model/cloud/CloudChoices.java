@@ -1,0 +1,247 @@
+package dev.pileus.model.cloud;
+
+import dev.pileus.cloud.CloudSpec;
+import dev.pileus.cloud.CloudSpec.Network.Kind;
+import dev.pileus.cloud.DiskChoice;
+import dev.pileus.cloud.HostReport;
+import dev.pileus.cloud.HostReport.Disk;
+import dev.pileus.cloud.Notice;
+import dev.pileus.cloud.plan.CloudPlan;
+import dev.pileus.cloud.plan.Proposal;
+import dev.pileus.cloud.plan.Survey;
+import dev.pileus.cloud.plan.SurveyedServer;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The choices for the chosen servers, with what else may be chosen. Each edit returns a copy.
+public record CloudChoices(Survey survey, CloudSpec spec) {
+    /// The delays that are offered for healing, in seconds; 0 for never.
+    public static final List<Integer> HEALING_DELAYS =
+            List.of(0, 60, 120, Proposal.USUAL_HEAL_AFTER, 900);
+
+    /// Returns the defaults, or the choices of an unfinished set-up.
+    public static CloudChoices proposed(Survey survey, String newId) {
+        return new CloudChoices(survey, Proposal.of(survey, newId));
+    }
+
+    /// Carries the choices over to a later survey, perhaps of other servers. Untouched defaults are
+    /// proposed anew. A disk that has changed loses its use, and with it the consent to erase it.
+    public CloudChoices forServers(Survey now) {
+        var fresh = proposed(now, spec.id());
+        if (!fresh.spec.id().equals(spec.id()) || spec.equals(Proposal.of(survey, spec.id()))) {
+            return fresh;
+        }
+        var kept =
+                spec.members().stream()
+                        .flatMap(earlier ->
+                                fresh
+                                        .spec
+                                        .member(earlier.name())
+                                        .map(found -> fresh.carried(earlier, found.address()))
+                                        .stream());
+        var defaults = fresh.withLocalDriver(spec.localDriver()).withCeph(spec.ceph().isPresent());
+        var added =
+                defaults.spec.members().stream().filter(one -> spec.member(one.name()).isEmpty());
+        return new CloudChoices(now, spec.withMembers(Stream.concat(kept, added).toList()));
+    }
+
+    /// Returns the same choices for a survey that was taken after their build had failed.
+    public CloudChoices afterFailure(Survey now) {
+        var names = spec.members().stream().map(CloudSpec.Member::name).collect(Collectors.toSet());
+        return new CloudChoices(now.only(names), spec);
+    }
+
+    /// Returns whether servers are added to a cluster, whose pools and network are then fixed.
+    public boolean isAddition() {
+        return survey.existing().isPresent();
+    }
+
+    public CloudSpec.Member member(String name) {
+        return spec.member(name).orElseThrow();
+    }
+
+    public Optional<HostReport> report(String name) {
+        return survey.server(name).flatMap(SurveyedServer::report);
+    }
+
+    /// Returns why these choices cannot be built, if so.
+    public Optional<Remark> obstacles() {
+        var obstacles = CloudPlan.of(spec, survey).obstacles();
+        return obstacles.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Remark(
+                                Tone.DANGER,
+                                Phrase.of("cloud.obstacles"),
+                                NoticeTexts.firstLines(
+                                        obstacles.stream().map(NoticeTexts::of).toList())));
+    }
+
+    /// Returns whether a disk with data has a use, but no consent to erase it.
+    public boolean lacksConsent() {
+        return spec.members().stream()
+                .anyMatch(one -> new DiskUses(this, one.name()).lacksConsent());
+    }
+
+    /// Returns the drivers for the local pool; the last one is empty, for no such pool.
+    public List<String> localDrivers() {
+        return Stream.concat(Proposal.localDrivers(survey).stream(), Stream.of("")).toList();
+    }
+
+    /// Returns why the other drivers are not offered, with one server for each.
+    public List<Remark> missingDrivers() {
+        return HostReport.Feature.LOCAL_DRIVERS.stream()
+                .flatMap(driver -> Proposal.lacking(survey, driver).stream().limit(1))
+                .map(why -> new Remark(Tone.NEUTRAL, NoticeTexts.of(why)))
+                .toList();
+    }
+
+    /// Returns why Ceph is not offered; empty if it is.
+    public Optional<Remark> cephObstacle() {
+        return reasons(Proposal.cephObstacles(survey)).map(why -> new Remark(Tone.CAUTION, why));
+    }
+
+    /// Returns why CephFS is not offered; empty if it is.
+    public Optional<Remark> cephfsObstacle() {
+        return reasons(Proposal.lacking(survey, HostReport.Feature.CEPHFS))
+                .map(why -> new Remark(Tone.CAUTION, why));
+    }
+
+    /// Returns why a kind of network is not offered; empty if it is.
+    public Optional<Phrase> networkObstacle(Kind kind) {
+        return reasons(Proposal.networkObstacles(survey, kind));
+    }
+
+    /// Sets the driver. One that takes no disk leaves the disks of the local pool unused.
+    public CloudChoices withLocalDriver(String driver) {
+        var changed = with(spec.withLocalDriver(driver));
+        return changed.localTakesDisk()
+                ? changed
+                : changed.withEach(one -> one.withDisks(Optional.empty(), one.osds()));
+    }
+
+    /// Turns Ceph on, with the free disks, or off.
+    public CloudChoices withCeph(boolean on) {
+        if (on == spec.ceph().isPresent()) {
+            return this;
+        }
+        return on
+                ? with(spec.withCeph(Optional.of(Proposal.defaultCeph(survey))))
+                        .withEach(this::withFreeDisksForCeph)
+                : with(spec.withCeph(Optional.empty()))
+                        .withEach(one -> one.withDisks(one.local(), List.of()));
+    }
+
+    public CloudChoices withCephfs(boolean on) {
+        return withCephSettings(ceph ->
+                new CloudSpec.Ceph(
+                        on, ceph.publicNetwork(), ceph.internalNetwork(), ceph.healAfter()));
+    }
+
+    /// Sets the delay of healing; 0 for never.
+    public CloudChoices withHealing(int seconds) {
+        return withCephSettings(ceph ->
+                new CloudSpec.Ceph(
+                        ceph.cephfs(), ceph.publicNetwork(), ceph.internalNetwork(), seconds));
+    }
+
+    public CloudChoices withPublicNetwork(String subnet) {
+        return withCephSettings(ceph ->
+                new CloudSpec.Ceph(
+                        ceph.cephfs(), subnet, ceph.internalNetwork(), ceph.healAfter()));
+    }
+
+    public CloudChoices withInternalNetwork(String subnet) {
+        return withCephSettings(ceph ->
+                new CloudSpec.Ceph(ceph.cephfs(), ceph.publicNetwork(), subnet, ceph.healAfter()));
+    }
+
+    public CloudChoices withNetwork(Kind kind) {
+        return with(spec.withNetwork(Proposal.network(survey, kind)));
+    }
+
+    public CloudChoices withUnderlay(String subnet) {
+        return with(spec.withNetwork(new CloudSpec.Network(spec.network().kind(), subnet)));
+    }
+
+    public CloudChoices withUplink(String server, String parent) {
+        return with(server, one -> one.withUplink(parent));
+    }
+
+    public CloudChoices withFailureDomain(String server, String domain) {
+        return with(server, one -> one.withFailureDomain(domain));
+    }
+
+    boolean localTakesDisk() {
+        return !spec.localDriver().isEmpty() && !spec.localDriver().equals("dir");
+    }
+
+    CloudChoices with(String server, UnaryOperator<CloudSpec.Member> change) {
+        return with(spec.with(server, change));
+    }
+
+    private CloudChoices with(CloudSpec changed) {
+        return new CloudChoices(survey, changed);
+    }
+
+    private CloudChoices withEach(UnaryOperator<CloudSpec.Member> change) {
+        return with(spec.withMembers(spec.members().stream().map(change).toList()));
+    }
+
+    private CloudChoices withCephSettings(UnaryOperator<CloudSpec.Ceph> change) {
+        return with(spec.withCeph(spec.ceph().map(change)));
+    }
+
+    /// Gives Ceph the free disks that the local pool does not need; its only one, if need be.
+    private CloudSpec.Member withFreeDisksForCeph(CloudSpec.Member member) {
+        var free =
+                report(member.name()).map(HostReport::disks).orElse(List.of()).stream()
+                        .filter(disk ->
+                                disk.state() == Disk.State.FREE && !disk.type().equals("loop"))
+                        .map(disk -> DiskChoice.of(disk, false))
+                        .toList();
+        var spare =
+                free.stream()
+                        .filter(disk ->
+                                member.local()
+                                        .filter(local -> local.path().equals(disk.path()))
+                                        .isEmpty())
+                        .toList();
+        return spare.isEmpty() && !free.isEmpty()
+                ? member.withDisks(Optional.empty(), free)
+                : member.withDisks(member.local(), spare);
+    }
+
+    private CloudSpec.Member carried(CloudSpec.Member earlier, String address) {
+        Predicate<DiskChoice> unchanged =
+                choice ->
+                        choice.isLoopFile()
+                                || report(earlier.name()).stream()
+                                        .flatMap(report -> report.disks().stream())
+                                        .anyMatch(disk ->
+                                                DiskUses.names(choice, disk)
+                                                        && disk.identity()
+                                                                .equals(choice.identity()));
+        return new CloudSpec.Member(
+                earlier.name(),
+                address,
+                earlier.failureDomain(),
+                earlier.local().filter(unchanged),
+                earlier.osds().stream().filter(unchanged).toList(),
+                earlier.uplink());
+    }
+
+    private static Optional<Phrase> reasons(List<Notice> obstacles) {
+        return obstacles.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        NoticeTexts.firstLines(obstacles.stream().map(NoticeTexts::of).toList()));
+    }
+}

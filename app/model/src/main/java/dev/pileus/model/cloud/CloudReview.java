@@ -1,0 +1,177 @@
+package dev.pileus.model.cloud;
+
+import dev.pileus.cloud.CloudSpec;
+import dev.pileus.cloud.HostReport;
+import dev.pileus.cloud.Notice;
+import dev.pileus.cloud.plan.CloudPlan;
+import dev.pileus.cloud.preseed.CloudPreseed;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// What a build would do, in the words of the review.
+public final class CloudReview {
+    private static final int MOST_NAMES = 12;
+
+    private final CloudChoices choices;
+    private final CloudSpec spec;
+    private final CloudPlan plan;
+
+    public CloudReview(CloudChoices choices) {
+        this.choices = choices;
+        spec = choices.spec();
+        plan = CloudPlan.of(spec, choices.survey());
+    }
+
+    /// A disk that will be erased.
+    ///
+    /// @param description its size, type and model
+    /// @param content what it holds
+    public record ErasedDisk(String server, String path, Phrase description, Remark content) {}
+
+    public CloudChoices choices() {
+        return choices;
+    }
+
+    public CloudPlan plan() {
+        return plan;
+    }
+
+    /// Returns whether the build may start.
+    ///
+    /// @param confirmed whether the user has agreed to the [#erasures]
+    public boolean allowsBuild(boolean confirmed) {
+        return plan.obstacles().isEmpty() && (confirmed || plan.erasures().isEmpty());
+    }
+
+    /// Returns the disks that will be erased, those with data first.
+    public List<ErasedDisk> erasures() {
+        return plan.erasures().stream()
+                .sorted(
+                        Comparator.comparing(
+                                one -> one.disk().state() != HostReport.Disk.State.HOLDS_DATA))
+                .map(CloudReview::describe)
+                .toList();
+    }
+
+    /// Returns whether the consent to another review's erasures covers those of this one.
+    public boolean erasesNoMoreThan(CloudReview other) {
+        return Set.copyOf(other.plan.erasures()).containsAll(plan.erasures());
+    }
+
+    public boolean erasesTheSameAs(CloudReview other) {
+        return erasesNoMoreThan(other) && other.erasesNoMoreThan(this);
+    }
+
+    /// Returns the obstacles or else the verdict, and the cautions.
+    public List<Remark> remarks() {
+        var cautions = plan.cautions();
+        return Stream.concat(
+                        choices.obstacles().or(this::verdict).stream(),
+                        cautions.isEmpty()
+                                ? Stream.empty()
+                                : Stream.of(
+                                        new Remark(
+                                                Tone.CAUTION,
+                                                Phrase.of("cloud.cautions"),
+                                                NoticeTexts.lines(cautions))))
+                .toList();
+    }
+
+    /// Returns which failures the cluster would survive; in green only if no verdict warns.
+    Optional<Remark> verdict() {
+        var verdicts = plan.verdicts();
+        var tone =
+                verdicts.stream().allMatch(one -> one.level() == Notice.Level.INFO)
+                        ? Tone.OK
+                        : Tone.CAUTION;
+        return verdicts.stream()
+                .findFirst()
+                .map(first ->
+                        new Remark(
+                                tone,
+                                NoticeTexts.of(first),
+                                NoticeTexts.lines(verdicts.subList(1, verdicts.size()))));
+    }
+
+    public Phrase members() {
+        var names =
+                spec.members().stream()
+                        .map(one ->
+                                one.failureDomain().isEmpty()
+                                        ? one.name()
+                                        : one.name() + " (" + one.failureDomain() + ")")
+                        .toList();
+        return Phrase.firstOf(names, MOST_NAMES, ", ");
+    }
+
+    public Phrase localPool() {
+        return spec.localDriver().isEmpty()
+                ? Phrase.of("cloud.none")
+                : Phrase.of("cloud.review.local", spec.localDriver());
+    }
+
+    public Phrase sharedPools() {
+        return spec.ceph().map(this::sharedPools).orElse(Phrase.of("cloud.none"));
+    }
+
+    private Phrase sharedPools(CloudSpec.Ceph ceph) {
+        var pools =
+                Phrase.of(
+                        "cloud.review.shared",
+                        CloudSpec.REMOTE_POOL
+                                + (ceph.cephfs() ? ", " + CloudSpec.REMOTE_FS_POOL : ""));
+        return choices.isAddition()
+                ? pools
+                : new Phrase.Joined(
+                        "\n",
+                        List.of(
+                                pools,
+                                Phrase.of("cloud.review.healing", healing(ceph.healAfter()))));
+    }
+
+    public Phrase network() {
+        var network = spec.network();
+        var kind = Phrase.of("cloud.kind." + network.kind().name().toLowerCase(Locale.ROOT));
+        return network.underlay().isEmpty()
+                ? kind
+                : new Phrase.Joined(" · ", List.of(kind, Phrase.verbatim(network.underlay())));
+    }
+
+    /// Returns the delay of healing, such as `after 5 min`.
+    public static Phrase healing(int seconds) {
+        return seconds == 0
+                ? Phrase.of("cloud.disks.healing.never")
+                : Phrase.of("cloud.disks.healing.after", Duration.ofSeconds(seconds));
+    }
+
+    public List<Phrase> steps() {
+        return plan.steps().stream().map(BuildProgress::title).toList();
+    }
+
+    /// Writes the choices as a preseed, and returns what to tell the user.
+    public Remark saveAnswers(Path file) throws IOException {
+        Files.writeString(file, CloudPreseed.write(spec, choices.survey()));
+        return new Remark(
+                Tone.NEUTRAL, Phrase.of("cloud.review.saved", String.valueOf(file.getFileName())));
+    }
+
+    private static ErasedDisk describe(CloudPlan.Erasure erasure) {
+        var disk = erasure.disk();
+        var content =
+                disk.reason()
+                        .map(why -> new Remark(Tone.DANGER, NoticeTexts.of(why)))
+                        .orElse(new Remark(Tone.NEUTRAL, Phrase.of("cloud.review.empty")));
+        return new ErasedDisk(erasure.member(), disk.path(), DiskTexts.description(disk), content);
+    }
+}

@@ -1,0 +1,205 @@
+package dev.pileus.model.cloud;
+
+import dev.pileus.api.ClusterMember;
+import dev.pileus.client.Endpoint;
+import dev.pileus.cloud.ClusterFacts;
+import dev.pileus.cloud.daemon.ApiDaemon;
+import dev.pileus.cloud.plan.BuildStep;
+import dev.pileus.cloud.plan.CloudBuild;
+import dev.pileus.cloud.plan.CloudPlan;
+import dev.pileus.cloud.plan.ExistingCluster;
+import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.connections.ConnectionBook;
+import dev.pileus.model.connections.IdentityChoice;
+import dev.pileus.model.connections.OwnIdentity;
+import dev.pileus.model.connections.SavedConnection;
+import dev.pileus.model.text.NaturalOrder;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import dev.pileus.trust.Fingerprint;
+import dev.pileus.trust.PemCertificates;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Where servers go: into a new cluster, or into a connected one. Every method but [#isNew] blocks.
+public abstract sealed class CloudTarget {
+    private CloudTarget() {}
+
+    /// How a complete build ends for the console.
+    ///
+    /// @param connection the name under which a new cluster was saved
+    /// @param remarks the success, and the warnings of the build
+    public record Result(Optional<String> connection, List<Remark> remarks) {
+        public Result {
+            remarks = List.copyOf(remarks);
+        }
+    }
+
+    /// Returns a cluster that is yet to be built. It will trust the console and be saved.
+    ///
+    /// @param self the console's name in the cluster's trust store
+    public static CloudTarget newCluster(OwnIdentity own, String self, ConnectionBook book) {
+        return new Fresh(own, self, book);
+    }
+
+    public static CloudTarget openCluster(ClusterConnection connection) {
+        return new Connected(connection);
+    }
+
+    public final boolean isNew() {
+        return this instanceof Fresh;
+    }
+
+    /// Runs the reviewed plan. An interrupt lets no further step begin.
+    ///
+    /// @param confirmed whether the user has agreed to the review's erasures
+    /// @param listener is called on any thread, one call at a time
+    public final CloudBuild.Outcome build(
+            CloudReview review, boolean confirmed, Consumer<BuildProgress> listener)
+            throws IOException {
+        var plan = review.plan();
+        var erasures = confirmed ? Set.copyOf(plan.erasures()) : Set.<CloudPlan.Erasure>of();
+        return new CloudBuild(plan).run(erasures, client(), new Tracker(plan, listener));
+    }
+
+    /// Saves the connection to a new cluster, with its certificate pinned. May be repeated.
+    ///
+    /// @param outcome of a complete build
+    public final Result finish(CloudBuild.Outcome outcome) throws IOException {
+        var cluster = outcome.cluster().orElseThrow();
+        var success =
+                new Remark(
+                        Tone.OK,
+                        Phrase.of(
+                                isNew() ? "cloud.build.done" : "cloud.build.added",
+                                cluster.members().size()));
+        return new Result(
+                save(cluster),
+                Stream.concat(
+                                Stream.of(success),
+                                outcome.notices().stream().map(NoticeTexts::remark))
+                        .toList());
+    }
+
+    abstract Optional<ExistingCluster> existing();
+
+    /// Returns the client that the cluster is to trust.
+    abstract Optional<CloudBuild.Client> client() throws IOException;
+
+    abstract Optional<String> save(ClusterFacts cluster) throws IOException;
+
+    private static final class Fresh extends CloudTarget {
+        private final OwnIdentity own;
+        private final String self;
+        private final ConnectionBook book;
+
+        Fresh(OwnIdentity own, String self, ConnectionBook book) {
+            this.own = own;
+            this.self = self;
+            this.book = book;
+        }
+
+        @Override
+        Optional<ExistingCluster> existing() {
+            return Optional.empty();
+        }
+
+        @Override
+        Optional<CloudBuild.Client> client() throws IOException {
+            return Optional.of(
+                    new CloudBuild.Client(
+                            self, PemCertificates.text(List.of(own.get().certificate()))));
+        }
+
+        /// Names the connection after the first member, and never replaces that of another cluster.
+        @Override
+        Optional<String> save(ClusterFacts cluster) throws IOException {
+            var pin = Optional.of(new Fingerprint(cluster.fingerprint()));
+            var known =
+                    book.connections().stream()
+                            .filter(saved ->
+                                    saved.pin().equals(pin)
+                                            && saved.identity() instanceof IdentityChoice.Own)
+                            .findFirst();
+            if (known.isPresent()) {
+                return known.map(SavedConnection::name);
+            }
+            var members =
+                    cluster.members().stream()
+                            .sorted(
+                                    Comparator.comparing(
+                                            ClusterMember::serverName, NaturalOrder.IGNORING_CASE))
+                            .toList();
+            var first = members.getFirst().serverName();
+            var name =
+                    Stream.concat(
+                                    Stream.of(first),
+                                    IntStream.iterate(2, number -> number + 1)
+                                            .mapToObj(number -> first + "-" + number))
+                            .filter(one -> book.named(one).isEmpty())
+                            .findFirst()
+                            .orElseThrow();
+            var endpoints = members.stream().map(member -> Endpoint.parse(member.url())).toList();
+            book.save(new SavedConnection(name, endpoints, pin, new IdentityChoice.Own(), ""));
+            return Optional.of(name);
+        }
+    }
+
+    private static final class Connected extends CloudTarget {
+        private final ClusterConnection connection;
+
+        Connected(ClusterConnection connection) {
+            this.connection = connection;
+        }
+
+        @Override
+        Optional<ExistingCluster> existing() {
+            return Optional.of(
+                    new ExistingCluster(
+                            new ApiDaemon(connection.api()), connection.cephServices()));
+        }
+
+        /// Refuses a read-only connection, whose flag guards neither the new servers nor Ceph.
+        @Override
+        Optional<CloudBuild.Client> client() {
+            if (connection.mark().readOnly()) {
+                throw new IllegalStateException("The connection is read-only");
+            }
+            return Optional.empty();
+        }
+
+        @Override
+        Optional<String> save(ClusterFacts cluster) {
+            return Optional.empty();
+        }
+    }
+
+    private static final class Tracker implements CloudBuild.Progress {
+        private final Thread builder = Thread.currentThread();
+        private final Consumer<BuildProgress> listener;
+        private BuildProgress progress;
+
+        Tracker(CloudPlan plan, Consumer<BuildProgress> listener) {
+            this.listener = listener;
+            progress = BuildProgress.of(plan);
+        }
+
+        @Override
+        public synchronized void changed(BuildStep step, CloudBuild.State state) {
+            progress = progress.with(step, state);
+            listener.accept(progress);
+        }
+
+        @Override
+        public boolean isStopped() {
+            return builder.isInterrupted();
+        }
+    }
+}
