@@ -23,6 +23,13 @@
     </dependency>
     <dependency>
       <groupId>dev.pileus</groupId>
+      <artifactId>pileus-app-model</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.pileus</groupId>
       <artifactId>pileus-ui-fxml</artifactId>
     </dependency>
     <dependency>

@@ -3,6 +3,7 @@ package dev.pileus.desktop;
 import dev.pileus.desktop.actions.Actions;
 import dev.pileus.desktop.actions.Actions.Selection;
 import dev.pileus.desktop.activity.Activity;
+import dev.pileus.desktop.cloud.CloudActions;
 import dev.pileus.desktop.cluster.ClusterStatus;
 import dev.pileus.desktop.cluster.EntitySource;
 import dev.pileus.desktop.cluster.ShownCluster;
@@ -21,6 +22,7 @@ import dev.pileus.desktop.views.ClusterViews;
 import dev.pileus.desktop.wizards.connect.ConnectServices;
 import dev.pileus.desktop.wizards.connect.Connections;
 import dev.pileus.desktop.wizards.connect.LastCluster;
+import dev.pileus.model.cloud.LookupSource;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.sandbox.SandboxProgram;
 import dev.pileus.model.text.Language;
@@ -45,9 +47,16 @@ final class Console {
     private final ConnectServices services;
     private final Connections connections;
     private final LastCluster last;
+    private final CloudActions nearby;
     private Optional<OpenCluster> current = Optional.empty();
 
-    Console(CommandLineOptions options, Settings settings, ConnectServices services, Clock clock) {
+    /// @param lookups searches for servers nearby
+    Console(
+            CommandLineOptions options,
+            Settings settings,
+            ConnectServices services,
+            LookupSource lookups,
+            Clock clock) {
         this.options = options;
         this.settings = settings;
         var remembered = RememberedLook.in(settings);
@@ -67,6 +76,7 @@ final class Console {
         this.services = services;
         connections = new Connections(shell, tasks, services, lifetime, this::show);
         last = new LastCluster(shell, tasks, services, settings, connections);
+        nearby = new CloudActions(shell, tasks, services, lookups);
         furnish(clock);
     }
 
@@ -92,6 +102,7 @@ final class Console {
                 new OpenCluster(
                         shell, cluster, activity, inspector, tasks, services, connection, remote);
         current = Optional.of(opened);
+        nearby.offerAdd(opened.context());
         if (options.shot().isEmpty() && options.dump().isEmpty()) {
             opened.record();
         }
@@ -140,6 +151,7 @@ final class Console {
         }
         options.size().ifPresentOrElse(window::open, window::open);
         connections.start();
+        nearby.offerBuild(lifetime, connections::open);
         settings.setAside()
                 .map(copy -> Phrase.of("connect.damagedSettings", copy.toString()))
                 .ifPresent(text -> shell.notices().add(Notice.of(Tone.CAUTION, text)));

@@ -7,6 +7,7 @@ import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.ShellWindow;
 import dev.pileus.desktop.theme.Look;
 import dev.pileus.desktop.wizards.connect.ConnectServices;
+import dev.pileus.model.cloud.LookupSource;
 import dev.pileus.model.connections.ConfigDirectory;
 import dev.pileus.model.connections.Target;
 import dev.pileus.model.store.ClusterImage;
@@ -88,7 +89,9 @@ public final class ConsoleMain {
         }
         var settings = Settings.in(directory);
         // JavaFX takes about as long to start as a cluster to answer
-        var console = new FutureTask<>(() -> new Console(options, settings, services, clock));
+        var console =
+                new FutureTask<>(() ->
+                        new Console(options, settings, services, LookupSource.onLan(), clock));
         FxThread.run(console);
         var window = new FutureTask<>(() -> result(console).createWindow(new Stage()));
         FxThread.run(window);

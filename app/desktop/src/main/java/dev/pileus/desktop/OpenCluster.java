@@ -67,6 +67,7 @@ final class OpenCluster implements AutoCloseable {
     private final ClusterConnection connection;
     private final LiveCluster live;
     private final PlanService plans;
+    private final ClusterContext context;
     private final MapView map;
     private final RollingWiring rolling;
     private final Tasks tasks;
@@ -101,7 +102,7 @@ final class OpenCluster implements AutoCloseable {
         plans =
                 new PlanService(
                         shell, shown, activity, tasks, connection, remote, live::refresh, lifetime);
-        var context = new ClusterContext(shell, shown, connection, plans, tasks, remote, lifetime);
+        context = new ClusterContext(shell, shown, connection, plans, tasks, remote, lifetime);
         var maintenance = new Maintenance(context, operations);
         var changes = new MemberChanges(context);
         var leftStopped = new LeftStopped(shell, shown, tasks, changes::startAgain, lifetime);
@@ -186,6 +187,10 @@ final class OpenCluster implements AutoCloseable {
     /// Returns the recording, which [#close] ends in the background.
     ClusterRecording recording() {
         return recording;
+    }
+
+    ClusterContext context() {
+        return context;
     }
 
     MapView map() {

@@ -1,5 +1,6 @@
 package dev.pileus.desktop;
 
+import dev.pileus.model.cloud.LookupSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -21,6 +22,12 @@ import org.testfx.api.FxToolkit;
 public final class Desktop implements BeforeAllCallback {
     /// The moment of the design's pictures.
     public static final Clock CLOCK = Clock.fixed(SampleCluster.NOW, ZoneOffset.UTC);
+
+    /// Refuses to search for servers, since multicast must not reach this machine's networks.
+    public static final LookupSource NO_LOOKUP =
+            _ -> {
+                throw new IllegalStateException("This test searches for no servers");
+            };
 
     @Override
     public void beforeAll(ExtensionContext context) throws Exception {

@@ -12,6 +12,7 @@ import dev.pileus.desktop.shell.ClusterEntry;
 import dev.pileus.desktop.shell.Notice;
 import dev.pileus.desktop.theme.Theme;
 import dev.pileus.desktop.wizards.connect.ConnectServices;
+import dev.pileus.model.cloud.LookupSource;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.Connector;
 import dev.pileus.model.connections.Opening;
@@ -65,11 +66,22 @@ final class LiveConsole extends TestWindow {
 
     /// @param remotes of the stock clients on this computer
     LiveConsole(Path settings, Supplier<FoundRemotes> remotes) throws IOException {
+        this(settings, remotes, Desktop.NO_LOOKUP);
+    }
+
+    /// @param lookups searches for servers nearby
+    LiveConsole(Path settings, Supplier<FoundRemotes> remotes, LookupSource lookups)
+            throws IOException {
         services = ConnectServices.in(settings, Clock.systemUTC(), remotes);
         var options = CommandLineOptions.parse("--lang=en", "--theme=light", "--size=1440x900");
         console =
                 FxThread.ask(() ->
-                        new Console(options, Settings.in(settings), services, Clock.systemUTC()));
+                        new Console(
+                                options,
+                                Settings.in(settings),
+                                services,
+                                lookups,
+                                Clock.systemUTC()));
         // a slow run must still find the buttons of a success
         Desktop.act(() -> console.shell().showSuccessesFor(Duration.ofHours(1)));
         Desktop.act(() -> console.open(stage()));

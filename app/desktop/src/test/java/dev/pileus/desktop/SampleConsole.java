@@ -49,8 +49,13 @@ public final class SampleConsole extends TestWindow {
         var options = CommandLineOptions.parse(arguments);
         var services = services(settings);
         console =
-                FxThread.ask(
-                        () -> new Console(options, Settings.in(settings), services, Desktop.CLOCK));
+                FxThread.ask(() ->
+                        new Console(
+                                options,
+                                Settings.in(settings),
+                                services,
+                                Desktop.NO_LOOKUP,
+                                Desktop.CLOCK));
         Desktop.act(() -> console.open(stage()));
         Desktop.settle();
     }

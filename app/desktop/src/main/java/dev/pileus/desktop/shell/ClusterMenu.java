@@ -21,7 +21,7 @@ import javafx.scene.layout.Region;
 final class ClusterMenu {
     /// ID prefixes of the actions in this menu; all other actions work within a cluster.
     private static final Set<String> ABOUT_CLUSTERS =
-            Set.of("connect", "token", "sandbox", "cluster", "planfile");
+            Set.of("connect", "token", "sandbox", "cloud", "cluster", "planfile");
 
     private final Shell shell;
     private final Messages messages;

@@ -41,7 +41,7 @@ public final class CheckList {
         DOUBTFUL,
         FAILED;
 
-        private Node draw() {
+        public Node draw() {
             var mark = new StackPane();
             mark.getStyleClass().addAll("check-mark", name().toLowerCase(Locale.ROOT));
             Optional<Ikon> icon =

@@ -111,7 +111,7 @@ final class WizardController<P> {
                 workflow.stop();
             }
         } else {
-            leave.run();
+            workflow.beforeLeaving(leave);
         }
     }
 

@@ -130,6 +130,11 @@ public abstract class WizardWorkflow<P> implements AutoCloseable {
         return false;
     }
 
+    /// Runs `leave` when the user closes the wizard; a wizard may ask first.
+    protected void beforeLeaving(Runnable leave) {
+        leave.run();
+    }
+
     /// Returns whether Back is allowed on this page.
     protected boolean leadsBack(P page) {
         return !isEnd(page);

@@ -1,0 +1,192 @@
+package dev.pileus.desktop.cloud;
+
+import dev.pileus.desktop.FxThread;
+import dev.pileus.desktop.shell.ShellWindow;
+import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.desktop.wizards.CheckList;
+import dev.pileus.desktop.wizards.Form;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.CheckBox;
+import javafx.scene.control.ComboBox;
+import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.control.TextField;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+import javafx.util.StringConverter;
+import org.jspecify.annotations.Nullable;
+
+/// The small nodes that the wizard's pages share.
+final class CloudNodes {
+    private CloudNodes() {}
+
+    /// Returns a page's root, with the feature's style sheet.
+    static Node page(Form form, String id) {
+        var page = form.id(id).node();
+        var sheet = Objects.requireNonNull(CloudNodes.class.getResource("/css/cloud.css"));
+        page.getStylesheets().add(sheet.toExternalForm());
+        page.getStyleClass().add("cloud");
+        return page;
+    }
+
+    /// Joins names to an id that a CSS selector can hold, such as `cloud-use-srv-a-sdb-ceph`.
+    static String id(String... parts) {
+        return String.join("-", parts).replace("/dev/", "").replaceAll("[^\\w-]", "-");
+    }
+
+    static Label label(String text, String styleClass) {
+        var label = new Label(text);
+        label.getStyleClass().add(styleClass);
+        return label;
+    }
+
+    /// Creates a label that wraps and is never cut off.
+    static Label paragraph(String text, String styleClass) {
+        var label = label(text, styleClass);
+        label.setWrapText(true);
+        label.setMinHeight(Region.USE_PREF_SIZE);
+        label.setMaxWidth(Double.MAX_VALUE);
+        return label;
+    }
+
+    /// Creates a line of small text in the colour of its tone.
+    static Label note(Messages messages, Remark remark) {
+        var label = paragraph(messages.text(remark.sentences()), "field-note");
+        ToneStyle.paint(label, remark.tone());
+        return label;
+    }
+
+    static Node box(Messages messages, Remark remark) {
+        var box = new VBox(paragraph(messages.text(remark.headline()), "verdict-title"));
+        var detail = messages.text(remark.detail());
+        if (!detail.isEmpty()) {
+            box.getChildren().add(paragraph(detail, "verdict-advice"));
+        }
+        box.getStyleClass().addAll("verdict", remark.tone().styleClass());
+        return box;
+    }
+
+    /// Creates the heading of a column, in capitals if it is English.
+    static HBox heading(Messages messages, double width, Phrase text) {
+        return column(width, label(messages.text(text).toUpperCase(Locale.ROOT), "caption"));
+    }
+
+    static Button link(String id, String text, Runnable action) {
+        var button = new Button(text);
+        button.setId(id);
+        button.setMnemonicParsing(false);
+        button.getStyleClass().add("link");
+        button.setMinWidth(Region.USE_PREF_SIZE);
+        button.setOnAction(_ -> action.run());
+        return button;
+    }
+
+    /// Creates a check box that reports only what the user does.
+    static CheckBox tick(String id, String text, boolean ticked, Consumer<Boolean> changed) {
+        var box = new CheckBox(text);
+        box.setId(id);
+        box.setMnemonicParsing(false);
+        box.setSelected(ticked);
+        box.setOnAction(_ -> changed.accept(box.isSelected()));
+        return box;
+    }
+
+    static TextField field(String id, String title, String text, Consumer<String> changed) {
+        var field = new TextField(text);
+        field.setId(id);
+        field.setAccessibleText(title);
+        field.textProperty().addListener((_, _, now) -> changed.accept(now.strip()));
+        return field;
+    }
+
+    /// Creates a drop-down list; the chosen value is added to it if it is missing.
+    static <T> ComboBox<T> select(
+            String id, T chosen, List<T> offered, Function<T, String> title, Consumer<T> changed) {
+        var box = new ComboBox<T>();
+        box.setId(id);
+        box.getItems()
+                .setAll(Stream.concat(offered.stream(), Stream.of(chosen)).distinct().toList());
+        box.setConverter(
+                new StringConverter<>() {
+                    @Override
+                    public String toString(@Nullable T value) {
+                        return value == null ? "" : title.apply(value);
+                    }
+
+                    @Override
+                    public T fromString(String text) {
+                        return chosen;
+                    }
+                });
+        box.setValue(chosen);
+        box.valueProperty().addListener((_, _, now) -> changed.accept(now));
+        return box;
+    }
+
+    static HBox row(double spacing, Node... nodes) {
+        var row = new HBox(spacing, nodes);
+        row.setAlignment(Pos.CENTER_LEFT);
+        return row;
+    }
+
+    static Region gap() {
+        var gap = new Region();
+        HBox.setHgrow(gap, Priority.ALWAYS);
+        return gap;
+    }
+
+    /// Wraps nodes as a table column. Rows whose columns have the same widths line up.
+    static HBox column(double width, Node... content) {
+        var column = row(8, content);
+        column.setMinWidth(0);
+        column.setPrefWidth(width);
+        HBox.setHgrow(column, Priority.ALWAYS);
+        return column;
+    }
+
+    /// Wraps content in a pane that is as high as the content, up to a limit in pixels.
+    static ScrollPane scrolling(Region content, double limit) {
+        var scroll = new ScrollPane(content);
+        scroll.getStyleClass().add("dialog-scroll");
+        scroll.setFitToWidth(true);
+        scroll.setFocusTraversable(false);
+        scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
+        scroll.setMaxHeight(limit);
+        ShellWindow.DialogScroll.fit(scroll);
+        return scroll;
+    }
+
+    /// Keeps a table's head as wide as its rows, which lose room to a scroll bar.
+    static void alignWith(Region rows, Region head) {
+        // JavaFX ignores sizes that are set during a layout pass
+        rows.widthProperty()
+                .subscribe(
+                        (_, width) -> FxThread.later(() -> head.setMaxWidth(width.doubleValue())));
+    }
+
+    static Node mark(Tone tone) {
+        var mark =
+                switch (tone) {
+                    case NEUTRAL -> CheckList.Mark.OPEN;
+                    case ACCENT -> CheckList.Mark.RUNNING;
+                    case OK -> CheckList.Mark.DONE;
+                    case CAUTION -> CheckList.Mark.DOUBTFUL;
+                    case DANGER -> CheckList.Mark.FAILED;
+                };
+        return mark.draw();
+    }
+}

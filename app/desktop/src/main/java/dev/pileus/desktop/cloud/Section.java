@@ -1,0 +1,52 @@
+package dev.pileus.desktop.cloud;
+
+import dev.pileus.desktop.theme.Icons;
+import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.desktop.wizards.Form;
+import dev.pileus.model.text.Tone;
+import java.util.function.Supplier;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
+
+/// A title with a summary, and content that is drawn when it is first unfolded.
+final class Section extends VBox {
+    /// The most servers whose sections are unfolded from the start.
+    static final int MOST_UNFOLDED = 5;
+
+    private final Label summary = CloudNodes.label("", "field-note");
+    private final Button toggle;
+    private final Supplier<Node> content;
+    private @Nullable Node drawn;
+
+    Section(String id, String title, boolean unfolded, Supplier<Node> content) {
+        this.content = content;
+        toggle = CloudNodes.link(id, title, () -> unfold(drawn == null || !drawn.isVisible()));
+        getStyleClass().add("cloud-section");
+        HBox.setHgrow(summary, Priority.ALWAYS);
+        getChildren().add(CloudNodes.row(12, toggle, summary));
+        unfold(unfolded);
+    }
+
+    void summarize(String text, Tone tone) {
+        summary.setText(text);
+        ToneStyle.paint(summary, tone);
+    }
+
+    private void unfold(boolean wanted) {
+        toggle.setGraphic(
+                Icons.of(wanted ? MaterialDesignC.CHEVRON_DOWN : MaterialDesignC.CHEVRON_RIGHT));
+        if (wanted && drawn == null) {
+            drawn = content.get();
+            getChildren().add(drawn);
+        }
+        if (drawn != null) {
+            Form.show(wanted, drawn);
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/// The wizard that builds a cluster from servers nearby, or adds such servers to the open cluster.
+@NullMarked
+package dev.pileus.desktop.cloud;
+
+import org.jspecify.annotations.NullMarked;
