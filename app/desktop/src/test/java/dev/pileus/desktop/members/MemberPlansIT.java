@@ -121,7 +121,13 @@ class MemberPlansIT {
                         });
         window.open(
                 MemberRemoval.of(
-                        SampleCluster.withCeph(), "node5", Optional.of(Map.of()), COMMANDS, ceph),
+                        SampleCluster.withCeph()
+                                .withInstances(
+                                        List.of(SampleCluster.instance("web", "node5", true))),
+                        "node5",
+                        Optional.of(Map.of()),
+                        COMMANDS,
+                        ceph),
                 language,
                 Theme.LIGHT);
         window.photograph("plan-remove-ceph-" + language.code());

@@ -19,10 +19,12 @@ public record FindingGroup(List<Finding> findings) {
 
     /// Groups findings, and keeps their order.
     public static List<FindingGroup> of(List<Finding> findings) {
-        record Kind(CheckCode code, Severity severity) {}
+        record Kind(CheckCode code, Severity severity, String topic) {}
         var kinds = new LinkedHashMap<Kind, List<Finding>>();
         findings.forEach(one ->
-                kinds.computeIfAbsent(new Kind(one.code(), one.severity()), _ -> new ArrayList<>())
+                kinds.computeIfAbsent(
+                                new Kind(one.code(), one.severity(), topic(one)),
+                                _ -> new ArrayList<>())
                         .add(one));
         return kinds.values().stream()
                 .flatMap(alike ->
@@ -30,6 +32,13 @@ public record FindingGroup(List<Finding> findings) {
                                 ? Stream.of(new FindingGroup(alike))
                                 : alike.stream().map(one -> new FindingGroup(List.of(one))))
                 .toList();
+    }
+
+    /// Ceph's findings share a code, but neither their cause nor their advice.
+    private static String topic(Finding finding) {
+        return finding.code() == CheckCode.CEPH_HEALTH
+                ? finding.subject().replaceFirst("@.*", "")
+                : "";
     }
 
     /// Returns the finding whose code, severity and advice stand for the group.

@@ -8,10 +8,12 @@ import dev.pileus.cloud.Notice;
 import dev.pileus.cloud.removal.CephRemoval;
 import dev.pileus.cloud.removal.RemovalCheck;
 import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.NoticeWords;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -74,11 +76,33 @@ public sealed interface CephRemovalPlan {
             var effect =
                     step == CephRemoval.Step.HAND_OVER && check.successors().isEmpty()
                             ? Phrase.of("members.remove.ceph.noSuccessor")
-                            : Phrase.of(
-                                    key + ".effect",
-                                    String.join(", ", check.successors()),
-                                    check.osds());
+                            : Phrase.of(key + ".effect");
             return new Step(member, Phrase.of(key), effect, "", new Part(member, step, services));
+        }
+
+        @Override
+        public List<Remark> verdicts() {
+            return check.isRefused()
+                    ? List.of()
+                    : List.of(
+                            new Remark(
+                                    Tone.ACCENT,
+                                    Phrase.of(
+                                            "members.remove.ceph.verdict", member, check.osds())));
+        }
+
+        @Override
+        public PlanSheet.Row row(Step step, Messages messages) {
+            var part = ((Part) step.task()).step();
+            var key = "members.remove.ceph." + part.name();
+            return new PlanSheet.Row(
+                    step,
+                    messages.text(key + ".subject"),
+                    messages.text(key + ".action"),
+                    part == CephRemoval.Step.HAND_OVER ? String.join(", ", check.successors()) : "",
+                    messages.text(step.effect()),
+                    "",
+                    Tone.OK);
         }
     }
 
@@ -121,8 +145,17 @@ public sealed interface CephRemovalPlan {
         return List.of();
     }
 
+    default List<Remark> verdicts() {
+        return List.of();
+    }
+
     default List<Step> steps() {
         return List.of();
+    }
+
+    /// Returns the table row of one of the steps.
+    default PlanSheet.Row row(Step step, Messages messages) {
+        return step.row(messages);
     }
 
     /// Returns whether a plan has ended at one of these steps.

@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The evacuation or restore of a member, with one row per instance. The server runs it as a single
 /// operation, which the activity pane already shows.
@@ -38,12 +39,31 @@ public record MaintenancePlan(Plan plan, StockCommands commands, String domain, 
 
     @Override
     public PlanSheet sheet(Messages messages) {
-        return new MaintenanceTexts(messages).of(plan);
+        var sheet = new MaintenanceTexts(messages).of(plan);
+        return new PlanSheet(
+                sheet.title(),
+                sheet.subtitle(),
+                withCeph(sheet.verdicts()),
+                sheet.heads(),
+                sheet.rows(),
+                sheet.nothing(),
+                sheet.after(),
+                sheet.remarks(),
+                sheet.commands(),
+                sheet.approval());
     }
 
     @Override
     public List<Remark> verdicts() {
-        return MaintenanceTexts.verdicts(plan);
+        return withCeph(MaintenanceTexts.verdicts(plan));
+    }
+
+    /// The verdict on the database says that the member may go down, which Ceph may not allow.
+    private List<Remark> withCeph(List<Remark> verdicts) {
+        var unasked = new Remark(Tone.CAUTION, Phrase.of("plan.result.ceph", plan.member()));
+        return ceph && plan.canRun()
+                ? Stream.concat(verdicts.stream(), Stream.of(unasked)).toList()
+                : verdicts;
     }
 
     @Override

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Removes a member from the cluster after moving its instances and volumes away. A silent member
 /// is removed by force, and everything stored on it is lost.
@@ -183,7 +184,7 @@ public record MemberRemoval(
             return List.of();
         }
         var change = QuorumTexts.change(removal.before(), removal.after());
-        return List.of(
+        var database =
                 removal.successor()
                         .map(name ->
                                 new Remark(
@@ -193,7 +194,8 @@ public record MemberRemoval(
                                                 "members.remove.successor",
                                                 name,
                                                 removal.member())))
-                        .orElse(change));
+                        .orElse(change);
+        return Stream.concat(Stream.of(database), ceph.verdicts().stream()).toList();
     }
 
     @Override
@@ -323,6 +325,7 @@ public record MemberRemoval(
                     // shown as the instance rows above
                 }
                 case Carry(var _, var target) -> rows.add(row(step, target, messages));
+                case CephRemovalPlan.Part _ -> rows.add(ceph.row(step, messages));
                 default -> rows.add(step.row(messages));
             }
         }

@@ -8,6 +8,7 @@ import dev.pileus.cloud.CephStatus;
 import dev.pileus.model.plan.FakeCeph;
 import dev.pileus.model.text.Tone;
 import java.time.InstantSource;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -47,6 +48,14 @@ class CephHealthCheckTest {
 
         assertThat(cluster.outcome(CODE)).isEqualTo("error OSD_FULL, warning MON_DISK_LOW");
         assertThat(said(cluster.finding(CODE).evidence())).contains("1 full osd(s)");
+    }
+
+    @Test
+    void foldsNoneOfItsComplaintsAway() {
+        List.of("A", "B", "C", "D")
+                .forEach(code -> ceph.checks.add(new CephStatus.Check(code, false, "words")));
+
+        assertThat(FindingGroup.of(cluster.report().findings())).hasSize(4);
     }
 
     @Test

@@ -194,7 +194,7 @@ class CephMemberPlansTest {
     }
 
     @Test
-    void saysAfterAnEvacuationThatCephWasNotAsked() {
+    void saysBeforeAndAfterAnEvacuationThatCephWasNotAsked() {
         var plan =
                 new MemberRequest.Evacuate("m4", EvacuationMode.AUTOMATIC)
                         .draft(scene.image(), CONTEXT);
@@ -202,6 +202,7 @@ class CephMemberPlansTest {
 
         var remarks = plan.outcome(result).remarks();
 
+        assertThat(texts(plan.sheet(ENGLISH).verdicts())).contains("Ceph was not asked");
         assertThat(remarks).extracting(Remark::tone).containsExactly(Tone.CAUTION);
         assertThat(texts(remarks)).startsWith("m4 is evacuated. Ceph was not asked");
     }
