@@ -84,6 +84,7 @@ class RollingViewIT {
 
         console.awaitSaid("Ceph cannot do without node3 now.");
         console.photograph("rolling-ceph");
+        assertThat(console.says("node3 is rebooting")).isFalse();
     }
 
     @Test

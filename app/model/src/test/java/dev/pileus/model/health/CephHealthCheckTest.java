@@ -3,14 +3,20 @@ package dev.pileus.model.health;
 import static dev.pileus.model.health.HealthScene.NOW;
 import static dev.pileus.model.health.HealthScene.said;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.pileus.cloud.CephStatus;
+import dev.pileus.model.actions.Script;
 import dev.pileus.model.plan.FakeCeph;
 import dev.pileus.model.text.Tone;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class CephHealthCheckTest {
     private static final CheckCode CODE = CheckCode.CEPH_HEALTH;
@@ -48,6 +54,29 @@ class CephHealthCheckTest {
 
         assertThat(cluster.outcome(CODE)).isEqualTo("error OSD_FULL, warning MON_DISK_LOW");
         assertThat(said(cluster.finding(CODE).evidence())).contains("1 full osd(s)");
+    }
+
+    @Test
+    void isAskedByTheWatchOfAWindow(@TempDir Path folder) throws Exception {
+        ceph.noout.add("m2");
+        var found = new CopyOnWriteArrayList<Finding>();
+        try (var server = Script.start();
+                var client = server.client();
+                var _ =
+                        HealthWatch.start(
+                                client,
+                                cluster.ceph,
+                                cluster.image(),
+                                new MuteBook(folder.resolve("mutes.json")),
+                                InstantSource.fixed(NOW),
+                                state -> {
+                                    if (state instanceof HealthWatch.State.Checked checked) {
+                                        found.addAll(checked.report().findings());
+                                    }
+                                })) {
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> found.stream().anyMatch(one -> one.subject().equals("noout@m2")));
+        }
     }
 
     @Test

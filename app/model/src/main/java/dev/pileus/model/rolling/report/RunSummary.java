@@ -1,5 +1,6 @@
 package dev.pileus.model.rolling.report;
 
+import dev.pileus.model.rolling.Gate;
 import dev.pileus.model.rolling.Hold;
 import dev.pileus.model.rolling.MemberRun;
 import dev.pileus.model.rolling.MemberRun.Step;
@@ -177,13 +178,24 @@ public record RunSummary(RunState run) {
                 .orElseGet(() -> Phrase.of("rolling.phase.turns"));
     }
 
-    /// Returns whether the members in turn wait for the gates before their first step.
+    /// Returns whether the members in turn wait for the gates before their first step, or for
+    /// Ceph's consent to a later one.
     private boolean isPreparing() {
         var turn = Set.copyOf(run.turn());
+        if (waitsForCeph()) {
+            return true;
+        }
         return !turn.isEmpty()
                 && run.members().stream()
                         .filter(member -> turn.contains(member.name()))
                         .allMatch(member -> member.elapsed(run.startedAt()).isEmpty());
+    }
+
+    private boolean waitsForCeph() {
+        return run.step().filter(step -> step != Step.SETTLE).isPresent()
+                && run.waiting().stream()
+                        .flatMap(waiting -> waiting.gates().stream())
+                        .anyMatch(gate -> gate.kind() == Gate.Kind.CEPH && !gate.isPassed());
     }
 
     /// Returns the heading of the gates, such as "Before node2 starts".
