@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /// `cloud init` with questions: finds servers, checks them, asks, and builds.
@@ -37,10 +38,13 @@ final class GuidedSetup {
     void run(Passphrase passphrase, Consumer<CloudPlan> reviewed) {
         boolean takesPart = takesPart();
         try (var lookup = context.search().apply(context.options().searching(passphrase))) {
-            var found =
-                    new LookupDialogue(lookup, report, context.clock())
-                            .ask(dialogue, context.options().port(), takesPart);
-            var plan = plan(choose(servers(takesPart, found)));
+            var search = new LookupDialogue(lookup, report, context.clock());
+            var found = search.ask(dialogue, context.options().port(), takesPart);
+            var self =
+                    takesPart
+                            ? List.of(new FoundServer(ownAddress(found), initiator.host()))
+                            : List.<FoundServer>of();
+            var plan = plan(choose(() -> servers(self, search.trusted())));
             var build = new BuildReport(plan, report);
             build.showPlan();
             reviewed.accept(plan);
@@ -69,11 +73,8 @@ final class GuidedSetup {
         return dialogue.confirm("Is this computer, " + name + ", to be a member?", true);
     }
 
-    private List<FoundServer> servers(boolean withSelf, List<Lookup.Candidate> found) {
-        var servers = new ArrayList<FoundServer>();
-        if (withSelf) {
-            servers.add(new FoundServer(ownAddress(found), initiator.host()));
-        }
+    private static List<FoundServer> servers(List<FoundServer> self, List<Lookup.Candidate> found) {
+        var servers = new ArrayList<>(self);
         found.forEach(one -> servers.add(new FoundServer(one.address(), one.host().orElseThrow())));
         return servers;
     }
@@ -97,9 +98,11 @@ final class GuidedSetup {
     }
 
     /// Returns the survey of the servers that the user has chosen, which are all ready.
-    private Survey choose(List<FoundServer> servers) {
+    ///
+    /// @param servers asked in each round, since a server that was restarted has a new connection
+    private Survey choose(Supplier<List<FoundServer>> servers) {
         while (true) {
-            var survey = context.survey(servers, report);
+            var survey = context.survey(servers.get(), report);
             report.line("");
             var usual =
                     survey.servers().stream().allMatch(SurveyedServer::isReady)

@@ -116,7 +116,8 @@ final class LookupDialogue {
         return trusted().stream().filter(one -> one.name().equalsIgnoreCase(name)).toList();
     }
 
-    private List<Candidate> trusted() {
+    /// Returns the servers that know the passphrase and are connected now.
+    List<Candidate> trusted() {
         return lookup.candidates().stream().filter(one -> one.host().isPresent()).toList();
     }
 

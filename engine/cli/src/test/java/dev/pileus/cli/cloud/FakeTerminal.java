@@ -6,6 +6,7 @@ import dev.pileus.cloud.Notice;
 import dev.pileus.cloud.plan.FakeHost;
 import java.io.BufferedReader;
 import java.io.PrintWriter;
+import java.io.Reader;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -20,6 +21,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 final class FakeTerminal {
     final List<String> addedAddresses = new CopyOnWriteArrayList<>();
 
+    /// The servers that wait in `cloud join`.
+    final List<FakeHost> waiting = new CopyOnWriteArrayList<>();
+
     private final StringWriter output = new StringWriter();
     private final PrintWriter out = new PrintWriter(output);
 
@@ -32,28 +36,45 @@ final class FakeTerminal {
                 new BufferedReader(new StringReader(String.join("\n", lines) + "\n")), out);
     }
 
+    /// Returns a dialogue that runs an action at the moment at which "again" is typed.
+    Dialogue typing(Runnable beforeAgain, String... lines) {
+        var answers = String.join("\n", lines).lines().iterator();
+        return new Dialogue(
+                new BufferedReader(Reader.nullReader()) {
+                    @Override
+                    public String readLine() {
+                        var line = answers.next();
+                        if (line.equals("again")) {
+                            beforeAgain.run();
+                        }
+                        return line;
+                    }
+                },
+                out);
+    }
+
     String output() {
         return output.toString();
     }
 
     /// @param folder for the initiator's records
-    SetupContext context(FakeHost initiator, Path folder, FakeHost... waiting) {
+    SetupContext context(FakeHost initiator, Path folder, FakeHost... found) {
+        waiting.clear();
+        waiting.addAll(List.of(found));
         var pending = new PendingAddition(folder.resolve("adding"));
         return new SetupContext(
                 new Initiator(initiator, initiator.inspect(), _ -> initiator, pending),
                 new SessionOptions(),
-                settings -> new EndedLookup(settings.passphrase().text(), List.of(waiting)),
+                settings -> new EndedLookup(settings.passphrase().text()),
                 () -> UUID.randomUUID().toString(),
                 InstantSource.fixed(FakeHost.NOW));
     }
 
     private final class EndedLookup implements Lookup {
         private final String passphrase;
-        private final List<FakeHost> waiting;
 
-        EndedLookup(String passphrase, List<FakeHost> waiting) {
+        EndedLookup(String passphrase) {
             this.passphrase = passphrase;
-            this.waiting = waiting;
         }
 
         @Override

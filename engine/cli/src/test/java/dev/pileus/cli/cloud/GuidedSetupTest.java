@@ -130,6 +130,18 @@ class GuidedSetupTest {
     }
 
     @Test
+    void repeatedChecksIncludeAServerThatHasConnectedSince() {
+        var context = terminal.context(a, folder, b);
+        var dialogue =
+                terminal.typing(() -> terminal.waiting.add(c), "\n\nagain", "\n".repeat(6) + "yes");
+
+        new GuidedSetup(context, dialogue, terminal.report())
+                .run(Passphrase.parse("one two three four"), reviewed::add);
+
+        assertThat(lan.members).containsOnlyKeys("a", "b", "c");
+    }
+
+    @Test
     void asksAgainAfterAnswersThatCannotBeBuilt() {
         run(
                 List.of(b),
