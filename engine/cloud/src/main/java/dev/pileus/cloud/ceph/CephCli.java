@@ -40,18 +40,20 @@ final class CephCli {
         return attempt(List.of(words)).orThrow();
     }
 
-    /// Runs a command for each of several daemons at once.
-    String run(String command, Collection<?> daemons) {
-        return attempt(command, daemons).orThrow();
+    /// Runs a command that has to succeed, with a list of arguments.
+    String run(String command, Collection<?> arguments) {
+        return attempt(command, arguments).orThrow();
     }
 
-    /// Runs a command for several daemons at once, whatever its exit status. Asks for plain text,
+    /// Runs a command with a list of arguments, whatever its exit status. Asks for plain text,
     /// since `safe-to-destroy` ends with status 0 for any answer in JSON.
     ///
     /// @param command its words, separated by spaces
-    Programs.Result attempt(String command, Collection<?> daemons) {
+    Programs.Result attempt(String command, Collection<?> arguments) {
         return attempt(
-                Stream.concat(Stream.of(command.split(" ")), daemons.stream().map(String::valueOf))
+                Stream.concat(
+                                Stream.of(command.split(" ")),
+                                arguments.stream().map(String::valueOf))
                         .toList());
     }
 

@@ -82,21 +82,21 @@ public final class CephCommands implements CephAdmin {
 
     @Override
     public List<Notice> checkRemoval(String member) {
-        return new CephDeparture(ceph, member).check();
+        return new CephDecommission(ceph, member).check();
     }
 
     @Override
     public int drain(String member) {
-        return new CephDeparture(ceph, member).drain();
+        return new CephDecommission(ceph, member).drain();
     }
 
     @Override
     public void cancelDrain(String member) {
-        new CephDeparture(ceph, member).cancelDrain();
+        new CephDecommission(ceph, member).cancelDrain();
     }
 
     @Override
     public void purge(String member) {
-        new CephDeparture(ceph, member).purge();
+        new CephDecommission(ceph, member).purge();
     }
 }

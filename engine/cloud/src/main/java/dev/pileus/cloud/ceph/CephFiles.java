@@ -65,6 +65,11 @@ final class CephFiles {
         return root.resolve("var/lib/pileus/cloud");
     }
 
+    /// Returns the device node through which an OSD opens its disk.
+    Path osdNode(String uuid) {
+        return root.resolve("dev/pileus-osd").resolve(uuid);
+    }
+
     Path memoryInfo() {
         return root.resolve("proc/meminfo");
     }

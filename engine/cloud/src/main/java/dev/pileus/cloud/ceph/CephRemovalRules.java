@@ -78,7 +78,12 @@ final class CephRemovalRules {
     static List<Notice> space(String member, OsdMap map, OsdUsage usage, long data) {
         var capacities = new HashMap<String, Long>();
         for (var osd : map.takingDataWithout(List.of(member))) {
-            capacities.merge(osd.host(), usage.capacities().getOrDefault(osd.id(), 0L), Long::sum);
+            long capacity = usage.capacities().getOrDefault(osd.id(), 0L);
+            if (capacity == 0) {
+                // a manager that has just taken over has not heard from all OSDs
+                return List.of(Notice.error("ceph.removal.unmeasured", osd.host()));
+            }
+            capacities.merge(osd.host(), capacity, Long::sum);
         }
         long room =
                 capacities.values().stream()

@@ -35,7 +35,8 @@ final class CephStopCheck {
                 refusal("mon", withMonitor)
                         .ifPresent(_ -> found.add(Notice.error("ceph.stop.quorum")));
             }
-            if (members.stream().anyMatch(managers::has) && !managers.remainsWithout(members)) {
+            if (members.stream().anyMatch(managers::has)
+                    && !managers.remainsWithout(members, monitors)) {
                 found.add(Notice.error("ceph.stop.manager"));
             }
             if (!members.isEmpty()) {

@@ -70,8 +70,7 @@ final class LocalOsds {
 
     /// Deletes what is kept beside the daemons' directories.
     void forget() {
-        OsdRecord.readAll(files)
-                .forEach(record -> CephFiles.delete(OsdActivation.node(record.uuid())));
+        OsdRecord.readAll(files).forEach(record -> CephFiles.delete(files.osdNode(record.uuid())));
         activation.uninstall();
         OsdRecord.deleteAll(files);
     }
@@ -156,7 +155,7 @@ final class LocalOsds {
                 "bluestore",
                 "--log-to-file=false");
         if (!choice.isLoopFile()) {
-            link(block, OsdActivation.node(record.uuid()));
+            link(block, files.osdNode(record.uuid()));
         }
         units.handOver(directory);
         CephFiles.change(directory, () -> CephFiles.sync(directory));

@@ -31,9 +31,10 @@ record ManagerMap(boolean available, String active, List<String> standbys) {
         return active.equals(member) || standbys.contains(member);
     }
 
-    /// Returns whether another member runs a manager.
-    boolean remainsWithout(Collection<String> members) {
+    /// Returns whether another member runs a manager. Counts only those beside a monitor of the
+    /// quorum, since the map goes on listing the standby of a dead or purged member for a while.
+    boolean remainsWithout(Collection<String> members, MonitorMap monitors) {
         return Stream.concat(Stream.of(active), standbys.stream())
-                .anyMatch(name -> !name.isEmpty() && !members.contains(name));
+                .anyMatch(name -> monitors.inQuorum(name) && !members.contains(name));
     }
 }

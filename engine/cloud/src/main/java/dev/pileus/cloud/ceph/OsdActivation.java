@@ -3,7 +3,6 @@ package dev.pileus.cloud.ceph;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 
@@ -12,7 +11,6 @@ import java.util.Objects;
 /// reset its owner.
 final class OsdActivation {
     private static final String SCRIPT = "find-osd-disk.sh";
-    private static final Path NODES = Path.of("/dev/pileus-osd");
 
     private final CephFiles files;
     private final DaemonUnits units;
@@ -20,11 +18,6 @@ final class OsdActivation {
     OsdActivation(CephFiles files, DaemonUnits units) {
         this.files = files;
         this.units = units;
-    }
-
-    /// Returns the node that the OSD's link `block` points to.
-    static Path node(String uuid) {
-        return NODES.resolve(uuid);
     }
 
     /// Makes the OSD's unit run the script as root before the daemon.
@@ -36,7 +29,7 @@ final class OsdActivation {
                         script.toString(),
                         record.uuid(),
                         record.source(),
-                        node(record.uuid()).toString());
+                        files.osdNode(record.uuid()).toString());
         units.extend(
                 DaemonUnits.OSD,
                 id,

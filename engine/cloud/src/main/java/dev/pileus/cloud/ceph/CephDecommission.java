@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
 /// Moves the data off a member's OSDs, and deletes its daemons from Ceph's maps.
-final class CephDeparture {
+final class CephDecommission {
     private final CephCli ceph;
     private final String member;
     private final List<String> leaving;
@@ -20,7 +20,7 @@ final class CephDeparture {
     /// The key in the monitors' store under which a drain keeps the weights that it has cleared.
     private final String weightsKey;
 
-    CephDeparture(CephCli ceph, String member) {
+    CephDecommission(CephCli ceph, String member) {
         this.ceph = ceph;
         this.member = CephNames.member(member);
         this.leaving = List.of(member);
@@ -100,7 +100,7 @@ final class CephDeparture {
         var map = OsdMap.read(ceph);
         var server = CephNames.metadataServer(member);
         refuseOnError(CephRemovalRules.monitors(member, monitors));
-        if (managers.has(member) && !managers.remainsWithout(leaving)) {
+        if (managers.has(member) && !managers.remainsWithout(leaving, monitors)) {
             throw CloudException.of("ceph.stop.manager");
         }
         var fileSystems = FileSystemMap.read(ceph);
