@@ -12,10 +12,10 @@ import dev.pileus.desktop.inspector.Inspector;
 import dev.pileus.desktop.sandbox.SandboxStart;
 import dev.pileus.desktop.settings.Settings;
 import dev.pileus.desktop.shell.ClusterEntry;
-import dev.pileus.desktop.shell.Notice;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.ShellWindow;
 import dev.pileus.desktop.shell.View;
+import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.desktop.theme.Look;
 import dev.pileus.desktop.theme.Theme;
 import dev.pileus.desktop.views.ClusterViews;
@@ -154,7 +154,7 @@ final class Console {
         nearby.offerBuild(lifetime, connections::open);
         settings.setAside()
                 .map(copy -> Phrase.of("connect.damagedSettings", copy.toString()))
-                .ifPresent(text -> shell.notices().add(Notice.of(Tone.CAUTION, text)));
+                .ifPresent(text -> shell.notices().add(WindowNotice.of(Tone.CAUTION, text)));
         if (!options.captures()) {
             last.keep(lifetime);
         }

@@ -2,9 +2,9 @@ package dev.pileus.desktop;
 
 import dev.pileus.desktop.Startup.StartException;
 import dev.pileus.desktop.settings.Settings;
-import dev.pileus.desktop.shell.Notice;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.ShellWindow;
+import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.desktop.theme.Look;
 import dev.pileus.desktop.wizards.connect.ConnectServices;
 import dev.pileus.model.cloud.LookupSource;
@@ -157,7 +157,8 @@ public final class ConsoleMain {
     /// keeps running.
     static final class UncaughtExceptions implements Thread.UncaughtExceptionHandler {
         private static final Logger LOG = LoggerFactory.getLogger(UncaughtExceptions.class);
-        private static final Notice NOTICE = Notice.of(Tone.DANGER, Phrase.of("shell.mishap"));
+        private static final WindowNotice NOTICE =
+                WindowNotice.of(Tone.DANGER, Phrase.of("shell.mishap"));
 
         private final Shell shell;
 

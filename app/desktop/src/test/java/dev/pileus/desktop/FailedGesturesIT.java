@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
-import dev.pileus.desktop.shell.Notice;
+import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Tone;
 import dev.pileus.testkit.ClusterOptions;
@@ -246,7 +246,7 @@ class FailedGesturesIT {
         importsAnImage(user, folder);
         assertThat(user.offeredFor("runner")).doesNotContain("instance.stop", "instance.freeze");
         assertThat(user.offeredFor("web")).doesNotContain("instance.start");
-        var refused = new ArrayList<Notice>();
+        var refused = new ArrayList<WindowNotice>();
         for (var gesture : others) {
             gesture.run();
             Optional.of(user.confirm())

@@ -9,7 +9,7 @@ import dev.pileus.client.remotes.FoundRemotes;
 import dev.pileus.desktop.map.MapDump;
 import dev.pileus.desktop.settings.Settings;
 import dev.pileus.desktop.shell.ClusterEntry;
-import dev.pileus.desktop.shell.Notice;
+import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.desktop.theme.Theme;
 import dev.pileus.desktop.wizards.connect.ConnectServices;
 import dev.pileus.model.cloud.LookupSource;
@@ -284,12 +284,12 @@ final class LiveConsole extends TestWindow {
         return texts(notice -> !isAboutConnection(notice));
     }
 
-    private static boolean isAboutConnection(Notice notice) {
+    private static boolean isAboutConnection(WindowNotice notice) {
         return notice.text() instanceof Phrase.Keyed(var key, _)
                 && key.startsWith("status.link.lost");
     }
 
-    private List<String> texts(Predicate<Notice> wanted) {
+    private List<String> texts(Predicate<WindowNotice> wanted) {
         return FxThread.ask(() ->
                 console.shell().notices().stream()
                         .filter(wanted)

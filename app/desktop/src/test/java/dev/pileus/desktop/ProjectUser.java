@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.desktop.actions.Action;
-import dev.pileus.desktop.shell.Notice;
+import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Tone;
@@ -52,20 +52,20 @@ record ProjectUser(RealCluster cluster, LiveConsole window, String home, String 
         assertThat(client(state)).isNotEqualTo(before);
     }
 
-    void retry(Notice failure) {
+    void retry(WindowNotice failure) {
         Desktop.act(failure.choices().getLast().run());
         confirm(Tone.OK);
     }
 
     /// Confirms the open dialog, and returns the notice of the outcome.
-    Notice confirm(Tone expected) {
+    WindowNotice confirm(Tone expected) {
         var outcome = confirm();
         assertThat(outcome.tone()).as("%s", window.notices()).isEqualTo(expected);
         return outcome;
     }
 
     /// The same with any outcome.
-    Notice confirm() {
+    WindowNotice confirm() {
         await("a dialog").atMost(TIMEOUT).until(() -> window.shows(".dialog-card"));
         window.dismissNotices();
         window.click(window.shows("#plan-run") ? "#plan-run" : "#wizard-next");
@@ -73,13 +73,14 @@ record ProjectUser(RealCluster cluster, LiveConsole window, String home, String 
         return outcome().orElseThrow();
     }
 
-    private Optional<Notice> outcome() {
+    private Optional<WindowNotice> outcome() {
         var notices = window.console().shell().notices();
         return FxThread.ask(() -> notices.stream().filter(ProjectUser::isOutcome).findFirst());
     }
 
-    private static boolean isOutcome(Notice notice) {
-        return notice.choices().stream().anyMatch(choice -> choice.title().equals(Notice.DETAILS));
+    private static boolean isOutcome(WindowNotice notice) {
+        return notice.choices().stream()
+                .anyMatch(choice -> choice.title().equals(WindowNotice.DETAILS));
     }
 
     void toPlan(Runnable form) {

@@ -2,7 +2,7 @@ package dev.pileus.desktop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.desktop.shell.Notice;
+import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.text.Tone;
 import dev.pileus.testkit.PileusCluster;
 import java.util.ArrayList;
@@ -14,7 +14,7 @@ final class SnapshotGestures {
 
     private final ProjectUser user;
     private final LiveConsole window;
-    private final List<Notice> failures = new ArrayList<>();
+    private final List<WindowNotice> failures = new ArrayList<>();
 
     SnapshotGestures(ProjectUser user) {
         this.user = user;

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /// dies. Thread-safe.
 final class BareLan {
     static final Map<String, String> ENVIRONMENT =
-            Map.of("PATH", Programs.PATH, "LANG", "C.UTF-8", "HOME", "/root");
+            Map.of("PATH", ProgramPaths.PATH, "LANG", "C.UTF-8", "HOME", "/root");
 
     private static final List<String> SCRIPTS =
             List.of(

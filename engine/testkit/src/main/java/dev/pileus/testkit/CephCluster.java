@@ -76,7 +76,7 @@ public final class CephCluster implements AutoCloseable {
         }
         var packages =
                 PACKAGES.keySet().stream()
-                        .filter(program -> Programs.find(program).isEmpty())
+                        .filter(program -> ProgramPaths.find(program).isEmpty())
                         .map(PACKAGES::get)
                         .sorted()
                         .toList();
@@ -97,7 +97,7 @@ public final class CephCluster implements AutoCloseable {
                 "CEPH_CONF",
                 root.resolve("ceph.conf").toString(),
                 "PATH",
-                Programs.PATH,
+                ProgramPaths.PATH,
                 HostTraces.MARK,
                 root.toString());
     }
@@ -253,7 +253,7 @@ public final class CephCluster implements AutoCloseable {
     private synchronized void launch(String program, String id, String... options) {
         var builder =
                 new ProcessBuilder(
-                                Programs.find(program).orElseThrow().toString(),
+                                ProgramPaths.find(program).orElseThrow().toString(),
                                 "--foreground",
                                 "-i",
                                 id)

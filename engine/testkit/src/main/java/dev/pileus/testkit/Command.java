@@ -75,7 +75,8 @@ public record Command(
     }
 
     private Process start() throws IOException {
-        var program = Programs.find(words.getFirst()).map(Path::toString).orElse(words.getFirst());
+        var program =
+                ProgramPaths.find(words.getFirst()).map(Path::toString).orElse(words.getFirst());
         var builder = new ProcessBuilder(new ArrayList<>(words));
         builder.command().set(0, program);
         builder.environment().clear();

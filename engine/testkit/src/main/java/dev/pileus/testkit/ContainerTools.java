@@ -15,7 +15,7 @@ final class ContainerTools {
         if (!isRoot()) {
             return Optional.of("Containers need root: run the tests as root");
         }
-        if (Programs.find("lxc-start").isEmpty()) {
+        if (ProgramPaths.find("lxc-start").isEmpty()) {
             return Optional.of("No lxc-start: apt-get install lxc");
         }
         return Files.isExecutable(GuestImage.BUSYBOX)

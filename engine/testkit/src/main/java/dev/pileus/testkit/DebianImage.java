@@ -22,7 +22,7 @@ public final class DebianImage implements ExecutionCondition {
         if (!Files.isReadable(TARBALL)) {
             return Optional.of("No image of Debian: run .ci/install-debian-image");
         }
-        return Programs.find("lxcfs").isEmpty()
+        return ProgramPaths.find("lxcfs").isEmpty()
                 ? Optional.of("No lxcfs: apt-get install lxcfs")
                 : Optional.empty();
     }

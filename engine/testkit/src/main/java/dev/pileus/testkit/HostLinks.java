@@ -62,7 +62,7 @@ record HostLinks(Path root) {
     /// Deletes a bridge's nftables chains, named `in.NAME`, `out.NAME` and so on. A table that
     /// becomes empty is deleted too; a daemon recreates it on demand.
     private static void deleteRules(String link) {
-        if (Programs.find("nft").isEmpty()) {
+        if (ProgramPaths.find("nft").isEmpty()) {
             return;
         }
         // our engine gives each network a table of its own

@@ -51,7 +51,7 @@ final class IsolatedJvm {
             }
             var builder = new ProcessBuilder(command(folder, uniqueId)).redirectErrorStream(true);
             builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
-            builder.environment().merge("PATH", Programs.PATH, (own, more) -> own + ":" + more);
+            builder.environment().merge("PATH", ProgramPaths.PATH, (own, more) -> own + ":" + more);
             var child = builder.start();
             try {
                 var copier =

@@ -82,7 +82,7 @@ final class MemberNamespace {
                         HOLDER,
                         "sh",
                         root.toString());
-        builder.environment().putAll(Map.of("PATH", Programs.PATH, HostTraces.MARK, "" + root));
+        builder.environment().putAll(Map.of("PATH", ProgramPaths.PATH, HostTraces.MARK, "" + root));
         try {
             var process = builder.redirectErrorStream(true).start();
             try (var output = process.inputReader()) {
@@ -108,7 +108,7 @@ final class MemberNamespace {
 
     Command command(String... words) {
         return Command.of(Stream.concat(prefix().stream(), Stream.of(words)).toList())
-                .in(Map.of("PATH", Programs.PATH, "LANG", "C.UTF-8"));
+                .in(Map.of("PATH", ProgramPaths.PATH, "LANG", "C.UTF-8"));
     }
 
     void cutOff() {

@@ -84,7 +84,7 @@ enum Peer {
         }
         var absent = new ArrayList<String>();
         for (var binary : this == PILEUS ? List.of(client) : List.of(daemon, client)) {
-            if (Programs.find(binary).isEmpty()) {
+            if (ProgramPaths.find(binary).isEmpty()) {
                 absent.add(binary);
             }
         }
@@ -140,7 +140,8 @@ enum Peer {
             return List.of(door.toString(), "engine", "daemon", "--state-dir", stateDir.toString());
         }
         var binary =
-                Programs.find(daemon).orElseThrow(() -> new IllegalStateException("No " + daemon));
+                ProgramPaths.find(daemon)
+                        .orElseThrow(() -> new IllegalStateException("No " + daemon));
         return List.of(binary.toString(), "--logfile", logFile.toString(), "--group", "root");
     }
 
@@ -149,7 +150,7 @@ enum Peer {
     Map<String, String> clientEnvironment(Path root, Path stateDir) {
         return Map.of(
                 "PATH",
-                Programs.PATH,
+                ProgramPaths.PATH,
                 "HOME",
                 root.toString(),
                 "LANG",
@@ -169,7 +170,7 @@ enum Peer {
         }
         return Map.of(
                 "PATH",
-                Programs.PATH,
+                ProgramPaths.PATH,
                 "HOME",
                 root.toString(),
                 "LANG",
@@ -207,7 +208,7 @@ enum Peer {
         static Map<String, String> environment(Path root) {
             return Map.of(
                     "PATH",
-                    Programs.PATH,
+                    ProgramPaths.PATH,
                     "HOME",
                     root.toString(),
                     "LANG",

@@ -23,7 +23,7 @@ final class PreviousRelease {
 
     /// Describes why the release cannot be built; empty if it can.
     static Optional<String> missing() {
-        return Programs.find("git").isPresent()
+        return ProgramPaths.find("git").isPresent()
                         && Command.of("git", "cat-file", "-e", COMMIT + "^{commit}")
                                         .run()
                                         .exitCode()
@@ -82,7 +82,7 @@ final class PreviousRelease {
         environment.put("JAVA_HOME", System.getProperty("java.home"));
         environment.put("MAVEN_BASEDIR", folder.toString());
         environment.remove("MAVEN_PROJECTBASEDIR");
-        var maven = Programs.find("mvn").orElse(folder.resolve(".mvn/wrapper/mvnw"));
+        var maven = ProgramPaths.find("mvn").orElse(folder.resolve(".mvn/wrapper/mvnw"));
         var result =
                 Command.of(
                                 maven.toString(),

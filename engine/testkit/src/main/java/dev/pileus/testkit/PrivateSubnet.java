@@ -61,7 +61,7 @@ final class PrivateSubnet {
                 mount --make-shared "$3"
                 """;
         Command.of("sh", "-ec", script, "sh", bridge(), hostAddress(), root.toString())
-                .in(Map.of("PATH", Programs.PATH))
+                .in(Map.of("PATH", ProgramPaths.PATH))
                 .output();
     }
 

@@ -30,7 +30,7 @@ public @interface RealBtrfs {
             if (!Files.isWritable(Path.of("/dev/loop-control"))) {
                 return Optional.of("No loop devices: run the tests as root");
             }
-            if (Programs.find("mkfs.btrfs").isEmpty()) {
+            if (ProgramPaths.find("mkfs.btrfs").isEmpty()) {
                 return Optional.of("No mkfs.btrfs: apt-get install btrfs-progs");
             }
             return Files.isDirectory(Path.of("/sys/fs/btrfs"))

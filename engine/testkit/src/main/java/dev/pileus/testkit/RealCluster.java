@@ -176,7 +176,7 @@ public abstract sealed class RealCluster implements AutoCloseable
     /// Returns the stock client of this product and version, for tests that need it with a
     /// configuration of their own.
     public final Path clientProgram() {
-        return Programs.find(peer.client()).orElseThrow();
+        return ProgramPaths.find(peer.client()).orElseThrow();
     }
 
     /// Runs the stock client against the first member that is up, and returns what it printed.

@@ -40,7 +40,7 @@ public @interface RealHosts {
                 return Optional.of("The kernel lacks overlayfs: modprobe overlay");
             }
             return Stream.of("/lib/systemd/systemd", "ip", "perl", "sgdisk")
-                    .filter(program -> Programs.find(program).isEmpty())
+                    .filter(program -> ProgramPaths.find(program).isEmpty())
                     .findFirst()
                     .map("No %s: apt-get install systemd iproute2 perl-base gdisk"::formatted)
                     .or(ContainerTools::missing)

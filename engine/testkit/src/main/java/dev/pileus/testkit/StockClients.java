@@ -31,7 +31,7 @@ public @interface StockClients {
             var absent =
                     Stream.of(Peer.INCUS, Peer.INCUS_6, Peer.LXD)
                             .map(Peer::client)
-                            .filter(name -> Programs.find(name).isEmpty())
+                            .filter(name -> ProgramPaths.find(name).isEmpty())
                             .toList();
             return absent.equals(List.of())
                     ? Optional.empty()

@@ -33,7 +33,7 @@ public record StockHome(Path folder, Path stateDir) {
 
     private Map<String, String> environment(String client, String prefix) {
         var environment = new HashMap<String, String>();
-        environment.put("PATH", Programs.PATH);
+        environment.put("PATH", ProgramPaths.PATH);
         environment.put("HOME", folder.toString());
         environment.put("LANG", "C.UTF-8");
         environment.put(prefix + "_CONF", folder.resolve(Path.of(client).getFileName()).toString());

@@ -48,7 +48,7 @@ final class ZfsFuse implements AutoCloseable {
         if (Files.exists(Path.of("/sys/module/zfs"))) {
             return Optional.of("This host uses OpenZFS, which the tests leave alone");
         }
-        return Programs.find("zfs-fuse").isEmpty()
+        return ProgramPaths.find("zfs-fuse").isEmpty()
                 ? Optional.of("No zfs-fuse: apt-get install zfs-fuse")
                 : Optional.empty();
     }
@@ -68,7 +68,7 @@ final class ZfsFuse implements AutoCloseable {
                                         "-c",
                                         SUPERVISOR,
                                         "sh",
-                                        Programs.find("zfs-fuse").orElseThrow().toString(),
+                                        ProgramPaths.find("zfs-fuse").orElseThrow().toString(),
                                         SOCKET.toString(),
                                         CACHE.toString())
                                 .redirectErrorStream(true)

@@ -4,9 +4,9 @@ import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.Tasks;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.context.ClusterContext;
-import dev.pileus.desktop.shell.Notice;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.View;
+import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.desktop.wizards.WizardDialog;
 import dev.pileus.desktop.wizards.connect.ConnectServices;
 import dev.pileus.model.cloud.CloudTarget;
@@ -78,7 +78,9 @@ public final class CloudActions {
                     result.remarks()
                             .forEach(remark ->
                                     shell.notices()
-                                            .add(Notice.of(remark.tone(), remark.sentences())));
+                                            .add(
+                                                    WindowNotice.of(
+                                                            remark.tone(), remark.sentences())));
                 });
     }
 }

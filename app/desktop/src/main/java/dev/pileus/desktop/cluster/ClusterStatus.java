@@ -3,10 +3,10 @@ package dev.pileus.desktop.cluster;
 import dev.pileus.api.Project;
 import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.shell.ClusterEntry;
-import dev.pileus.desktop.shell.Notice;
 import dev.pileus.desktop.shell.Pill;
 import dev.pileus.desktop.shell.Problem;
 import dev.pileus.desktop.shell.Shell;
+import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.connections.OpeningTexts;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.Quorum;
@@ -36,7 +36,7 @@ public final class ClusterStatus {
     private final InstantSource time;
     private final ExpiryNotice expiry;
     private Optional<Object> trouble = Optional.empty();
-    private Optional<Notice> notice = Optional.empty();
+    private Optional<WindowNotice> notice = Optional.empty();
 
     public ClusterStatus(Shell shell, InstantSource time) {
         this.shell = shell;
@@ -108,16 +108,17 @@ public final class ClusterStatus {
                 .findFirst();
     }
 
-    private Notice notice(ClusterImage image) {
+    private WindowNotice notice(ClusterImage image) {
         var split = split(image);
         if (split.isPresent()) {
-            return Notice.of(Tone.DANGER, Phrase.of("status.split", DoubtTexts.of(split.get())));
+            return WindowNotice.of(
+                    Tone.DANGER, Phrase.of("status.split", DoubtTexts.of(split.get())));
         }
 
         if (!(image.link() instanceof Link.Interrupted lost)) {
             var quorum = Quorum.of(image);
             var text = Phrase.of("status.quorum.lost.notice", quorum.online(), quorum.voters());
-            return new Notice(Tone.DANGER, text, repairs());
+            return new WindowNotice(Tone.DANGER, text, repairs());
         }
         var name = shell.clusters().open().get().map(ClusterEntry::name).orElse("");
         var brief =
@@ -133,9 +134,11 @@ public final class ClusterStatus {
                     default -> false;
                 };
         var text = Phrase.of("status.link.lost", lost.since(), why);
-        var choices = new ArrayList<Notice.Choice>(inDatabase ? repairs() : List.of());
-        choices.add(new Notice.Choice(Notice.DETAILS, () -> showDetails(brief, lost.trouble())));
-        return new Notice(Tone.DANGER, text, choices);
+        var choices = new ArrayList<WindowNotice.Choice>(inDatabase ? repairs() : List.of());
+        choices.add(
+                new WindowNotice.Choice(
+                        WindowNotice.DETAILS, () -> showDetails(brief, lost.trouble())));
+        return new WindowNotice(Tone.DANGER, text, choices);
     }
 
     /// Shows the original error, and restores the notice that its button has dismissed.
@@ -144,8 +147,8 @@ public final class ClusterStatus {
         shell.explain(new Problem(title, cause.words(), List.of(), Optional.empty()));
     }
 
-    private List<Notice.Choice> repairs() {
-        return Notice.Choice.of(shell.actions(), REPAIR).stream().toList();
+    private List<WindowNotice.Choice> repairs() {
+        return WindowNotice.Choice.of(shell.actions(), REPAIR).stream().toList();
     }
 
     /// Builds the top bar's status pills for a cluster.

@@ -1,9 +1,9 @@
 package dev.pileus.desktop.cluster;
 
 import dev.pileus.api.Certificate;
-import dev.pileus.desktop.shell.Notice;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.View;
+import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -23,7 +23,7 @@ final class ExpiryNotice {
     private final InstantSource time;
     private List<Certificate> read = List.of();
     private Instant day = Instant.MIN;
-    private Optional<Notice> told = Optional.empty();
+    private Optional<WindowNotice> told = Optional.empty();
 
     ExpiryNotice(Shell shell, InstantSource time) {
         this.shell = shell;
@@ -66,7 +66,7 @@ final class ExpiryNotice {
         return certificate.type().equals(ClusterCertificate.TYPE);
     }
 
-    private Notice notice(Ending ending, Instant now) {
+    private WindowNotice notice(Ending ending, Instant now) {
         var day = new Phrase.Day(ending.at());
         var text =
                 !isOwn(ending.certificate())
@@ -76,11 +76,11 @@ final class ExpiryNotice {
                                 : Phrase.of("status.expiry.cluster", day);
         var choice =
                 isOwn(ending.certificate())
-                        ? Notice.Choice.of(shell.actions(), ClusterStatus.REPLACE_CERTIFICATE)
+                        ? WindowNotice.Choice.of(shell.actions(), ClusterStatus.REPLACE_CERTIFICATE)
                         : Optional.of(
-                                new Notice.Choice(
+                                new WindowNotice.Choice(
                                         Phrase.of("status.expiry.show"),
                                         () -> shell.views().show(View.Place.CERTIFICATES)));
-        return new Notice(Tone.CAUTION, text, choice.stream().toList());
+        return new WindowNotice(Tone.CAUTION, text, choice.stream().toList());
     }
 }

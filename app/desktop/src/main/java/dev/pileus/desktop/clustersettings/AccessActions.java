@@ -3,7 +3,7 @@ package dev.pileus.desktop.clustersettings;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.plan.Proposal;
-import dev.pileus.desktop.shell.Notice;
+import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.access.ClientScope;
 import dev.pileus.model.access.OpenToken;
 import dev.pileus.model.access.TrustedClient;
@@ -115,7 +115,7 @@ final class AccessActions {
     private void copy(OpenToken open) {
         Clipboard.getSystemClipboard()
                 .setContent(Map.of(DataFormat.PLAIN_TEXT, open.token().encode()));
-        context.shell().tell(Notice.of(Tone.OK, Phrase.of("access.copied", open.name())));
+        context.shell().tell(WindowNotice.of(Tone.OK, Phrase.of("access.copied", open.name())));
     }
 
     private void restrict(TrustedClient client) {

@@ -7,8 +7,8 @@ import dev.pileus.desktop.Tasks;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.desktop.plan.PlanService;
-import dev.pileus.desktop.shell.Notice;
 import dev.pileus.desktop.shell.Shell;
+import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.desktop.wizards.WizardDialog;
 import dev.pileus.desktop.wizards.WizardWorkflow;
 import dev.pileus.model.change.ErrorTexts;
@@ -137,6 +137,6 @@ public record ClusterContext(
 
     /// Shows a failure's message as an error notice.
     public void report(Throwable failure) {
-        shell.notices().add(Notice.of(Tone.DANGER, ErrorTexts.of(failure)));
+        shell.notices().add(WindowNotice.of(Tone.DANGER, ErrorTexts.of(failure)));
     }
 }

@@ -12,7 +12,7 @@ import dev.pileus.desktop.inspector.DetailPage;
 import dev.pileus.desktop.plan.Proposal;
 import dev.pileus.desktop.schedules.ScheduleActions;
 import dev.pileus.desktop.shell.Content;
-import dev.pileus.desktop.shell.Notice;
+import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.desktop.theme.Icons;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.definitions.DefinitionRequest;
@@ -227,7 +227,8 @@ final class VolumeTab {
     /// @param snapshots the snapshot names to choose from
     private void ask(Kind kind, String pool, StorageVolume volume, List<String> snapshots) {
         if (kind.isOfSnapshot() && snapshots.isEmpty()) {
-            context.shell().tell(Notice.of(Tone.CAUTION, Phrase.of("instances.snapshots.none")));
+            context.shell()
+                    .tell(WindowNotice.of(Tone.CAUTION, Phrase.of("instances.snapshots.none")));
             return;
         }
         context.<VolumeRequest>ask(

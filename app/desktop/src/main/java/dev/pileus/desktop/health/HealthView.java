@@ -6,10 +6,10 @@ import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.cluster.EntitySource;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.shell.CountBadge;
-import dev.pileus.desktop.shell.Notice;
 import dev.pileus.desktop.shell.Pill;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.View;
+import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.health.Finding;
 import dev.pileus.model.health.HealthReport;
 import dev.pileus.model.health.HealthWatch;
@@ -115,7 +115,7 @@ final class HealthView {
     void copyCommand() {
         var command = commands.command();
         Clipboard.getSystemClipboard().setContent(Map.of(DataFormat.PLAIN_TEXT, command));
-        shell.tell(Notice.of(Tone.OK, Phrase.of("health.copied", command)));
+        shell.tell(WindowNotice.of(Tone.OK, Phrase.of("health.copied", command)));
     }
 
     void take(Remedy.Step step) {

@@ -3,7 +3,7 @@ package dev.pileus.desktop.health;
 import dev.pileus.desktop.FxThread;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.shell.Content;
-import dev.pileus.desktop.shell.Notice;
+import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.health.CephSurvey;
 import dev.pileus.model.health.Finding;
@@ -130,7 +130,7 @@ public final class HealthWiring implements HealthView.Commands {
                                 failure ->
                                         context.shell()
                                                 .tell(
-                                                        Notice.of(
+                                                        WindowNotice.of(
                                                                 Tone.DANGER,
                                                                 failure
                                                                                 instanceof

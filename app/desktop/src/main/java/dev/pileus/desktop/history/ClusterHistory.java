@@ -4,8 +4,8 @@ import dev.pileus.desktop.FxThread;
 import dev.pileus.desktop.LatestTask;
 import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.Tasks;
-import dev.pileus.desktop.shell.Notice;
 import dev.pileus.desktop.shell.Shell;
+import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.history.ClusterRecording;
 import dev.pileus.model.history.HistoryFault;
@@ -45,7 +45,7 @@ public final class ClusterHistory {
     private final LongProperty revision = new SimpleLongProperty();
     private Optional<HistoryRecorder> recorder = Optional.empty();
     private Optional<Consumer<Instant>> map = Optional.empty();
-    private Optional<Notice> faultNotice = Optional.empty();
+    private Optional<WindowNotice> faultNotice = Optional.empty();
     private Optional<HistoryFault.Kind> told = Optional.empty();
 
     /// @param lifetime of the connection
@@ -171,7 +171,7 @@ public final class ClusterHistory {
     }
 
     void report(Throwable failure) {
-        shell.tell(Notice.of(Tone.DANGER, words(failure)));
+        shell.tell(WindowNotice.of(Tone.DANGER, words(failure)));
     }
 
     private static Phrase words(Throwable failure) {
@@ -187,12 +187,12 @@ public final class ClusterHistory {
         now.setAside()
                 .filter(_ -> !now.setAside().equals(before.setAside()))
                 .map(copy -> Phrase.of("history.setAside", copy.toString()))
-                .ifPresent(text -> shell.notices().add(Notice.of(Tone.CAUTION, text)));
+                .ifPresent(text -> shell.notices().add(WindowNotice.of(Tone.CAUTION, text)));
         var kind = now.fault().map(HistoryFault::kind);
         if (!kind.equals(told)) {
             told = kind;
             faultNotice.ifPresent(shell.notices()::remove);
-            faultNotice = now.fault().map(fault -> Notice.of(Tone.CAUTION, fault.text()));
+            faultNotice = now.fault().map(fault -> WindowNotice.of(Tone.CAUTION, fault.text()));
             faultNotice.ifPresent(shell.notices()::add);
         }
         revision.set(revision.get() + 1);

@@ -4,9 +4,9 @@ import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.activity.ActivityFeed;
 import dev.pileus.desktop.shell.CountBadge;
-import dev.pileus.desktop.shell.Notice;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.View;
+import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.history.HistoryExport;
 import dev.pileus.model.history.HistoryExport.Format;
 import dev.pileus.model.history.HistoryFault;
@@ -110,11 +110,11 @@ public final class HistoryView {
                         count -> {
                             wait.close();
                             var text = Phrase.of("history.exported", count, file.get().toString());
-                            shell.tell(Notice.of(Tone.OK, text));
+                            shell.tell(WindowNotice.of(Tone.OK, text));
                         },
                         failure -> {
                             wait.close();
-                            shell.tell(Notice.of(Tone.DANGER, unsaved(file.get(), failure)));
+                            shell.tell(WindowNotice.of(Tone.DANGER, unsaved(file.get(), failure)));
                         });
     }
 
@@ -139,7 +139,7 @@ public final class HistoryView {
                                             return Phrase.of("history.delete.done");
                                         },
                                         done -> {
-                                            shell.tell(Notice.of(Tone.OK, done));
+                                            shell.tell(WindowNotice.of(Tone.OK, done));
                                             readEarlier.run();
                                         },
                                         history::report));

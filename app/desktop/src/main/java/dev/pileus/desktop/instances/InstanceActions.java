@@ -6,7 +6,7 @@ import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.plan.Proposal;
-import dev.pileus.desktop.shell.Notice;
+import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.desktop.wizards.ChoiceWorkflow;
 import dev.pileus.desktop.wizards.NameWorkflow;
 import dev.pileus.model.instances.InstanceCreation;
@@ -241,7 +241,8 @@ public final class InstanceActions {
     private void chooseSnapshot(
             InstanceEdit.Kind kind, InstanceKey instance, List<InstanceSnapshot> snapshots) {
         if (snapshots.isEmpty()) {
-            context.shell().tell(Notice.of(Tone.CAUTION, Phrase.of("instances.snapshots.none")));
+            context.shell()
+                    .tell(WindowNotice.of(Tone.CAUTION, Phrase.of("instances.snapshots.none")));
             return;
         }
         context.<String>ask(

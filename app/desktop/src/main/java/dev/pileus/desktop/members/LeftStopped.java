@@ -4,8 +4,8 @@ import dev.pileus.desktop.LatestTask;
 import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.Tasks;
 import dev.pileus.desktop.cluster.ShownCluster;
-import dev.pileus.desktop.shell.Notice;
 import dev.pileus.desktop.shell.Shell;
+import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.members.InstanceTexts;
 import dev.pileus.model.plan.LeftoverInstances;
 import dev.pileus.model.store.ClusterImage;
@@ -37,7 +37,7 @@ public final class LeftStopped {
     private Map<String, List<InstanceKey>> byMember = Map.of();
     private List<InstanceKey> known = List.of();
     private Instant since = Instant.EPOCH;
-    private Optional<Notice> notice = Optional.empty();
+    private Optional<WindowNotice> notice = Optional.empty();
     private boolean told;
 
     /// The instances left stopped at one point in time, by member.
@@ -102,10 +102,10 @@ public final class LeftStopped {
     private void tell(List<InstanceKey> stopped) {
         var text = Phrase.of("plan.leftStopped", InstanceTexts.names(stopped));
         var choice =
-                new Notice.Choice(
+                new WindowNotice.Choice(
                         Phrase.of("plan.startAgain.do", stopped.size()),
                         () -> starter.accept(stopped));
-        var fresh = new Notice(Tone.CAUTION, text, List.of(choice));
+        var fresh = new WindowNotice(Tone.CAUTION, text, List.of(choice));
         notice = Optional.of(fresh);
         shell.notices().add(fresh);
     }

@@ -4,8 +4,8 @@ import dev.pileus.desktop.FxThread;
 import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.Tasks;
 import dev.pileus.desktop.shell.Content;
-import dev.pileus.desktop.shell.Notice;
 import dev.pileus.desktop.shell.ShellWindow.DialogScroll;
+import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlanSheet.State;
 import dev.pileus.model.change.PlannedChange;
@@ -335,7 +335,7 @@ final class PlanDialogController {
         });
     }
 
-    private Button button(Notice.Choice choice) {
+    private Button button(WindowNotice.Choice choice) {
         var button = new Button(messages.text(choice.title()));
         button.setOnAction(_ -> {
             host.close();

@@ -1,8 +1,8 @@
 package dev.pileus.desktop.plan;
 
 import dev.pileus.desktop.Lifetime;
-import dev.pileus.desktop.shell.Notice;
 import dev.pileus.desktop.shell.Shell;
+import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.store.Entity;
@@ -23,7 +23,7 @@ final class PlanNotices {
     private final Lifetime lifetime;
 
     /// The notices whose follow-up was chosen but has not started, by subject.
-    private final Map<Entity, Notice> waiting = new HashMap<>();
+    private final Map<Entity, WindowNotice> waiting = new HashMap<>();
 
     /// @param lifetime ends when the cluster is no longer shown; the choices then do nothing
     PlanNotices(Shell shell, RunningPlans running, Lifetime lifetime) {
@@ -45,7 +45,7 @@ final class PlanNotices {
     /// Reports an outcome without choices, since its cluster is no longer shown.
     void tellUnseen(String cluster, Outcome outcome) {
         var text = new Phrase.Joined(": ", List.of(Phrase.verbatim(cluster), outcome.summary()));
-        shell.tell(Notice.of(tone(outcome), text));
+        shell.tell(WindowNotice.of(tone(outcome), text));
     }
 
     /// Removes the notice whose follow-up is starting.
@@ -65,9 +65,9 @@ final class PlanNotices {
         }
     }
 
-    private Notice notice(Report report) {
+    private WindowNotice notice(Report report) {
         var outcome = report.outcome();
-        var choices = new ArrayList<Notice.Choice>();
+        var choices = new ArrayList<WindowNotice.Choice>();
         outcome.followUp()
                 .map(next ->
                         choice(
@@ -84,12 +84,12 @@ final class PlanNotices {
                                 next.title(),
                                 outcome.isDone() ? () -> follow(report, next.run()) : next.run()))
                 .ifPresent(choices::add);
-        choices.add(choice(Notice.DETAILS, report.details()));
-        return new Notice(tone(outcome), outcome.summary(), choices);
+        choices.add(choice(WindowNotice.DETAILS, report.details()));
+        return new WindowNotice(tone(outcome), outcome.summary(), choices);
     }
 
-    private Notice.Choice choice(Phrase title, Runnable work) {
-        return new Notice.Choice(
+    private WindowNotice.Choice choice(Phrase title, Runnable work) {
+        return new WindowNotice.Choice(
                 title,
                 () -> {
                     if (!lifetime.hasEnded()) {

@@ -1,6 +1,6 @@
 package dev.pileus.desktop.plan;
 
-import dev.pileus.desktop.shell.Notice;
+import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.request.ChangeRequest;
@@ -29,7 +29,7 @@ record PlanOption(
         Phrase title,
         Supplier<Supplier<? extends PlannedChange>> planner,
         Optional<BiConsumer<PlannedChange, Set<Object>>> again,
-        Function<Outcome, Optional<Notice.Choice>> next,
+        Function<Outcome, Optional<WindowNotice.Choice>> next,
         Optional<Source> source) {
     /// What a change is planned from.
     record Source(ChangeRequest request, PlanningContext context) {}

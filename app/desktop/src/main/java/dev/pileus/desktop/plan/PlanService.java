@@ -5,8 +5,8 @@ import dev.pileus.desktop.Tasks;
 import dev.pileus.desktop.activity.Activity;
 import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.desktop.shell.ClusterEntry;
-import dev.pileus.desktop.shell.Notice;
 import dev.pileus.desktop.shell.Shell;
+import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlannedChange;
@@ -214,7 +214,7 @@ public final class PlanService {
             return true;
         }
         if (connection.mark().readOnly()) {
-            shell.tell(Notice.of(Tone.CAUTION, Phrase.of("plan.readOnly")));
+            shell.tell(WindowNotice.of(Tone.CAUTION, Phrase.of("plan.readOnly")));
         }
         return connection.mark().readOnly();
     }

@@ -1,6 +1,6 @@
 package dev.pileus.desktop.plan;
 
-import dev.pileus.desktop.shell.Notice;
+import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.request.ChangeRequest;
@@ -19,13 +19,13 @@ import java.util.function.UnaryOperator;
 public final class Proposal {
     private final List<Variant> variants;
     private final UnaryOperator<PlanningContext> context;
-    private final Function<Outcome, Optional<Notice.Choice>> next;
+    private final Function<Outcome, Optional<WindowNotice.Choice>> next;
     private final Optional<Runnable> retry;
 
     private Proposal(
             List<Variant> variants,
             UnaryOperator<PlanningContext> context,
-            Function<Outcome, Optional<Notice.Choice>> next,
+            Function<Outcome, Optional<WindowNotice.Choice>> next,
             Optional<Runnable> retry) {
         this.variants = List.copyOf(variants);
         this.context = context;
@@ -69,7 +69,7 @@ public final class Proposal {
     }
 
     private Proposal then(boolean afterSuccess, Phrase title, Runnable work) {
-        var choice = Optional.of(new Notice.Choice(title, work));
+        var choice = Optional.of(new WindowNotice.Choice(title, work));
         return new Proposal(
                 variants,
                 context,

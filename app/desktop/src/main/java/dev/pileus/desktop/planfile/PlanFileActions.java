@@ -3,7 +3,7 @@ package dev.pileus.desktop.planfile;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.shell.ClusterEntry;
-import dev.pileus.desktop.shell.Notice;
+import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.desktop.wizards.connect.ConnectServices;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.planfile.AppliedPlans;
@@ -134,7 +134,8 @@ public final class PlanFileActions {
                                     inputs.contextFor(plan.request(), image));
                         },
                         opened -> context.plans().propose(opened.application(), opened.planning()),
-                        failure -> context.shell().tell(Notice.of(Tone.DANGER, words(failure))));
+                        failure ->
+                                context.shell().tell(WindowNotice.of(Tone.DANGER, words(failure))));
     }
 
     private static Phrase words(Throwable failure) {

@@ -2,8 +2,8 @@ package dev.pileus.desktop.rolling;
 
 import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.Tasks;
-import dev.pileus.desktop.shell.Notice;
 import dev.pileus.desktop.shell.Shell;
+import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -28,7 +28,7 @@ record RollingContext(
     boolean refuseIfReadOnly() {
         boolean refused = readOnly.getAsBoolean();
         if (refused) {
-            shell.tell(Notice.of(Tone.CAUTION, Phrase.of("plan.readOnly")));
+            shell.tell(WindowNotice.of(Tone.CAUTION, Phrase.of("plan.readOnly")));
         }
         return refused;
     }

@@ -2,8 +2,8 @@ package dev.pileus.desktop.rolling;
 
 import dev.pileus.desktop.FxThread;
 import dev.pileus.desktop.shell.CountBadge;
-import dev.pileus.desktop.shell.Notice;
 import dev.pileus.desktop.shell.View;
+import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.rolling.RollingControl;
 import dev.pileus.model.rolling.RollingRunner;
@@ -287,8 +287,9 @@ final class RollingSession {
     private void tell(Tone tone, Phrase text) {
         var views = context.shell().views();
         var show =
-                new Notice.Choice(Phrase.of("rolling.show"), () -> views.show(View.Place.ROLLING));
-        context.shell().tell(new Notice(tone, text, isShown() ? List.of() : List.of(show)));
+                new WindowNotice.Choice(
+                        Phrase.of("rolling.show"), () -> views.show(View.Place.ROLLING));
+        context.shell().tell(new WindowNotice(tone, text, isShown() ? List.of() : List.of(show)));
     }
 
     /// Stops driving the run. Blocks; may be called on any thread.

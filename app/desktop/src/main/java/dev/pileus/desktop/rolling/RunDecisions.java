@@ -1,7 +1,7 @@
 package dev.pileus.desktop.rolling;
 
-import dev.pileus.desktop.shell.Notice;
 import dev.pileus.desktop.shell.View;
+import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.desktop.wizards.WizardDialog;
 import dev.pileus.model.rolling.Hold;
 import dev.pileus.model.rolling.RollingControl;
@@ -80,7 +80,7 @@ record RunDecisions(RollingContext context, RollingSession session) {
                     session.busy.set(false);
                     if (!taken) {
                         context.shell()
-                                .tell(Notice.of(Tone.CAUTION, Phrase.of("rolling.outdated")));
+                                .tell(WindowNotice.of(Tone.CAUTION, Phrase.of("rolling.outdated")));
                     }
                 },
                 refusals -> {

@@ -15,10 +15,10 @@ final class NoticeBoard {
     /// The most successes that are remembered.
     private static final int REMEMBERED = 20;
 
-    private final ObservableList<Notice> all = FXCollections.observableArrayList();
-    private final ObservableList<Notice> shown = FXCollections.observableArrayList();
+    private final ObservableList<WindowNotice> all = FXCollections.observableArrayList();
+    private final ObservableList<WindowNotice> shown = FXCollections.observableArrayList();
     private final PauseTransition timer = new PauseTransition(javafx.util.Duration.seconds(12));
-    private Optional<Notice> success = Optional.empty();
+    private Optional<WindowNotice> success = Optional.empty();
     private BooleanSupplier held = () -> false;
 
     NoticeBoard() {
@@ -27,12 +27,12 @@ final class NoticeBoard {
     }
 
     /// Returns the modifiable list of all notices, newest last.
-    ObservableList<Notice> all() {
+    ObservableList<WindowNotice> all() {
         return all;
     }
 
     /// Returns the notices to show, newest first.
-    ObservableList<Notice> shown() {
+    ObservableList<WindowNotice> shown() {
         return shown;
     }
 
@@ -62,11 +62,11 @@ final class NoticeBoard {
     }
 
     /// Removes a notice together with its repetitions.
-    void dismiss(Notice notice) {
+    void dismiss(WindowNotice notice) {
         all.removeIf(notice::equals);
     }
 
-    private void changed(ListChangeListener.Change<? extends Notice> change) {
+    private void changed(ListChangeListener.Change<? extends WindowNotice> change) {
         while (change.next()) {
             for (var added : change.getAddedSubList()) {
                 if (isSuccess(added)) {
@@ -89,7 +89,7 @@ final class NoticeBoard {
         }
     }
 
-    private static boolean isSuccess(Notice notice) {
+    private static boolean isSuccess(WindowNotice notice) {
         return notice.tone() == Tone.OK;
     }
 }

@@ -132,7 +132,7 @@ final class NoticeStack extends Region {
         return bar.getStyleClass().contains(Tone.DANGER.styleClass());
     }
 
-    private Region bar(Notice notice) {
+    private Region bar(WindowNotice notice) {
         var text = new Label(messages.text(ErrorTexts.reason(notice.text())));
         text.setWrapText(true);
         text.setMaxWidth(Double.MAX_VALUE);
@@ -153,7 +153,7 @@ final class NoticeStack extends Region {
         return bar;
     }
 
-    private Button button(Notice notice, Notice.Choice choice) {
+    private Button button(WindowNotice notice, WindowNotice.Choice choice) {
         var button = new Button(messages.text(choice.title()));
         button.setMinWidth(Button.USE_PREF_SIZE);
         button.setOnAction(_ -> {
@@ -163,7 +163,7 @@ final class NoticeStack extends Region {
         return button;
     }
 
-    private Button dismissal(Notice notice) {
+    private Button dismissal(WindowNotice notice) {
         var button = new Button("", Icons.of(MaterialDesignC.CLOSE));
         button.getStyleClass().add("tool");
         button.setAccessibleText(messages.text("shell.notice.dismiss"));

@@ -58,7 +58,7 @@ public final class Shell {
     private final BooleanProperty inspectorNeeded = new SimpleBooleanProperty();
     private final BooleanProperty activityOpen = new SimpleBooleanProperty(true);
     private final NoticeBoard noticeBoard = new NoticeBoard();
-    private final ObservableList<Notice> notices = noticeBoard.all();
+    private final ObservableList<WindowNotice> notices = noticeBoard.all();
     private final ObjectProperty<List<String>> silentMembers =
             new SimpleObjectProperty<>(List.of());
     private final ObservableList<Phrase> waits = FXCollections.observableArrayList();
@@ -72,7 +72,7 @@ public final class Shell {
         this.actions = actions;
         this.selection = selection;
         this.messages = new ReadOnlyObjectWrapper<>(new Messages(language, clock));
-        actions.whenHindered(why -> tell(Notice.of(Tone.CAUTION, why)));
+        actions.whenHindered(why -> tell(WindowNotice.of(Tone.CAUTION, why)));
         var forever = new Lifetime();
         search.add(new ActionSource(this), forever);
         search.add(new ViewSource(views), forever);
@@ -187,7 +187,7 @@ public final class Shell {
     }
 
     /// Returns the notices, newest last, including successes that are no longer shown.
-    public ObservableList<Notice> notices() {
+    public ObservableList<WindowNotice> notices() {
         return notices;
     }
 
@@ -213,12 +213,13 @@ public final class Shell {
 
     /// Shows a notice on top. It replaces an equal one, and earlier successes that offer nothing
     /// beyond their details.
-    public void tell(Notice notice) {
+    public void tell(WindowNotice notice) {
         notices.removeIf(old ->
                 old.equals(notice)
                         || (old.tone() == Tone.OK
                                 && old.choices().stream()
-                                        .allMatch(one -> one.title().equals(Notice.DETAILS))));
+                                        .allMatch(
+                                                one -> one.title().equals(WindowNotice.DETAILS))));
         notices.add(notice);
     }
 

@@ -73,7 +73,7 @@ final class WindowKeys {
     private boolean undoes() {
         for (var notice : shell.notices().reversed()) {
             for (var choice : notice.choices()) {
-                if (choice.title().equals(Notice.UNDO)) {
+                if (choice.title().equals(WindowNotice.UNDO)) {
                     shell.notices().remove(notice);
                     choice.run().run();
                     return true;

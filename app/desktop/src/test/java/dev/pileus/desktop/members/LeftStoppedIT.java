@@ -14,8 +14,8 @@ import dev.pileus.desktop.Tasks;
 import dev.pileus.desktop.actions.Actions;
 import dev.pileus.desktop.actions.Actions.Selection;
 import dev.pileus.desktop.cluster.ShownCluster;
-import dev.pileus.desktop.shell.Notice;
 import dev.pileus.desktop.shell.Shell;
+import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.desktop.theme.Look;
 import dev.pileus.desktop.theme.Theme;
 import dev.pileus.model.store.ClusterDefinitions;
@@ -125,11 +125,11 @@ class LeftStoppedIT {
         Desktop.settle();
     }
 
-    private List<Notice> notices() {
+    private List<WindowNotice> notices() {
         return FxThread.ask(() -> List.copyOf(shell.notices()));
     }
 
-    private String text(Notice notice) {
+    private String text(WindowNotice notice) {
         return shell.messages().get().text(notice.text());
     }
 }

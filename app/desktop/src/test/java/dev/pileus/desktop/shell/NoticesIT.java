@@ -36,9 +36,11 @@ class NoticesIT {
     @Test
     void offersWhatCanBeDoneAndLeaves() {
         List<String> done = new CopyOnWriteArrayList<>();
-        var choice = new Notice.Choice(Phrase.verbatim("Try again"), () -> done.add("again"));
-        tell(new Notice(Tone.CAUTION, Phrase.verbatim("node2 was not restored"), List.of(choice)));
-        tell(Notice.of(Tone.DANGER, Phrase.verbatim("No member answers since 15:41")));
+        var choice = new WindowNotice.Choice(Phrase.verbatim("Try again"), () -> done.add("again"));
+        tell(
+                new WindowNotice(
+                        Tone.CAUTION, Phrase.verbatim("node2 was not restored"), List.of(choice)));
+        tell(WindowNotice.of(Tone.DANGER, Phrase.verbatim("No member answers since 15:41")));
         console.photograph("notices");
 
         console.robot().clickOn("Try again");
@@ -51,7 +53,7 @@ class NoticesIT {
     @Test
     void cutsNothing() {
         var words = "Since 15:41 the cluster cannot be read; " + "why ".repeat(60) + "end";
-        tell(Notice.of(Tone.DANGER, Phrase.verbatim(words)));
+        tell(WindowNotice.of(Tone.DANGER, Phrase.verbatim(words)));
         console.photograph("notice-long");
 
         var bar = console.find(".notice .label", Label.class);
@@ -72,7 +74,9 @@ class NoticesIT {
     void neitherMoveNorCoverTheView() {
         var view = bounds("#view");
         for (int index = 0; index < 6; index++) {
-            tell(Notice.of(Tone.DANGER, Phrase.verbatim("node" + index + " was not restored")));
+            tell(
+                    WindowNotice.of(
+                            Tone.DANGER, Phrase.verbatim("node" + index + " was not restored")));
         }
 
         assertThat(bounds("#view")).isEqualTo(view);
@@ -86,7 +90,7 @@ class NoticesIT {
     @Test
     void appearOnTheWelcomePageToo() {
         Desktop.act(() -> console.shell().clusters().open().set(Optional.empty()));
-        tell(Notice.of(Tone.CAUTION, Phrase.verbatim("prod-east was not reopened.")));
+        tell(WindowNotice.of(Tone.CAUTION, Phrase.verbatim("prod-east was not reopened.")));
         console.photograph("notice-welcome");
 
         assertThat(shownBounds()).hasSize(1).noneMatch(bounds(".welcome-card")::intersects);
@@ -95,8 +99,8 @@ class NoticesIT {
     @Test
     void stayWithinAFoldedActivityPane() {
         Desktop.act(() -> console.shell().activityOpen().set(false));
-        tell(Notice.of(Tone.DANGER, Phrase.verbatim("older")));
-        tell(Notice.of(Tone.DANGER, Phrase.verbatim("why ".repeat(90))));
+        tell(WindowNotice.of(Tone.DANGER, Phrase.verbatim("older")));
+        tell(WindowNotice.of(Tone.DANGER, Phrase.verbatim("why ".repeat(90))));
         console.photograph("notices-folded");
 
         assertThat(shownBounds())
@@ -109,10 +113,10 @@ class NoticesIT {
     void aSuccessLeavesButCanStillBeUndoneAndADangerStays() {
         List<String> undone = new CopyOnWriteArrayList<>();
         Desktop.act(() -> console.shell().showSuccessesFor(Duration.ofHours(1)));
-        tell(Notice.of(Tone.DANGER, Phrase.verbatim("node2 was not restored")));
+        tell(WindowNotice.of(Tone.DANGER, Phrase.verbatim("node2 was not restored")));
         for (var name : List.of("node3", "node4")) {
-            var undo = new Notice.Choice(Notice.UNDO, () -> undone.add(name));
-            tell(new Notice(Tone.OK, Phrase.verbatim(name + " was changed"), List.of(undo)));
+            var undo = new WindowNotice.Choice(WindowNotice.UNDO, () -> undone.add(name));
+            tell(new WindowNotice(Tone.OK, Phrase.verbatim(name + " was changed"), List.of(undo)));
         }
         assertThat(console.says("node3 was changed")).isFalse();
         assertThat(console.says("node4 was changed")).isTrue();
@@ -139,7 +143,7 @@ class NoticesIT {
                         .toList());
     }
 
-    private void tell(Notice notice) {
+    private void tell(WindowNotice notice) {
         Desktop.act(() -> console.shell().notices().add(notice));
         Desktop.settle();
     }

@@ -7,7 +7,7 @@ import dev.pileus.cloud.HostReport;
 import dev.pileus.cloud.HostReport.Disk;
 import dev.pileus.cloud.Notice;
 import dev.pileus.cloud.plan.CloudPlan;
-import dev.pileus.cloud.plan.Proposal;
+import dev.pileus.cloud.plan.CloudProposal;
 import dev.pileus.cloud.plan.Survey;
 import dev.pileus.cloud.plan.SurveyedServer;
 import dev.pileus.model.text.Phrase;
@@ -24,18 +24,19 @@ import java.util.stream.Stream;
 public record CloudChoices(Survey survey, CloudSpec spec) {
     /// The delays that are offered for healing, in seconds; 0 for never.
     public static final List<Integer> HEALING_DELAYS =
-            List.of(0, 60, 120, Proposal.USUAL_HEAL_AFTER, 900);
+            List.of(0, 60, 120, CloudProposal.USUAL_HEAL_AFTER, 900);
 
     /// Returns the defaults, or the choices of an unfinished set-up.
     public static CloudChoices proposed(Survey survey, String newId) {
-        return new CloudChoices(survey, Proposal.of(survey, newId));
+        return new CloudChoices(survey, CloudProposal.of(survey, newId));
     }
 
     /// Carries the choices over to a later survey, perhaps of other servers. Untouched defaults are
     /// proposed anew. A disk that has changed loses its use, and with it the consent to erase it.
     public CloudChoices forServers(Survey now) {
         var fresh = proposed(now, spec.id());
-        if (!fresh.spec.id().equals(spec.id()) || spec.equals(Proposal.of(survey, spec.id()))) {
+        if (!fresh.spec.id().equals(spec.id())
+                || spec.equals(CloudProposal.of(survey, spec.id()))) {
             return fresh;
         }
         var kept =
@@ -92,31 +93,32 @@ public record CloudChoices(Survey survey, CloudSpec spec) {
 
     /// Returns the drivers for the local pool; the last one is empty, for no such pool.
     public List<String> localDrivers() {
-        return Stream.concat(Proposal.localDrivers(survey).stream(), Stream.of("")).toList();
+        return Stream.concat(CloudProposal.localDrivers(survey).stream(), Stream.of("")).toList();
     }
 
     /// Returns why the other drivers are not offered, with one server for each.
     public List<Remark> missingDrivers() {
         return HostReport.Feature.LOCAL_DRIVERS.stream()
-                .flatMap(driver -> Proposal.lacking(survey, driver).stream().limit(1))
+                .flatMap(driver -> CloudProposal.lacking(survey, driver).stream().limit(1))
                 .map(why -> new Remark(Tone.NEUTRAL, NoticeTexts.of(why)))
                 .toList();
     }
 
     /// Returns why Ceph is not offered; empty if it is.
     public Optional<Remark> cephObstacle() {
-        return reasons(Proposal.cephObstacles(survey)).map(why -> new Remark(Tone.CAUTION, why));
+        return reasons(CloudProposal.cephObstacles(survey))
+                .map(why -> new Remark(Tone.CAUTION, why));
     }
 
     /// Returns why CephFS is not offered; empty if it is.
     public Optional<Remark> cephfsObstacle() {
-        return reasons(Proposal.lacking(survey, HostReport.Feature.CEPHFS))
+        return reasons(CloudProposal.lacking(survey, HostReport.Feature.CEPHFS))
                 .map(why -> new Remark(Tone.CAUTION, why));
     }
 
     /// Returns why a kind of network is not offered; empty if it is.
     public Optional<Phrase> networkObstacle(Kind kind) {
-        return reasons(Proposal.networkObstacles(survey, kind));
+        return reasons(CloudProposal.networkObstacles(survey, kind));
     }
 
     /// Sets the driver. One that takes no disk leaves the disks of the local pool unused.
@@ -133,7 +135,7 @@ public record CloudChoices(Survey survey, CloudSpec spec) {
             return this;
         }
         return on
-                ? with(spec.withCeph(Optional.of(Proposal.defaultCeph(survey))))
+                ? with(spec.withCeph(Optional.of(CloudProposal.defaultCeph(survey))))
                         .withEach(this::withFreeDisksForCeph)
                 : with(spec.withCeph(Optional.empty()))
                         .withEach(one -> one.withDisks(one.local(), List.of()));
@@ -164,7 +166,7 @@ public record CloudChoices(Survey survey, CloudSpec spec) {
     }
 
     public CloudChoices withNetwork(Kind kind) {
-        return with(spec.withNetwork(Proposal.network(survey, kind)));
+        return with(spec.withNetwork(CloudProposal.network(survey, kind)));
     }
 
     public CloudChoices withUnderlay(String subnet) {

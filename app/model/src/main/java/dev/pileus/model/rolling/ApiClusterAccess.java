@@ -60,13 +60,13 @@ final class ApiClusterAccess implements ClusterAccess {
     }
 
     @Override
-    public Survey survey() {
+    public RunSurvey survey() {
         try {
             var parts = EnumSet.copyOf(HealthChecks.PARTS);
             parts.add(UnreadPart.Part.PROFILES);
             var image = FreshImage.read(api, parts, PROBE, time);
             var ceph = CephSurvey.take(cephServices, image, time);
-            return Survey.of(image, HealthChecks.check(api, image, ceph, time)).with(ceph);
+            return RunSurvey.of(image, HealthChecks.check(api, image, ceph, time)).with(ceph);
         } catch (InterruptedException closed) {
             throw RunContext.cancelled();
         }

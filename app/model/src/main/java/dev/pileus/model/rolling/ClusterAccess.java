@@ -32,7 +32,7 @@ interface ClusterAccess {
     }
 
     /// Reads the cluster afresh. A cluster that cannot be read gives an interrupted image.
-    Survey survey();
+    RunSurvey survey();
 
     /// Asks a member at its own address or, if that cannot be done, through the cluster.
     Probe probe(String member, String url);

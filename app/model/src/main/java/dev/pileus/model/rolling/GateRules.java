@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 /// The conditions for each step. Nothing is concluded from an image that is not complete.
 final class GateRules {
     private final Gates gates;
-    private final Survey survey;
+    private final RunSurvey survey;
     private final RunBaseline baseline;
     private final Set<String> unproven;
 
@@ -235,7 +235,7 @@ final class GateRules {
     }
 
     /// Returns the key under which the absence of a member is accepted; empty if it is in service.
-    static Optional<String> absence(Survey survey, MemberImage member) {
+    static Optional<String> absence(RunSurvey survey, MemberImage member) {
         if (!survey.answers(member)) {
             return Optional.of(RunBaseline.away(member.name()));
         }

@@ -17,7 +17,7 @@ import java.util.Set;
 /// The gates of one look at the cluster. The administrator may accept some that are closed, but
 /// never those on the quorum, on what Ceph needs or on instances that a step would break.
 final class Gates {
-    private final Survey survey;
+    private final RunSurvey survey;
     private final RollingRequest request;
     private final RunBaseline baseline;
     private final List<Gate> gates = new ArrayList<>();
@@ -26,7 +26,7 @@ final class Gates {
     private boolean firm;
     private boolean needsAnswer;
 
-    Gates(Survey survey, RollingRequest request, RunBaseline baseline) {
+    Gates(RunSurvey survey, RollingRequest request, RunBaseline baseline) {
         this.survey = survey;
         this.request = request;
         this.baseline = baseline;
@@ -41,7 +41,7 @@ final class Gates {
         }
     }
 
-    Survey survey() {
+    RunSurvey survey() {
         return survey;
     }
 

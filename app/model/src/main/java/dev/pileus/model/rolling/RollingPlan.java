@@ -51,7 +51,7 @@ public record RollingPlan(
     /// Computes a plan without asking a server. It forecasts the evacuations of the first members,
     /// so call it in the background. [RollingRunner#plan] does the same with fresh data.
     public static RollingPlan of(RollingRequest request, ClusterImage image) {
-        return new RollingPlanner(request, Survey.of(image)).plan();
+        return new RollingPlanner(request, RunSurvey.of(image)).plan();
     }
 
     public boolean canStart() {

@@ -27,7 +27,7 @@ final class RollingPlanner {
     private static final int MOST_FORECASTS = 40;
 
     private final RollingRequest request;
-    private final Survey survey;
+    private final RunSurvey survey;
     private final ClusterImage image;
     private final TurnOrder order;
     private final Set<Phrase> obstacles = new LinkedHashSet<>();
@@ -36,7 +36,7 @@ final class RollingPlanner {
     private final Set<String> accepted = new HashSet<>();
     private int forecasts;
 
-    RollingPlanner(RollingRequest request, Survey survey) {
+    RollingPlanner(RollingRequest request, RunSurvey survey) {
         this.request = request;
         this.survey = survey;
         image = survey.image();

@@ -20,12 +20,12 @@ import java.util.stream.Collectors;
 /// that the console depends on, and the leader last.
 record TurnOrder(
         RollingRequest request,
-        Survey survey,
+        RunSurvey survey,
         Set<String> unproven,
         Function<Collection<String>, Headroom> headroom) {
     private static final Set<String> NO_DOMAIN = Set.of("", "default");
 
-    TurnOrder(RollingRequest request, Survey survey, Set<String> unproven) {
+    TurnOrder(RollingRequest request, RunSurvey survey, Set<String> unproven) {
         this(request, survey, unproven, Headroom.estimator(survey.image()));
     }
 

@@ -112,7 +112,7 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
     }
 
     @Override
-    public synchronized Survey survey() {
+    public synchronized RunSurvey survey() {
         surveyed = now;
         var scene = Scene.of(Software.INCUS_NEWEST, names.toArray(String[]::new));
         scene.member("m1", "roles", List.of("database"));
@@ -135,7 +135,7 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
         }
         extras.accept(ceph.mark(scene));
         var image = scene.image();
-        return new Survey(image, Map.copyOf(errors), Map.of(), false)
+        return new RunSurvey(image, Map.copyOf(errors), Map.of(), false)
                 .with(CephSurvey.take(ceph, image, this));
     }
 

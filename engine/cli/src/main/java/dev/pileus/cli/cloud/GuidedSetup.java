@@ -5,8 +5,8 @@ import dev.pileus.cli.Dialogue;
 import dev.pileus.cloud.CloudSpec;
 import dev.pileus.cloud.Lookup;
 import dev.pileus.cloud.plan.CloudPlan;
+import dev.pileus.cloud.plan.CloudProposal;
 import dev.pileus.cloud.plan.FoundServer;
-import dev.pileus.cloud.plan.Proposal;
 import dev.pileus.cloud.plan.Survey;
 import dev.pileus.cloud.plan.SurveyedServer;
 import dev.pileus.cloud.session.Passphrase;
@@ -143,7 +143,7 @@ final class GuidedSetup {
     /// Asks until the answers make a plan that can run. An unfinished set-up needs no answers.
     private CloudPlan plan(Survey survey) {
         var questions = new SetupQuestions(dialogue, survey);
-        var spec = Proposal.of(survey, context.ids().get());
+        var spec = CloudProposal.of(survey, context.ids().get());
         if (survey.unfinished().isEmpty()
                 || !dialogue.confirm("Go on with the answers of the unfinished set-up?", true)) {
             spec = questions.ask(spec);

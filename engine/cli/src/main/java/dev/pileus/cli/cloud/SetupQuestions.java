@@ -4,7 +4,7 @@ import dev.pileus.cli.Dialogue;
 import dev.pileus.cloud.CloudSpec;
 import dev.pileus.cloud.CloudSpec.Network.Kind;
 import dev.pileus.cloud.HostReport;
-import dev.pileus.cloud.plan.Proposal;
+import dev.pileus.cloud.plan.CloudProposal;
 import dev.pileus.cloud.plan.Survey;
 import java.util.List;
 import java.util.Locale;
@@ -46,28 +46,31 @@ final class SetupQuestions {
 
     private CloudSpec localDriver(CloudSpec spec) {
         var drivers =
-                Stream.concat(Proposal.localDrivers(survey).stream(), Stream.of(NONE)).toList();
+                Stream.concat(CloudProposal.localDrivers(survey).stream(), Stream.of(NONE))
+                        .toList();
         var driver = choose("Driver of the local pool", drivers, orNone(spec.localDriver()));
         return spec.withLocalDriver(driver.equals(NONE) ? "" : driver);
     }
 
     private CloudSpec ceph(CloudSpec spec) {
         boolean wanted =
-                Proposal.cephObstacles(survey).isEmpty()
+                CloudProposal.cephObstacles(survey).isEmpty()
                         && dialogue.confirm(
                                 "Set up Ceph as shared storage?", spec.ceph().isPresent());
         return spec.withCeph(
                 wanted
-                        ? spec.ceph().or(() -> Optional.of(Proposal.defaultCeph(survey)))
+                        ? spec.ceph().or(() -> Optional.of(CloudProposal.defaultCeph(survey)))
                         : Optional.empty());
     }
 
     private CloudSpec network(CloudSpec spec) {
-        var kinds = Proposal.networkKinds(survey).stream().map(SetupQuestions::name).toList();
+        var kinds = CloudProposal.networkKinds(survey).stream().map(SetupQuestions::name).toList();
         var answer = choose("Network of the instances", kinds, name(spec.network().kind()));
         var kind = Kind.valueOf(answer.toUpperCase(Locale.ROOT));
         var network =
-                kind == spec.network().kind() ? spec.network() : Proposal.network(survey, kind);
+                kind == spec.network().kind()
+                        ? spec.network()
+                        : CloudProposal.network(survey, kind);
         return spec.withNetwork(
                 kind == Kind.FAN
                         ? new CloudSpec.Network(

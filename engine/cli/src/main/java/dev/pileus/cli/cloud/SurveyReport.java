@@ -3,7 +3,7 @@ package dev.pileus.cli.cloud;
 import dev.pileus.cloud.CloudSpec;
 import dev.pileus.cloud.HostReport;
 import dev.pileus.cloud.Notice;
-import dev.pileus.cloud.plan.Proposal;
+import dev.pileus.cloud.plan.CloudProposal;
 import dev.pileus.cloud.plan.Survey;
 import dev.pileus.cloud.plan.SurveyedServer;
 import java.util.List;
@@ -15,16 +15,16 @@ final class SurveyReport {
 
     static void show(Survey survey, Report report) {
         survey.servers().forEach(server -> show(server, report));
-        unavailable("Ceph", Proposal.cephObstacles(survey), report);
+        unavailable("Ceph", CloudProposal.cephObstacles(survey), report);
         if (survey.existing().isEmpty()) {
             for (var kind : CloudSpec.Network.Kind.values()) {
                 unavailable(
                         "The network type " + kind.name().toLowerCase(Locale.ROOT),
-                        Proposal.networkObstacles(survey, kind),
+                        CloudProposal.networkObstacles(survey, kind),
                         report);
             }
             for (var driver : HostReport.Feature.LOCAL_DRIVERS) {
-                unavailable("The driver " + driver, Proposal.lacking(survey, driver), report);
+                unavailable("The driver " + driver, CloudProposal.lacking(survey, driver), report);
             }
         }
     }

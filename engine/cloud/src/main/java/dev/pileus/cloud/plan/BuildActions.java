@@ -74,7 +74,7 @@ final class BuildActions {
 
     /// Tells each server that the set-up is complete, and returns a warning for those that miss it.
     List<Notice> finish() {
-        return Parallel.map(
+        return EachServer.map(
                         spec.members(),
                         member -> {
                             try {
@@ -171,7 +171,7 @@ final class BuildActions {
     }
 
     private String cephAddress(String name) {
-        return Subnet.parse(spec.ceph().orElseThrow().publicNetwork())
+        return LanSubnet.parse(spec.ceph().orElseThrow().publicNetwork())
                 .flatMap(subnet -> subnet.addressOf(report(name), member(name).address()))
                 .orElseThrow();
     }

@@ -121,7 +121,7 @@ public final class CloudBuild {
                             List.of(Notice.error("plan.stopped"), Notice.info("plan.again")));
                 }
                 var failures =
-                        Parallel.map(stage, steps -> run(steps, actions, progress)).stream()
+                        EachServer.map(stage, steps -> run(steps, actions, progress)).stream()
                                 .flatMap(Optional::stream)
                                 .toList();
                 if (!failures.isEmpty()) {

@@ -100,7 +100,7 @@ final class Outlook {
         if (Set.copyOf(domains).size() < domains.size()) {
             cautions.add(Notice.warning("plan.caution.domains"));
         }
-        if (ceph.healAfter() > 0 && Proposal.defaultCeph(survey).healAfter() == 0) {
+        if (ceph.healAfter() > 0 && CloudProposal.defaultCeph(survey).healAfter() == 0) {
             cautions.add(Notice.warning("plan.caution.unfenced"));
         }
         return cautions;

@@ -36,15 +36,15 @@ record ServerProbe(
     /// Inspects the servers, and lets each connect to all others and to the given members.
     static List<ServerProbe> take(
             List<FoundServer> servers, List<HostAddress> members, InstantSource time) {
-        var inspected = Parallel.map(servers, server -> inspect(server, time));
-        var listening = Parallel.map(inspected, one -> one.then(ServerProbe::listen));
+        var inspected = EachServer.map(servers, server -> inspect(server, time));
+        var listening = EachServer.map(inspected, one -> one.then(ServerProbe::listen));
         var addresses =
                 listening.stream()
                         .filter(one -> one.failure.isEmpty())
                         .map(ServerProbe::address)
                         .toList();
-        var probed = Parallel.map(listening, one -> one.then(it -> it.probe(addresses, members)));
-        return Parallel.map(probed, one -> one.then(ServerProbe::stopListening));
+        var probed = EachServer.map(listening, one -> one.then(it -> it.probe(addresses, members)));
+        return EachServer.map(probed, one -> one.then(ServerProbe::stopListening));
     }
 
     String address() {

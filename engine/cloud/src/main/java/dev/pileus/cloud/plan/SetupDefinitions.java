@@ -65,7 +65,7 @@ record SetupDefinitions(CloudSpec spec, Map<String, String> localDevices) {
                                     "bridge.mode",
                                     "fan",
                                     "fan.underlay_subnet",
-                                    Subnet.parse(network.underlay()).orElseThrow().toString()),
+                                    LanSubnet.parse(network.underlay()).orElseThrow().toString()),
                             _ -> Map.of());
             case MACVLAN ->
                     define(name, "macvlan", Map.of(), member -> Map.of("parent", member.uplink()));

@@ -27,7 +27,7 @@ final class SpecRules {
         }
         spec.members().forEach(this::member);
         if (!spec.localDriver().isEmpty()) {
-            found.addAll(Proposal.lacking(survey, spec.localDriver()));
+            found.addAll(CloudProposal.lacking(survey, spec.localDriver()));
         }
         spec.ceph().ifPresent(this::ceph);
         network();
@@ -51,7 +51,7 @@ final class SpecRules {
                 .report()
                 .ifPresent(report -> {
                     own.addAll(DiskRules.obstacles(spec, member, report));
-                    if (Subnet.around(member.address(), report).isEmpty()) {
+                    if (LanSubnet.around(member.address(), report).isEmpty()) {
                         own.add(Notice.error("plan.address", member.address()));
                     }
                     if (spec.network().kind() == CloudSpec.Network.Kind.MACVLAN) {
@@ -88,9 +88,9 @@ final class SpecRules {
     }
 
     private void ceph(CloudSpec.Ceph ceph) {
-        found.addAll(Proposal.cephObstacles(survey));
+        found.addAll(CloudProposal.cephObstacles(survey));
         if (ceph.cephfs()) {
-            found.addAll(Proposal.lacking(survey, HostReport.Feature.CEPHFS));
+            found.addAll(CloudProposal.lacking(survey, HostReport.Feature.CEPHFS));
         }
         if (survey.existing().isEmpty()
                 && spec.members().stream().allMatch(member -> member.osds().isEmpty())) {
@@ -104,11 +104,11 @@ final class SpecRules {
 
     private void network() {
         var network = spec.network();
-        found.addAll(Proposal.networkObstacles(survey, network.kind()));
+        found.addAll(CloudProposal.networkObstacles(survey, network.kind()));
         if (network.kind() != CloudSpec.Network.Kind.FAN) {
             return;
         }
-        if (Subnet.parse(network.underlay()).filter(Subnet::isFanUnderlay).isEmpty()) {
+        if (LanSubnet.parse(network.underlay()).filter(LanSubnet::isFanUnderlay).isEmpty()) {
             found.add(Notice.error("plan.fan.underlay", network.underlay()));
         } else {
             allInside(network.underlay());
@@ -116,7 +116,7 @@ final class SpecRules {
     }
 
     private void allInside(String text) {
-        var subnet = Subnet.parse(text);
+        var subnet = LanSubnet.parse(text);
         if (subnet.isEmpty()) {
             found.add(Notice.error("plan.subnet.invalid", text));
             return;

@@ -1,4 +1,4 @@
-/// From found servers to a cluster: [Survey] checks them, [Proposal] suggests the choices,
+/// From found servers to a cluster: [Survey] checks them, [CloudProposal] suggests the choices,
 /// [CloudPlan] judges the choices and lists the steps, and [CloudBuild] runs those.
 @NullMarked
 package dev.pileus.cloud.plan;

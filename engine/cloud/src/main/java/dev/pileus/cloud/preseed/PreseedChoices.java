@@ -3,7 +3,7 @@ package dev.pileus.cloud.preseed;
 import dev.pileus.cloud.CloudSpec;
 import dev.pileus.cloud.HostReport;
 import dev.pileus.cloud.Notice;
-import dev.pileus.cloud.plan.Proposal;
+import dev.pileus.cloud.plan.CloudProposal;
 import dev.pileus.cloud.plan.Survey;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +23,7 @@ public record PreseedChoices(CloudSpec spec, List<Notice> notices) {
     /// @param survey of servers that the preseed lists, and that have all answered
     public static PreseedChoices of(CloudPreseed preseed, Survey survey, String newId) {
         var notices = new ArrayList<Notice>();
-        var proposal = Proposal.of(survey, newId);
+        var proposal = CloudProposal.of(survey, newId);
         var disks = new PreseedDisks(preseed.filters(), notices);
         var members = new ArrayList<CloudSpec.Member>();
         for (var proposed : proposal.members()) {
@@ -39,12 +39,12 @@ public record PreseedChoices(CloudSpec spec, List<Notice> notices) {
         if (!hasOsds(spec) && preseed.ceph().isGiven()) {
             notices.add(Notice.error("preseed.ceph.no-disks"));
         }
-        var ceph = ceph(preseed.ceph(), Proposal.defaultCeph(survey));
+        var ceph = ceph(preseed.ceph(), CloudProposal.defaultCeph(survey));
         var network =
                 preseed.network()
                         .map(one ->
                                 one.underlay().isEmpty()
-                                        ? Proposal.network(survey, one.kind())
+                                        ? CloudProposal.network(survey, one.kind())
                                         : one);
         return new PreseedChoices(
                 spec.withLocalDriver(localDriver(preseed).orElse(spec.localDriver()))

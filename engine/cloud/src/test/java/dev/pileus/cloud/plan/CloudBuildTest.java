@@ -103,7 +103,7 @@ class CloudBuildTest {
         build(lan.survey());
         var survey = lan.survey();
         var swapped =
-                Proposal.of(survey, "other")
+                CloudProposal.of(survey, "other")
                         .with(
                                 "a",
                                 one ->
@@ -157,7 +157,7 @@ class CloudBuildTest {
     }
 
     private CloudPlan plan(Survey survey) {
-        return CloudPlan.of(Proposal.of(survey, "run-" + ++runs), survey);
+        return CloudPlan.of(CloudProposal.of(survey, "run-" + ++runs), survey);
     }
 
     private CloudBuild.Outcome build(Survey survey) {

@@ -52,7 +52,7 @@ class CloudPlanTest {
 
         assertThat(plan.spec().ceph()).isEmpty();
         assertThat(plan.spec().network().kind()).isEqualTo(CloudSpec.Network.Kind.BRIDGE);
-        assertThat(texts(Proposal.cephObstacles(plan.survey())))
+        assertThat(texts(CloudProposal.cephObstacles(plan.survey())))
                 .containsExactly("b: The program ceph is not installed.");
     }
 
@@ -60,8 +60,8 @@ class CloudPlanTest {
     void promisesNothingForTwoMembers() {
         var survey = lan.survey().only(Set.of("a", "b"));
         var spec =
-                Proposal.of(survey, "id")
-                        .withCeph(Optional.of(Proposal.defaultCeph(survey)))
+                CloudProposal.of(survey, "id")
+                        .withCeph(Optional.of(CloudProposal.defaultCeph(survey)))
                         .with(
                                 "a",
                                 one ->
@@ -104,11 +104,11 @@ class CloudPlanTest {
                 .singleElement()
                 .asString()
                 .contains("8443", "a, b");
-        assertThat(texts(Proposal.cephObstacles(survey)))
+        assertThat(texts(CloudProposal.cephObstacles(survey)))
                 .singleElement()
                 .asString()
                 .contains("of c", "3300");
-        assertThat(Proposal.cephObstacles(survey.only(Set.of("a", "b")))).isEmpty();
+        assertThat(CloudProposal.cephObstacles(survey.only(Set.of("a", "b")))).isEmpty();
     }
 
     @Test
@@ -144,7 +144,7 @@ class CloudPlanTest {
     void refusesAnUnderlayThatDoesNotFit(String underlay, String key) {
         var survey = lan.survey();
         var spec =
-                Proposal.of(survey, "id")
+                CloudProposal.of(survey, "id")
                         .withNetwork(new CloudSpec.Network(CloudSpec.Network.Kind.FAN, underlay));
 
         assertThat(CloudPlan.of(spec, survey).obstacles())
@@ -178,7 +178,7 @@ class CloudPlanTest {
 
     private CloudPlan proposed() {
         var survey = lan.survey();
-        return CloudPlan.of(Proposal.of(survey, "id"), survey);
+        return CloudPlan.of(CloudProposal.of(survey, "id"), survey);
     }
 
     private static List<String> texts(List<Notice> notices) {

@@ -5,7 +5,7 @@ import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
 import dev.pileus.desktop.clustersettings.SettingsTab;
 import dev.pileus.desktop.context.ClusterContext;
-import dev.pileus.desktop.shell.Notice;
+import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.PlanRunner;
@@ -188,7 +188,7 @@ public final class InvitationService {
                             context.shell()
                                     .notices()
                                     .add(
-                                            Notice.of(
+                                            WindowNotice.of(
                                                     Tone.OK,
                                                     Phrase.of(
                                                             "join.welcome",
@@ -209,7 +209,7 @@ public final class InvitationService {
                             context.shell()
                                     .notices()
                                     .add(
-                                            Notice.of(
+                                            WindowNotice.of(
                                                     Tone.DANGER,
                                                     Phrase.of(
                                                             "join.undescribed",

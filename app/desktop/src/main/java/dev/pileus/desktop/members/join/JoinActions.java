@@ -3,7 +3,7 @@ package dev.pileus.desktop.members.join;
 import dev.pileus.api.JoinToken;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.context.ClusterContext;
-import dev.pileus.desktop.shell.Notice;
+import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.connections.Connector;
 import dev.pileus.model.join.ExpectedMember;
 import dev.pileus.model.join.JoinInvitation;
@@ -120,7 +120,9 @@ public final class JoinActions {
                             .setContent(Map.of(DataFormat.PLAIN_TEXT, token.encode()));
                     context.shell()
                             .notices()
-                            .add(Notice.of(Tone.OK, Phrase.of("join.tokenCopied", entity.name())));
+                            .add(
+                                    WindowNotice.of(
+                                            Tone.OK, Phrase.of("join.tokenCopied", entity.name())));
                 });
     }
 

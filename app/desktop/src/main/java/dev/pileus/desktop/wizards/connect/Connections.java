@@ -6,8 +6,8 @@ import dev.pileus.desktop.Tasks;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.cluster.ClusterStatus;
 import dev.pileus.desktop.shell.ClusterEntry;
-import dev.pileus.desktop.shell.Notice;
 import dev.pileus.desktop.shell.Shell;
+import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.desktop.wizards.WizardDialog;
 import dev.pileus.desktop.wizards.WizardWorkflow.WizardError;
 import dev.pileus.model.connections.ClusterConnection;
@@ -79,7 +79,7 @@ public final class Connections {
         remotes.refresh();
         services.book()
                 .notices()
-                .forEach(text -> shell.notices().add(Notice.of(Tone.CAUTION, text)));
+                .forEach(text -> shell.notices().add(WindowNotice.of(Tone.CAUTION, text)));
         var actions = shell.actions();
         actions.add(
                 Action.of(
@@ -157,7 +157,7 @@ public final class Connections {
     }
 
     /// Removes a notice as soon as a cluster is opened.
-    void untilOpened(Notice notice) {
+    void untilOpened(WindowNotice notice) {
         var opening = shell.clusters().open().subscribe((_, _) -> shell.notices().remove(notice));
         lifetime.atEnd(opening::unsubscribe);
     }
@@ -223,7 +223,7 @@ public final class Connections {
     }
 
     private void say(WizardError error) {
-        shell.notices().add(Notice.of(Tone.DANGER, error.headline()));
+        shell.notices().add(WindowNotice.of(Tone.DANGER, error.headline()));
     }
 
     void opened(ConnectWorkflow.Result result) {

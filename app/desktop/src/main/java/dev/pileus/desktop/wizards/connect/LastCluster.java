@@ -4,8 +4,8 @@ import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.Tasks;
 import dev.pileus.desktop.settings.Settings;
 import dev.pileus.desktop.shell.ClusterEntry;
-import dev.pileus.desktop.shell.Notice;
 import dev.pileus.desktop.shell.Shell;
+import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.desktop.wizards.WizardWorkflow.WizardError;
 import dev.pileus.desktop.wizards.connect.StockRemotes.Offer;
 import dev.pileus.model.connections.Opening;
@@ -116,7 +116,7 @@ public final class LastCluster {
     /// Shows the reason until a cluster is opened.
     private void tell(SavedConnection connection, Phrase reason) {
         var notice =
-                Notice.of(
+                WindowNotice.of(
                         Tone.CAUTION,
                         Phrase.of("connect.reopen.failed", connection.name(), reason));
         shell.notices().add(notice);
@@ -124,7 +124,8 @@ public final class LastCluster {
     }
 
     private void failed(Throwable failure) {
-        shell.notices().add(Notice.of(Tone.DANGER, WizardError.unexpected(failure).headline()));
+        shell.notices()
+                .add(WindowNotice.of(Tone.DANGER, WizardError.unexpected(failure).headline()));
     }
 
     private Optional<SavedConnection> saved(String id) {

@@ -14,14 +14,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Suggests the choices of a set-up, and tells which others are possible.
-public final class Proposal {
+public final class CloudProposal {
     /// Seconds; long enough for a reboot without evacuation not to move everything.
     public static final int USUAL_HEAL_AFTER = 300;
 
     private static final List<Integer> CEPH_PORTS =
             Stream.concat(Ports.CEPH.stream(), Stream.of(Ports.SERVICE)).toList();
 
-    private Proposal() {}
+    private CloudProposal() {}
 
     /// Returns the choices of an unfinished set-up on these servers, else defaults. The defaults
     /// use only disks that hold nothing, and no loop devices, which are gone after a reboot.
@@ -90,7 +90,7 @@ public final class Proposal {
                         .allMatch(daemon -> daemon.product() == Product.PILEUS);
         return new CloudSpec.Ceph(
                 lacking(survey, HostReport.Feature.CEPHFS).isEmpty(),
-                subnet(survey).map(Subnet::toString).orElse(""),
+                subnet(survey).map(LanSubnet::toString).orElse(""),
                 "",
                 fences ? USUAL_HEAL_AFTER : 0);
     }
@@ -101,8 +101,8 @@ public final class Proposal {
                 subnet(survey)
                         .filter(_ -> kind == CloudSpec.Network.Kind.FAN)
                         .map(lan -> lan.withPrefix(lan.prefix() >= 24 ? 24 : 16))
-                        .filter(Subnet::isFanUnderlay);
-        return new CloudSpec.Network(kind, underlay.map(Subnet::toString).orElse(""));
+                        .filter(LanSubnet::isFanUnderlay);
+        return new CloudSpec.Network(kind, underlay.map(LanSubnet::toString).orElse(""));
     }
 
     /// Returns, for each server that lacks a feature, what it lacks.
@@ -193,12 +193,12 @@ public final class Proposal {
         return earlier.withMembers(Stream.concat(kept, added).toList());
     }
 
-    private static Optional<Subnet> subnet(Survey survey) {
+    private static Optional<LanSubnet> subnet(Survey survey) {
         return survey.servers().stream()
                 .flatMap(server ->
                         server
                                 .report()
-                                .flatMap(report -> Subnet.around(server.address(), report))
+                                .flatMap(report -> LanSubnet.around(server.address(), report))
                                 .stream())
                 .findFirst();
     }

@@ -10,8 +10,8 @@ import java.util.concurrent.Executors;
 import java.util.function.Function;
 
 /// Works on several servers at once.
-final class Parallel {
-    private Parallel() {}
+final class EachServer {
+    private EachServer() {}
 
     /// Applies a function to every item, each in a thread of its own, and waits for all of them.
     ///

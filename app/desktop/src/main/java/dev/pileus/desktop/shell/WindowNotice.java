@@ -11,19 +11,19 @@ import java.util.Optional;
 /// A non-modal message, shown as a bar over the activity pane. One of [Tone#OK] leaves by itself.
 ///
 /// @param choices the buttons, at most two
-public record Notice(Tone tone, Phrase text, List<Choice> choices) {
+public record WindowNotice(Tone tone, Phrase text, List<Choice> choices) {
     /// The title of a choice that undoes the reported change. Ctrl+Z triggers it.
     public static final Phrase UNDO = FollowUp.UNDO;
 
     /// The title of a choice that only shows details.
     public static final Phrase DETAILS = Phrase.of("plan.details");
 
-    public Notice {
+    public WindowNotice {
         choices = List.copyOf(choices);
     }
 
-    public static Notice of(Tone tone, Phrase text) {
-        return new Notice(tone, text, List.of());
+    public static WindowNotice of(Tone tone, Phrase text) {
+        return new WindowNotice(tone, text, List.of());
     }
 
     /// A button of the notice. Pressing it also dismisses the notice.

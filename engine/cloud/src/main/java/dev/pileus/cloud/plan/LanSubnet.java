@@ -9,11 +9,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// An IPv4 or IPv6 subnet.
-record Subnet(InetAddress address, int prefix) {
+record LanSubnet(InetAddress address, int prefix) {
     private static final Pattern FORM = Pattern.compile("([^/]+)/(\\d{1,3})");
 
     /// Reads `ADDRESS/PREFIX`, in which the address may be a host's; empty for anything else.
-    static Optional<Subnet> parse(String text) {
+    static Optional<LanSubnet> parse(String text) {
         var parts = FORM.matcher(text);
         if (!parts.matches()) {
             return Optional.empty();
@@ -21,18 +21,18 @@ record Subnet(InetAddress address, int prefix) {
         int prefix = Integer.parseInt(parts.group(2));
         return literal(parts.group(1))
                 .filter(address -> prefix <= bits(address))
-                .map(address -> new Subnet(address, prefix));
+                .map(address -> new LanSubnet(address, prefix));
     }
 
     /// Returns the subnet of the interface that has an address.
-    static Optional<Subnet> around(String address, HostReport report) {
+    static Optional<LanSubnet> around(String address, HostReport report) {
         var wanted = literal(address);
         return all(report).filter(one -> wanted.equals(Optional.of(one.address))).findFirst();
     }
 
     /// Returns a server's address in this subnet, the preferred one if it has several.
     Optional<String> addressOf(HostReport report, String preferred) {
-        return Stream.concat(literal(preferred).stream(), all(report).map(Subnet::address))
+        return Stream.concat(literal(preferred).stream(), all(report).map(LanSubnet::address))
                 .filter(this::contains)
                 .map(InetAddress::getHostAddress)
                 .findFirst();
@@ -42,8 +42,8 @@ record Subnet(InetAddress address, int prefix) {
         return address instanceof Inet4Address && (prefix == 16 || prefix == 24);
     }
 
-    Subnet withPrefix(int other) {
-        return new Subnet(address, other);
+    LanSubnet withPrefix(int other) {
+        return new LanSubnet(address, other);
     }
 
     /// Returns the subnet without the host's bits, such as `192.0.2.0/24`.
@@ -62,10 +62,10 @@ record Subnet(InetAddress address, int prefix) {
 
     private boolean contains(InetAddress other) {
         return bits(other) == bits(address)
-                && new Subnet(other, prefix).toString().equals(toString());
+                && new LanSubnet(other, prefix).toString().equals(toString());
     }
 
-    private static Stream<Subnet> all(HostReport report) {
+    private static Stream<LanSubnet> all(HostReport report) {
         return report.nics().stream()
                 .flatMap(nic -> nic.addresses().stream())
                 .flatMap(text -> parse(text).stream());

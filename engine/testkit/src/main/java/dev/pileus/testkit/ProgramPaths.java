@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Locates executables independently of the `PATH` that the tests were started with.
-final class Programs {
+final class ProgramPaths {
     /// Debian and Zabbly keep the Incus daemon outside of the usual path, and `PATH` of root often
     /// lacks the `sbin` directories.
     private static final List<String> DIRECTORIES =
@@ -24,7 +24,7 @@ final class Programs {
     /// and others.
     static final String PATH = String.join(":", DIRECTORIES);
 
-    private Programs() {}
+    private ProgramPaths() {}
 
     /// Returns the executable with this name, or at this absolute path.
     static Optional<Path> find(String program) {

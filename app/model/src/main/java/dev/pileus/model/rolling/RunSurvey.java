@@ -31,7 +31,7 @@ import java.util.TreeMap;
 /// @param errors the errors under Health, by their key in a [RunBaseline]
 /// @param unchecked the checks that could find an error but have not run, likewise
 /// @param probed whether each member was sent a request, so that a heartbeat alone does not count
-record Survey(
+record RunSurvey(
         ClusterImage image,
         Map<String, Phrase> errors,
         Map<String, Phrase> unchecked,
@@ -49,7 +49,7 @@ record Survey(
                     CheckCode.POOL_FULL,
                     CheckCode.HALF_CREATED);
 
-    Survey(
+    RunSurvey(
             ClusterImage image,
             Map<String, Phrase> errors,
             Map<String, Phrase> unchecked,
@@ -57,17 +57,17 @@ record Survey(
         this(image, errors, unchecked, probed, new CephSurvey.Unasked());
     }
 
-    Survey with(CephSurvey answer) {
-        return new Survey(image, errors, unchecked, probed, answer);
+    RunSurvey with(CephSurvey answer) {
+        return new RunSurvey(image, errors, unchecked, probed, answer);
     }
 
     /// Judges an image without asking a server.
-    static Survey of(ClusterImage image) {
+    static RunSurvey of(ClusterImage image) {
         var report = HealthChecks.evaluate(image, HealthSurvey.NONE, image.takenAt());
-        return new Survey(image, errors(report), Map.of(), false);
+        return new RunSurvey(image, errors(report), Map.of(), false);
     }
 
-    static Survey of(ClusterImage fresh, HealthReport report) {
+    static RunSurvey of(ClusterImage fresh, HealthReport report) {
         var unchecked = new TreeMap<String, Phrase>();
         report.unchecked().stream()
                 .filter(one -> FIND_ERRORS.contains(one.code()))
@@ -76,7 +76,7 @@ record Survey(
                                 "unchecked " + one.code(),
                                 Phrase.of(
                                         "rollingrun.labelled", one.code().title(), one.reason())));
-        return new Survey(fresh, errors(report), unchecked, true);
+        return new RunSurvey(fresh, errors(report), unchecked, true);
     }
 
     private static Map<String, Phrase> errors(HealthReport report) {
