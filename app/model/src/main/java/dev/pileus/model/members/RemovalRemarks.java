@@ -1,0 +1,129 @@
+package dev.pileus.model.members;
+
+import dev.pileus.model.plan.RemovalForecast;
+import dev.pileus.model.plan.VolumeMove;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Words what forbids the removal of a member, and what it loses.
+final class RemovalRemarks {
+    private final MemberRemoval plan;
+    private final RemovalForecast removal;
+    private final List<VolumeMove> volumes;
+
+    RemovalRemarks(MemberRemoval plan) {
+        this.plan = plan;
+        removal = plan.removal();
+        volumes = plan.volumes();
+    }
+
+    List<Remark> obstacles() {
+
+        var obstacles = new ArrayList<Remark>();
+        removal.obstacles()
+                .forEach(obstacle ->
+                        obstacles.add(new Remark(Tone.DANGER, CautionTexts.obstacle(obstacle))));
+        if (!removal.staying().isEmpty()) {
+            obstacles.add(
+                    new Remark(
+                            Tone.DANGER,
+                            Phrase.of(
+                                    "members.remove.staying",
+                                    InstanceTexts.names(removal.staying()),
+                                    removal.staying().size(),
+                                    removal.member()),
+                            Phrase.of("members.remove.staying.detail")));
+        }
+        var kept = volumes.stream().filter(volume -> volume.target().isEmpty()).toList();
+        if (removal.answers() && !kept.isEmpty()) {
+            obstacles.add(
+                    new Remark(
+                            Tone.DANGER,
+                            Phrase.of(
+                                    "members.remove.volumes",
+                                    kept.stream()
+                                            .map(VolumeMove::title)
+                                            .collect(Collectors.joining(", ")),
+                                    kept.size(),
+                                    removal.member()),
+                            Phrase.of(
+                                    kept.stream().allMatch(one -> one.volume().usedBy().isEmpty())
+                                            ? "members.remove.volumes.unmoved"
+                                            : "members.remove.volumes.used",
+                                    kept.size())));
+        }
+        obstacles.addAll(plan.ceph().obstacles());
+        return obstacles;
+    }
+
+    List<Remark> cautions() {
+        var cautions = new ArrayList<>(plan.ceph().cautions());
+        if (!plan.volumesKnown()) {
+            cautions.add(
+                    new Remark(
+                            Tone.CAUTION,
+                            Phrase.of("members.remove.volumes.unknown", removal.member())));
+        }
+        if (removal.answers()) {
+            removal.evacuation()
+                    .filter(_ -> removal.staying().isEmpty())
+                    .map(MaintenanceTexts::cautions)
+                    .ifPresent(cautions::addAll);
+            if (removal.isContact()) {
+                cautions.add(
+                        new Remark(
+                                Tone.CAUTION,
+                                Phrase.of("members.remove.contact", removal.member()),
+                                Phrase.of("members.remove.contact.detail")));
+            }
+            onlyCopies().ifPresent(cautions::add);
+
+        } else {
+            if (!removal.rescuable().isEmpty()) {
+                cautions.add(
+                        new Remark(
+                                Tone.DANGER,
+                                Phrase.of(
+                                        "members.forget.rescuable",
+                                        InstanceTexts.names(removal.rescuable()),
+                                        removal.rescuable().size()),
+                                Phrase.of("members.forget.rescuable.detail", removal.member())));
+            }
+            cautions.add(new Remark(Tone.DANGER, plan.text("lost"), plan.text("lost.detail")));
+            name(
+                            Tone.DANGER,
+                            "members.forget.volumes",
+                            volumes.stream().map(VolumeMove::title).toList())
+                    .ifPresent(cautions::add);
+            onlyCopies().ifPresent(cautions::add);
+
+            if (!plan.imagesKnown()) {
+                cautions.add(new Remark(Tone.CAUTION, Phrase.of("members.forget.images.unknown")));
+            }
+        }
+        return cautions;
+    }
+
+    /// Returns a remark on the images stored only on this member; empty if there are none.
+    Optional<Remark> onlyCopies() {
+        return name(
+                removal.answers() ? Tone.NEUTRAL : Tone.DANGER,
+                plan.key() + "images",
+                plan.images());
+    }
+
+    /// Returns a remark that lists the given names; empty if there are none.
+    private static Optional<Remark> name(Tone tone, String sentence, List<String> things) {
+        return things.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Remark(
+                                tone,
+                                Phrase.of(sentence, String.join(", ", things), things.size())));
+    }
+}
