@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BundlesOfCloudTest {
     private static final Path MAIN = Path.of("src/main");
     private static final Pattern KEY =
-            Pattern.compile("\"((?:os|plan|host|ceph|session|preseed|removal)\\.[\\w.]+)\"");
+            Pattern.compile("\"((?:os|plan|host|ceph|session|preseed|removal)\\.[\\w.-]+)\"");
 
     @ParameterizedTest
     @ValueSource(strings = {"os", "plan", "host", "ceph", "session", "preseed", "removal"})

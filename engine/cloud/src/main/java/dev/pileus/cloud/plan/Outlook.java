@@ -49,6 +49,9 @@ final class Outlook {
         if (!loops.isEmpty()) {
             cautions.add(Notice.warning("plan.caution.loopDevice", NameList.some(loops)));
         }
+        if (subnets().size() > 1) {
+            cautions.add(Notice.warning("plan.caution.subnets", NameList.some(subnets())));
+        }
         spec.ceph().ifPresent(ceph -> cautions.addAll(ceph(ceph)));
         if (survey.existing().isEmpty()) {
             cautions.addAll(gaps());
@@ -118,6 +121,20 @@ final class Outlook {
             case FAN -> cautions.add(Notice.info("plan.caution.fan"));
         }
         return cautions;
+    }
+
+    /// A server with several interfaces may have been found on any of them.
+    private List<String> subnets() {
+        return spec.members().stream()
+                .flatMap(member ->
+                        survey
+                                .server(member.name())
+                                .flatMap(SurveyedServer::report)
+                                .flatMap(report -> LanSubnet.around(member.address(), report))
+                                .stream())
+                .map(LanSubnet::toString)
+                .distinct()
+                .toList();
     }
 
     private boolean usesLoopDevice(CloudSpec.Member member) {

@@ -153,6 +153,18 @@ class CloudPlanTest {
     }
 
     @Test
+    void warnsOfAServerThatWasFoundInAnotherSubnet() {
+        assertThat(proposed().cautions())
+                .extracting(Notice::key)
+                .doesNotContain("plan.caution.subnets");
+
+        lan.hosts.add(new FakeHost(lan, "d", "198.51.100.4"));
+
+        assertThat(texts(proposed().cautions()))
+                .anyMatch(text -> text.contains("192.0.2.0/24, 198.51.100.0/24"));
+    }
+
+    @Test
     void spreadsMonitorsOverFailureDomains() {
         lan.add("d");
         lan.hosts.forEach(host -> host.addDisk("/dev/sdb", 900, FREE));
