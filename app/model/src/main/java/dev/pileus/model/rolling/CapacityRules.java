@@ -38,10 +38,13 @@ final class CapacityRules {
     /// @param passing whether it may go away by itself
     record Warning(Remark remark, Set<String> keys, boolean passing) {}
 
+    /// Leaves out the caution that Ceph was not asked, since [CephGates] asks it.
     static MaintenancePlan evacuationPlan(
             ClusterImage image, String member, RollingRequest request) {
-        return new MemberRequest.Evacuate(member, request.mode())
-                .draft(image, PlanningContext.of(""));
+        var draft =
+                new MemberRequest.Evacuate(member, request.mode())
+                        .draft(image, PlanningContext.of(""));
+        return new MaintenancePlan(draft.plan(), draft.commands(), draft.domain());
     }
 
     static MaintenancePlan restorePlan(ClusterImage image, String member) {

@@ -12,6 +12,8 @@ import dev.pileus.model.rolling.Hold.Choice;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.RollingRequest.Job;
 import dev.pileus.model.rolling.RollingRequest.Pace;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -57,6 +59,16 @@ class CephGatesTest {
         console.answer(Choice.RESUME);
         console.finish();
         assertThat(cluster.done(Step.REBOOT)).containsExactly("m4");
+    }
+
+    @Test
+    void doesNotSayOfItsEvacuationThatCephWasNotAsked() {
+        reboot("m4").finish();
+
+        assertThat(cluster.plans.getFirst().verdicts())
+                .isNotEmpty()
+                .extracting(Remark::headline)
+                .doesNotContain(Phrase.of("plan.result.ceph", "m4"));
     }
 
     @Test

@@ -37,6 +37,7 @@ import java.util.stream.Stream;
 /// that it is sent, and records each one that a gate should have prevented.
 final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
     final List<String> names;
+    final List<MaintenancePlan> plans = new ArrayList<>();
 
     /// Such as `REBOOT m2`, in order.
     final List<String> actions = new CopyOnWriteArrayList<>();
@@ -203,6 +204,7 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
         var member = plan.plan().member();
         boolean leaves = plan.plan() instanceof EvacuationPlan;
         act(leaves ? Step.EVACUATE : Step.RESTORE, member);
+        plans.add(plan);
         expect(
                 leaves != evacuated.contains(member) && !down.contains(member),
                 "wrong state of " + member);
