@@ -122,8 +122,7 @@ class CloudCommandsIT {
             other.awaitOutput("Found srv-c");
             init.awaitOutput("srv-c.*has another passphrase");
             joiner.awaitOutput("10.232.0.11 has another passphrase");
-            joiner.interrupt();
-            joiner.awaitExit();
+            joiner.kill();
         }
     }
 
