@@ -3,6 +3,7 @@ package dev.pileus.domain.images;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Image;
 import dev.pileus.api.InstanceSource;
+import dev.pileus.database.Batch;
 import dev.pileus.database.Reader;
 import dev.pileus.domain.instances.ImageSource;
 import dev.pileus.domain.instances.ImageSource.BaseImage;
@@ -84,8 +85,8 @@ public final class ImageProvider implements ImageSource {
     }
 
     @Override
-    public void recordUse(String fingerprint) {
-        images.recordUse(fingerprint);
+    public Batch use(String fingerprint) {
+        return images.use(fingerprint);
     }
 
     @Override

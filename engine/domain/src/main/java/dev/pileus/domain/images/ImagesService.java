@@ -114,11 +114,11 @@ public final class ImagesService {
     public void unpack(String fingerprint, Path folder) {
         copies.demandHere(fingerprint);
         files.unpack(fingerprint, folder);
-        recordUse(fingerprint);
+        database.change(reader -> use(fingerprint));
     }
 
-    void recordUse(String fingerprint) {
-        database.change(reader -> ImagesRepository.used(fingerprint, time.instant()));
+    Batch use(String fingerprint) {
+        return ImagesRepository.used(fingerprint, time.instant());
     }
 
     /// Returns an image's local files, fetching them from another member if needed.

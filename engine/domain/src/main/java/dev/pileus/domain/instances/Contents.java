@@ -36,16 +36,23 @@ public final class Contents {
 
     /// Fills an instance's volume. The files are written to a temporary volume that is then
     /// renamed, so that no client can plant a symbolic link while root is still writing.
-    void fill(StoredInstance instance, InstanceSource source, Progress progress)
+    ///
+    /// @return what the caller adds to its next write, as for [#stage]
+    Batch fill(StoredInstance instance, InstanceSource source, Progress progress)
             throws InterruptedException {
-        switch (source.type()) {
-            case "image" -> stage(instance, Optional.of(image(instance, source)), progress);
-            case "copy" -> copy(instance, source);
-            default -> stage(instance, Optional.empty(), progress);
-        }
+        var pending =
+                switch (source.type()) {
+                    case "image" -> stage(instance, Optional.of(image(instance, source)), progress);
+                    case "copy" -> {
+                        copy(instance, source);
+                        yield Batch.empty();
+                    }
+                    default -> stage(instance, Optional.empty(), progress);
+                };
         // fails if the instance was abandoned: a new one may own its name and volume
         database.readLatest(reader -> Instances.latest(reader, instance));
         incoming(instance).moveTo(volumes.of(instance));
+        return pending;
     }
 
     private BaseImage image(StoredInstance instance, InstanceSource source) {
@@ -56,23 +63,24 @@ public final class Contents {
     /// Prepares new files for an instance beside its present ones.
     ///
     /// @param image empty for an empty root file system
-    void stage(StoredInstance instance, Optional<BaseImage> image, Progress progress)
+    /// @return the record of the image's use, which the caller adds to its next write
+    Batch stage(StoredInstance instance, Optional<BaseImage> image, Progress progress)
             throws InterruptedException {
         var incoming = incoming(instance);
         var settings = volumes.settings(instance);
         if (image.isEmpty()) {
             incoming.create(settings);
             roots.create(new InstanceVolume(incoming.mount()).rootfs());
-            return;
+            return Batch.empty();
         }
         var fingerprint = image.get().fingerprint();
-        if (unpacked.create(
-                incoming,
-                fingerprint,
-                settings,
-                volume -> unpack(instance, image.get(), volume, progress))) {
-            images.recordUse(fingerprint);
-        }
+        var cloned =
+                unpacked.create(
+                        incoming,
+                        fingerprint,
+                        settings,
+                        volume -> unpack(instance, image.get(), volume, progress));
+        return cloned ? images.use(fingerprint) : Batch.empty();
     }
 
     private void unpack(

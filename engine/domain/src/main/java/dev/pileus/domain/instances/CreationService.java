@@ -3,6 +3,7 @@ package dev.pileus.domain.instances;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.NewInstance;
 import dev.pileus.api.Operation;
+import dev.pileus.database.Batch;
 import dev.pileus.database.Database;
 import dev.pileus.domain.KeyedLocks;
 import dev.pileus.domain.ThisMember;
@@ -201,7 +202,8 @@ public final class CreationService {
     /// Creates the volume of an incomplete instance, under the instance's lock.
     @FunctionalInterface
     interface Filling {
-        void fill(StoredInstance instance) throws InterruptedException;
+        /// Returns the statements to write together with the instance's completion.
+        Batch fill(StoredInstance instance) throws InterruptedException;
     }
 
     private void buildHere(
@@ -216,10 +218,13 @@ public final class CreationService {
                 instance.id(),
                 held -> {
                     try {
-                        filling.fill(instance);
+                        var pending = filling.fill(instance);
                         if (placed.destination().isEmpty()) {
-                            markComplete(instance);
+                            markComplete(instance, pending);
                         } else {
+                            if (!pending.isEmpty()) {
+                                database.change(reader -> pending);
+                            }
                             // marked complete only by the transfer, so an interruption leaves
                             // nothing
                             delivery.take(held, instance, placed.destination(), progress);
@@ -253,9 +258,9 @@ public final class CreationService {
         }
     }
 
-    /// Marks the instance as complete.
-    private void markComplete(StoredInstance instance) {
-        database.change(reader -> InstanceStatements.whole(instance, true));
+    private void markComplete(StoredInstance instance, Batch pending) {
+        database.change(reader ->
+                Batch.builder().add(InstanceStatements.whole(instance, true)).add(pending).build());
     }
 
     private void publish(PlacedInstance placed) {

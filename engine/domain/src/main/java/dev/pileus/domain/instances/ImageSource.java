@@ -1,6 +1,7 @@
 package dev.pileus.domain.instances;
 
 import dev.pileus.api.InstanceSource;
+import dev.pileus.database.Batch;
 import dev.pileus.database.Reader;
 import dev.pileus.domain.operations.Progress;
 import java.nio.file.Path;
@@ -38,8 +39,8 @@ public interface ImageSource {
     void unpack(String project, BaseImage image, Path folder, Progress progress)
             throws InterruptedException;
 
-    /// Postpones the expiry of a cached image, as [#unpack] does.
-    default void recordUse(String fingerprint) {}
+    /// Returns the batch that postpones the expiry of a cached image, as [#unpack] does.
+    Batch use(String fingerprint);
 
     /// What instances inherit from their image.
     ///

@@ -108,6 +108,7 @@ public final class InstanceImport {
                         database.change(_ -> insert(instance, snapshot, isCopy));
                     }
                     staged.moveTo(volume);
+                    return Batch.empty();
                 });
     }
 

@@ -3,6 +3,7 @@ package dev.pileus.domain.instances;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.InstanceSource;
 import dev.pileus.api.Operation;
+import dev.pileus.database.Batch;
 import dev.pileus.database.Database;
 import dev.pileus.domain.KeyedLocks;
 import dev.pileus.domain.KeyedLocks.Held;
@@ -92,11 +93,14 @@ public final class RebuildService {
         var former = new TreeMap<>(keys);
         former.replaceAll((key, _) -> instance.ownSetting(key));
         try {
-            contents.stage(instance, image, progress);
+            var use = contents.stage(instance, image, progress);
             // before the commit: if the daemon dies in between, the old files are still in place
             database.change(reader -> {
                 ProjectRoom.demand(reader, instance.project());
-                return InstanceStatements.set(Instances.latest(reader, instance), keys);
+                return Batch.builder()
+                        .add(InstanceStatements.set(Instances.latest(reader, instance), keys))
+                        .add(use)
+                        .build();
             });
             contents.commit(held, instance);
         } catch (RuntimeException | InterruptedException e) {

@@ -7,6 +7,7 @@ import dev.pileus.api.ApiException;
 import dev.pileus.database.Batch;
 import dev.pileus.domain.KeyedLocks;
 import dev.pileus.domain.TestDatabase;
+import dev.pileus.domain.ThisMember;
 import dev.pileus.domain.storage.LocalPools;
 import dev.pileus.domain.storage.PlainFolders;
 import dev.pileus.domain.storage.PlainVolumes;
@@ -18,6 +19,7 @@ import dev.pileus.domain.storage.VolumeName.Kind;
 import dev.pileus.domain.storage.VolumeName.Purpose;
 import dev.pileus.domain.storage.VolumeSettings;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -32,6 +34,12 @@ import org.junit.jupiter.api.io.TempDir;
 class ImageVolumesTest {
     /// The size below which the pool cannot shrink a clone.
     private static final long SMALLEST = 1000;
+
+    private static final String IMAGE =
+            """
+            INSERT INTO images (project_id, fingerprint, filename, size, architecture, creation_date, upload_date)
+            VALUES (1, 'abc', '', 1, 'x86_64', '', '')
+            """;
 
     @TempDir Path folder;
 
@@ -59,11 +67,7 @@ class ImageVolumesTest {
                 };
         pools = _ -> pool;
         images = new ImageVolumes(server.database, server.here, pools, server.work);
-        write(
-                """
-                INSERT INTO images (project_id, fingerprint, filename, size, architecture, creation_date, upload_date)
-                VALUES (1, 'abc', '', 1, 'x86_64', '', '')
-                """);
+        write(IMAGE);
     }
 
     @AfterEach
@@ -87,6 +91,26 @@ class ImageVolumesTest {
         assertThat(pool.list(Kind.IMAGE)).containsOnlyKeys("abc");
         assertThat(IntStream.rangeClosed(1, 8))
                 .allMatch(row -> new PlainFolders().exists(target(row).path().resolve("rootfs")));
+    }
+
+    @Test
+    void recordsTheUseOfAnImageThatIsOnlyCloned(@TempDir Path other) {
+        var database = TestDatabase.standalone(other);
+        try (var cloning = new TestServer(other, database, ThisMember.standalone(), pools)) {
+            database.write(Batch.builder().run(IMAGE).build());
+            cloning.create("unpacked", Map.of());
+            assertThat(usedImages(cloning)).isEmpty();
+
+            cloning.create("cloned", Map.of());
+
+            assertThat(usedImages(cloning)).containsExactly("abc");
+        }
+    }
+
+    private static List<String> usedImages(TestServer member) {
+        return member.database.read(reader ->
+                reader.select("SELECT fingerprint FROM images WHERE last_use_date IS NOT NULL")
+                        .list(row -> row.text("fingerprint")));
     }
 
     @Test

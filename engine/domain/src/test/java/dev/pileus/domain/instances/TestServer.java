@@ -349,6 +349,15 @@ final class TestServer implements AutoCloseable {
         }
 
         @Override
+        public Batch use(String fingerprint) {
+            return Batch.builder()
+                    .run(
+                            "UPDATE images SET last_use_date = 'used' WHERE fingerprint = ?",
+                            fingerprint)
+                    .build();
+        }
+
+        @Override
         public void unpack(String project, BaseImage image, Path folder, Progress progress) {
             try {
                 Files.createDirectories(folder.resolve("rootfs"));
