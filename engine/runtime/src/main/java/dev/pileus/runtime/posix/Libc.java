@@ -12,9 +12,9 @@ import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.MemoryLayout.PathElement;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodType;
 import java.lang.invoke.VarHandle;
-import java.util.ArrayList;
-import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Functions of the C library (glibc 2.34 or newer). Arguments are `int`, `long`, `short` or, for
 /// pointers, a [MemorySegment], as the function declares them. A call pins a virtual thread's
@@ -100,6 +100,10 @@ enum Libc {
     private final String function;
     private final MethodHandle handle;
 
+    /// The handle as `(MemorySegment, Object[])long`. Adapted at the first call, not at startup.
+    @SuppressWarnings("ImmutableEnumChecker") // a cache; racing threads store equivalent handles
+    private volatile @Nullable MethodHandle spreader;
+
     Libc(String function, MemoryLayout result, MemoryLayout... parameters) {
         this(function, result, -1, parameters);
     }
@@ -144,12 +148,23 @@ enum Libc {
     }
 
     private long invoke(MemorySegment state, Object... arguments) {
-        var all = new ArrayList<Object>(List.of(state));
-        all.addAll(List.of(arguments));
         try {
-            return ((Number) handle.invokeWithArguments(all)).longValue();
+            return (long) spreader().invokeExact(state, arguments);
         } catch (Throwable e) {
             throw new IllegalStateException(function + " cannot be called", e);
         }
+    }
+
+    private MethodHandle spreader() {
+        var adapted = spreader;
+        if (adapted == null) {
+            adapted =
+                    handle.asSpreader(Object[].class, handle.type().parameterCount() - 1)
+                            .asType(
+                                    MethodType.methodType(
+                                            long.class, MemorySegment.class, Object[].class));
+            spreader = adapted;
+        }
+        return adapted;
     }
 }
