@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CloudConnectionIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    private final FakeLan lan = new FakeLan(InstantSource.fixed(InstantSource.system().instant()));
+    private final FakeLan lan = new FakeLan(InstantSource.system());
 
     @TempDir private Path settings;
 

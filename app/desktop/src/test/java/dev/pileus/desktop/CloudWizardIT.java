@@ -10,6 +10,7 @@ import dev.pileus.cloud.HostReport;
 import dev.pileus.cloud.Notice;
 import dev.pileus.model.cloud.DiskUses.Use;
 import dev.pileus.model.cloud.FakeLan;
+import dev.pileus.model.text.Language;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CloudWizardIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    private final FakeLan lan = new FakeLan(InstantSource.fixed(InstantSource.system().instant()));
+    private final FakeLan lan = new FakeLan(InstantSource.system());
     private final LiveConsole window;
     private final CloudWizardDriver wizard;
 
@@ -56,6 +57,10 @@ class CloudWizardIT {
         window.awaitSaid("srv-e has another passphrase");
         window.awaitSaid("srv-c, /dev/sdd: Has 2 partitions.");
         window.photographInAllLooks("cloud-find");
+        Desktop.act(() -> window.console().shell().speak(Language.JAPANESE));
+        window.awaitSaid("準備完了");
+        Desktop.photograph(window.scene(), "cloud-find-ja");
+        Desktop.act(() -> window.console().shell().speak(Language.ENGLISH));
 
         wizard.next();
         wizard.use("srv-c", "/dev/sdd", Use.CEPH);

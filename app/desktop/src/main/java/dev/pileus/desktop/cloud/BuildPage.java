@@ -51,7 +51,7 @@ final class BuildPage {
                     summary.show(running.get() ? List.of(progress.get().summary()) : List.of());
                     head.show(List.of(progress.get().columns()));
                     rows.show(progress.get().rows());
-                    Form.show(!running.get(), again);
+                    Form.show(!running.get() && !progress.get().isComplete(), again);
                 };
         shown.follow(progress, _ -> update.run());
         shown.follow(running, _ -> update.run());

@@ -26,11 +26,11 @@ import javafx.scene.layout.VBox;
 
 /// The page that lists the servers which wait in `cloud join`, with the results of their checks.
 final class FindPage {
-    private static final double NAME = 170;
-    private static final double ADDRESS = 150;
+    private static final double NAME = 150;
+    private static final double ADDRESS = 140;
     private static final double HARDWARE = 160;
     private static final double DISKS = 220;
-    private static final double CHECKS = 170;
+    private static final double CHECKS = 200;
 
     /// In pixels; more servers scroll, so that the verdict stays in sight.
     private static final double TABLE_HEIGHT = 270;

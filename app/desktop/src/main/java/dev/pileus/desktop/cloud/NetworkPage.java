@@ -29,6 +29,8 @@ import javafx.scene.layout.VBox;
 
 /// The page for the instances' network and for Ceph's subnets.
 final class NetworkPage {
+    private static final double SUBNET_WIDTH = 420;
+
     private final ObjectProperty<CloudChoices> choices;
     private final Messages messages;
     private final Lifetime shown;
@@ -126,7 +128,7 @@ final class NetworkPage {
                         field,
                         CloudNodes.paragraph(
                                 messages.text("cloud.subnet.hint." + name), "field-note"));
-        box.setPrefWidth(0);
+        box.setPrefWidth(SUBNET_WIDTH);
         HBox.setHgrow(box, Priority.ALWAYS);
         return box;
     }

@@ -92,6 +92,10 @@ public final class BuildProgress {
                 current.map(BuildProgress::title).orElse(Phrase.of("cloud.state.running")));
     }
 
+    public boolean isComplete() {
+        return state(steps) == State.DONE;
+    }
+
     /// Returns the titles of the phases that the plan has.
     public List<Phrase> columns() {
         return phases().stream().map(BuildProgress::title).toList();

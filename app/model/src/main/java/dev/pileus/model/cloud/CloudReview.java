@@ -115,7 +115,12 @@ public final class CloudReview {
         return Phrase.firstOf(names, MOST_NAMES, ", ");
     }
 
+    /// Names the pool and its driver; only the driver for an existing pool, which may have any
+    /// name.
     public Phrase localPool() {
+        if (choices.isAddition() && !spec.localDriver().isEmpty()) {
+            return Phrase.verbatim(spec.localDriver());
+        }
         return spec.localDriver().isEmpty()
                 ? Phrase.of("cloud.none")
                 : Phrase.of("cloud.review.local", spec.localDriver());

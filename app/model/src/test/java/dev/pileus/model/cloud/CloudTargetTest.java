@@ -92,6 +92,8 @@ class CloudTargetTest {
                 .extracting(row -> ENGLISH.text(row.name()))
                 .containsExactly("b");
 
+        assertThat(progress.getLast().isComplete()).isFalse();
+
         lan.beforeCall(_ -> {});
         var again = new CloudReview(review.choices().afterFailure(lan.survey()));
         assertThat(again.erasesNoMoreThan(review)).isTrue();
