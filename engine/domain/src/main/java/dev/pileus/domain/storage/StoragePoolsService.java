@@ -24,6 +24,7 @@ import dev.pileus.domain.peers.Peers;
 import dev.pileus.domain.projects.Projects;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -193,7 +194,9 @@ public final class StoragePoolsService implements LocalPools {
         return usageOf(database.read(reader -> known(reader, name)));
     }
 
-    /// Returns the usage of every pool that is created on this member, by pool name.
+    /// Returns the usage of every pool that is created on this member, by pool name. Leaves out a
+    /// shared pool that does not answer promptly, or clients would take the member itself for
+    /// silent.
     public Map<String, PoolUsage> usages() {
         var usages = new TreeMap<String, PoolUsage>();
         database.read(reader -> pools.all(reader, Scope.SERVER)).stream()
@@ -201,7 +204,13 @@ public final class StoragePoolsService implements LocalPools {
                         pool.on(self.id())
                                 .filter(part -> part.stage() == DefinitionStage.CREATED)
                                 .isPresent())
-                .forEach(pool -> usages.put(pool.name(), usageOf(pool)));
+                .forEach(pool -> {
+                    var usage =
+                            kind.driver(pool.type()).features().contains(PoolFeature.SHARED)
+                                    ? PromptAnswer.of(() -> usageOf(pool))
+                                    : Optional.of(usageOf(pool));
+                    usage.ifPresent(known -> usages.put(pool.name(), known));
+                });
         return usages;
     }
 

@@ -15,12 +15,14 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// The storage driver `ceph`: root disks and volumes as RBD images in one OSD pool that all members
 /// share. A member keeps only mount points and records of its mappings, in `storage-pools/POOL`.
 public final class CephDriver implements PoolDriver {
     private final Path pools;
     private final CephHost host;
+    private final Map<String, RecentUsage> usages = new ConcurrentHashMap<>();
 
     /// @param stateDir the member's state directory
     public CephDriver(Path stateDir, CephHost host) {
@@ -84,6 +86,7 @@ public final class CephDriver implements PoolDriver {
 
     @Override
     public void leave(String pool, Map<String, String> config) {
+        usages.remove(pool);
         deactivate(pool, config);
         StateFiles.deleteTree(pools.resolve(pool));
     }
@@ -96,7 +99,8 @@ public final class CephDriver implements PoolDriver {
 
     @Override
     public PoolUsage usage(String pool, Map<String, String> config) {
-        return osdPool(config).usage();
+        return usages.computeIfAbsent(pool, _ -> new RecentUsage(host.clock()))
+                .get(osdPool(config)::usage);
     }
 
     @Override

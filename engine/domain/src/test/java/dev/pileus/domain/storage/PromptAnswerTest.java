@@ -1,0 +1,27 @@
+package dev.pileus.domain.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.api.ApiException;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+class PromptAnswerTest {
+    @Test
+    void doesWithoutAnAnswerThatDoesNotCome() {
+        var never = new CompletableFuture<String>();
+
+        assertThat(PromptAnswer.of(never::join)).isEmpty();
+
+        never.complete("late");
+    }
+
+    @Test
+    void doesWithoutARefusal() {
+        assertThat(
+                        PromptAnswer.<String>of(() -> {
+                            throw new ApiException(503, "Ceph does not answer");
+                        }))
+                .isEmpty();
+    }
+}
