@@ -40,6 +40,7 @@ final class RemovalCommand implements Runnable {
             var departure = MemberDeparture.read(server, name);
             departure.require(force);
             var ceph = CephRemoval.of(server, local.cephServices(), name);
+            report.line("Checking whether " + name + " can leave...");
             var check = ceph.check();
             report.notices(check.notices());
             if (check.isRefused()) {
@@ -90,7 +91,7 @@ final class RemovalCommand implements Runnable {
         public void started(CephRemoval.Step step) {
             report.line(
                     switch (step) {
-                        case HAND_OVER -> "Handing over its monitor";
+                        case HAND_OVER -> "Making sure that other members have the monitors";
                         case DRAIN ->
                                 "Moving the data. If this is interrupted, run the command again";
                         case PURGE -> "Deleting its daemons from Ceph";
