@@ -137,7 +137,9 @@ public final class HealthWatch implements AutoCloseable {
         }
     }
 
-    /// Returns whether a new image is evaluated at once. A change of what answers always is.
+    /// Returns whether the health checks run at once for a new cluster image: always in a small
+    /// cluster, and in a large one if the connection, the pending or unread data, or a member's
+    /// state has changed.
     static boolean isDue(ClusterImage before, ClusterImage now) {
         return now.instances().size() <= MANY
                 || !now.link().equals(before.link())

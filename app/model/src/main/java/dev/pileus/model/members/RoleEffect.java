@@ -54,7 +54,8 @@ public record RoleEffect(ClusterImage image, Map<String, List<String>> wanted) {
                 .toList();
     }
 
-    /// Explains the offered role that affects the database; an empty text if there is none.
+    /// Returns the help text for the role `control-plane`, or else `database-client`, if it is
+    /// among the roles that the server offers; otherwise an empty text.
     public static Phrase explanation(Collection<String> offered) {
         if (offered.contains(MemberRole.CONTROL_PLANE)) {
             return Phrase.of("members.field.roles.plane");

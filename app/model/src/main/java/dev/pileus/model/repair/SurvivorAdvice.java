@@ -20,7 +20,8 @@ public record SurvivorAdvice(
         List<String> uninspected,
         List<String> newerButSilent,
         Basis basis) {
-    /// Prefers a voter among equal copies, since a write does not wait for stand-bys.
+    /// Orders members by how recent their copy of the database is, the best last. Among equal
+    /// copies a voter is better, since a write does not wait for stand-bys.
     static final Comparator<Inspection> BEST_LAST =
             Comparator.comparing(Inspection::raft, RaftMembers.BY_NEWEST)
                     .thenComparing(Inspection::isVoter);

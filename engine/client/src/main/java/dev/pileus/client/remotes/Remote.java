@@ -69,9 +69,9 @@ public record Remote(
 
     /// How the stock client authenticates.
     public enum Authentication {
-        /// By a client certificate, or by being allowed to open the socket.
+        /// Login by a client certificate, or by permission to open the Unix socket.
         CERTIFICATE,
-        /// By OIDC or an older single sign-on, which this client cannot do.
+        /// Login by OIDC or an older single sign-on service, which Pileus does not support.
         SINGLE_SIGN_ON
     }
 

@@ -7,7 +7,7 @@ import java.util.List;
 
 /// Decides from Ceph's maps whether a member can leave. Calls nothing.
 final class CephRemovalRules {
-    /// The share of an OSD at which Ceph calls it nearly full.
+    /// The used fraction of an OSD's capacity at which Ceph reports it as nearly full.
     private static final double USABLE = 0.85;
 
     private static final double GIB = 1L << 30;

@@ -7,6 +7,8 @@ import java.util.Optional;
 /// An exclusive lock on an object of an OSD pool. It has no expiry, and outlasts the program that
 /// took it.
 record RadosLock(CephClient client, String pool, String object, String name) {
+    /// The current owner of the lock, as Ceph reports it.
+    ///
     /// @param locker Ceph's name for the program that took the lock
     /// @param cookie identifies the holder
     record Holder(String locker, String cookie, String description) {}
