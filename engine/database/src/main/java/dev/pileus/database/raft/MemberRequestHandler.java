@@ -93,7 +93,8 @@ final class MemberRequestHandler implements RequestHandler {
                                 true,
                                 OptionalLong.empty(),
                                 GroupConfiguration.NONE,
-                                newest));
+                                newest,
+                                -1));
     }
 
     private static ReplicaStatus status(LocalReplica local, int newest) {
@@ -103,7 +104,8 @@ final class MemberRequestHandler implements RequestHandler {
                 local.isReadable() && local.node().isWorking() && view.fitsItsRole(),
                 view.leader(),
                 view.membership(),
-                newest);
+                newest,
+                local.replica().applied().index());
     }
 
     private byte[] lead(long from, RequestKind kind, byte[] content) throws WireException {

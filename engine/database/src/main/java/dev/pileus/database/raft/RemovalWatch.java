@@ -104,7 +104,7 @@ final class RemovalWatch implements AutoCloseable {
                     applyLeaderMembership(status.membership());
                     return;
                 }
-                newest = Math.max(newest, status.membership().index());
+                newest = Math.max(newest, status.catchUpIndex());
             } catch (IOException | DatabaseException e) {
                 LOG.debug("Member {} does not tell who leads: {}", member, e.getMessage());
             }

@@ -9,12 +9,22 @@ import java.util.OptionalLong;
 /// @param leads whether it is the ready leader and its membership is committed, thus authoritative
 /// @param settled whether it runs in the role that its membership assigns
 /// @param newestSchema the newest schema version that its program supports
+/// @param applied the newest log index in its replica; -1 on a spare
 record ReplicaStatus(
         boolean leads,
         boolean settled,
         OptionalLong leader,
         GroupConfiguration membership,
-        int newestSchema) {
+        int newestSchema,
+        long applied) {
+    /// Returns the log index up to which another member must catch up to know this member's
+    /// membership. The membership may be only logged, and no replica reaches it without a leader.
+    /// If all members waited for it, none could check a peer's certificate, and none would be
+    /// elected.
+    long catchUpIndex() {
+        return Math.min(membership.index(), applied);
+    }
+
     byte[] encode() {
         var out =
                 new ByteWriter()
@@ -23,7 +33,7 @@ record ReplicaStatus(
                         .number(SubmissionCodec.plain(leader))
                         .number(newestSchema);
         membership.encode(out);
-        return out.toBytes();
+        return out.number(applied).toBytes();
     }
 
     static ReplicaStatus decode(ByteReader in) {
@@ -31,6 +41,9 @@ record ReplicaStatus(
         var settled = in.flag();
         var leader = SubmissionCodec.optional(in.number());
         var newest = in.small();
-        return new ReplicaStatus(leads, settled, leader, GroupConfiguration.decode(in), newest);
+        var membership = GroupConfiguration.decode(in);
+        // release 88053788 does not send it
+        var applied = in.hasMore() ? in.number() : membership.index();
+        return new ReplicaStatus(leads, settled, leader, membership, newest, applied);
     }
 }
