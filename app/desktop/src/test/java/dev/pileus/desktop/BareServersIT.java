@@ -198,7 +198,11 @@ class BareServersIT {
         window.awaitClickable("#plan-run");
         window.photograph("bare-remove-" + window.image().definitions().pools().size() + "-pools");
         window.click("#plan-run");
-        window.awaitImage(member + " is gone", BUILD, image -> image.member(member).isEmpty());
+        try {
+            window.awaitImage(member + " is gone", BUILD, image -> image.member(member).isEmpty());
+        } finally {
+            window.photograph("bare-removed");
+        }
     }
 
     private static void awaitHealthyCeph(BareHost member) {

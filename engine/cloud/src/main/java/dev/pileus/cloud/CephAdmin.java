@@ -2,8 +2,8 @@ package dev.pileus.cloud;
 
 import java.util.List;
 
-/// A Ceph cluster, through any server that has its keyring. A call fails within half a minute if
-/// the monitors do not answer.
+/// A Ceph cluster, through any server that has its keyring. If the monitors do not answer, a
+/// question fails within half a minute, and a change of pools or members within two.
 public interface CephAdmin {
     /// The OSD pool of the storage pool `remote`.
     String RBD_POOL = "pileus_remote";

@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 /// Administers the Ceph cluster that this computer is a client of. Thread-safe.
 public final class CephCommands implements CephAdmin {
     private final CephCli ceph;
+    private final CephCli patient;
     private final ClientConfiguration client;
     private final CephPools pools;
     private final CephStopCheck stopCheck;
@@ -25,7 +26,8 @@ public final class CephCommands implements CephAdmin {
     CephCommands(Programs programs, CephFiles files, Predicate<InetSocketAddress> accepts) {
         this.ceph = new CephCli(programs, CephCli.PROMPT);
         this.client = new ClientConfiguration(files);
-        this.pools = new CephPools(programs, new CephCli(programs, CephCli.PATIENT));
+        this.patient = new CephCli(programs, CephCli.PATIENT);
+        this.pools = new CephPools(programs, patient);
         this.stopCheck = new CephStopCheck(ceph, accepts);
     }
 
@@ -87,16 +89,16 @@ public final class CephCommands implements CephAdmin {
 
     @Override
     public int drain(String member) {
-        return new CephDecommission(ceph, member).drain();
+        return new CephDecommission(patient, member).drain();
     }
 
     @Override
     public void cancelDrain(String member) {
-        new CephDecommission(ceph, member).cancelDrain();
+        new CephDecommission(patient, member).cancelDrain();
     }
 
     @Override
     public void purge(String member) {
-        new CephDecommission(ceph, member).purge();
+        new CephDecommission(patient, member).purge();
     }
 }
