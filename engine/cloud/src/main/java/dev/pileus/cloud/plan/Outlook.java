@@ -1,6 +1,7 @@
 package dev.pileus.cloud.plan;
 
 import dev.pileus.cloud.CephAdmin;
+import dev.pileus.cloud.CephStatus;
 import dev.pileus.cloud.CloudSpec;
 import dev.pileus.cloud.DiskChoice;
 import dev.pileus.cloud.Notice;
@@ -24,7 +25,10 @@ final class Outlook {
             return List.of();
         }
         var verdicts = new ArrayList<>(List.of(database()));
-        if (spec.ceph().isPresent() && osdMembers() > 0) {
+        var failing = failingCephMembers();
+        if (!failing.isEmpty()) {
+            verdicts.add(Notice.warning("plan.verdict.cephDegraded", NameList.some(failing)));
+        } else if (spec.ceph().isPresent() && osdMembers() > 0) {
             verdicts.add(
                     osdMembers() >= CephAdmin.REDUNDANCY
                             ? Notice.info("plan.verdict.ceph", CephAdmin.REDUNDANCY)
@@ -73,6 +77,15 @@ final class Outlook {
         return Notice.info(
                 survey.existing().isPresent() ? "plan.verdict.grows" : "plan.verdict.database",
                 names.size());
+    }
+
+    /// Returns the members whose monitor or OSDs are down. A new server replaces no monitor.
+    private List<String> failingCephMembers() {
+        return survey.target().flatMap(Survey.Target::ceph).stream()
+                .flatMap(ceph -> ceph.status().members().stream())
+                .filter(one -> one.osdsUp() < one.osds() || (one.monitor() && !one.inQuorum()))
+                .map(CephStatus.Member::name)
+                .toList();
     }
 
     private int osdMembers() {

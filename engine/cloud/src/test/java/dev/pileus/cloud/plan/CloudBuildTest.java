@@ -149,6 +149,21 @@ class CloudBuildTest {
                 .contains("local source=/dev/sdb", "remote source=rbd", "remote-fs source=fs");
     }
 
+    @Test
+    void promisesNothingOfACephWithAMonitorThatIsDown() {
+        build(lan.survey());
+        var d = withDisks("d");
+        assertThat(plan(lan.surveyToAdd(d)).verdicts())
+                .extracting(Notice::key)
+                .contains("plan.verdict.ceph");
+
+        lan.outOfQuorum.add("c");
+
+        assertThat(plan(lan.surveyToAdd(d)).verdicts())
+                .extracting(Notice::key)
+                .containsExactly("plan.verdict.grows", "plan.verdict.cephDegraded");
+    }
+
     private FakeHost withDisks(String name) {
         var host = lan.add(name);
         host.addDisk("/dev/sdb", 100, FREE);

@@ -239,7 +239,14 @@ public final class FakeHost implements CloudHost, HostSetup {
             case "status" -> {
                 var members =
                         lan.members.keySet().stream()
-                                .map(one -> new CephStatus.Member(one, true, true, 1, 1, false));
+                                .map(one ->
+                                        new CephStatus.Member(
+                                                one,
+                                                true,
+                                                !lan.outOfQuorum.contains(one),
+                                                1,
+                                                1,
+                                                false));
                 return new CephStatus("HEALTH_OK", List.of(), members.toList(), 3, 0, 0);
             }
             case "invite" -> {

@@ -23,6 +23,7 @@ public final class FakeLan {
     public final Map<String, Map<String, String>> members = new ConcurrentSkipListMap<>();
     public final Map<String, DaemonSetup.Definition> pools = new ConcurrentSkipListMap<>();
     public final Map<String, DaemonSetup.Definition> networks = new ConcurrentSkipListMap<>();
+    public final Set<String> outOfQuorum = ConcurrentHashMap.newKeySet();
     public final Set<String> tokens = ConcurrentHashMap.newKeySet();
 
     public FakeHost add(String name) {
