@@ -134,9 +134,8 @@ public final class BenchMain implements Runnable {
                             on -> on.finish(on.client().members().restore(on.victim(), ""))));
         }
 
-        /// Returns benchmarks of the instance lists that a console requests when it opens. A
-        /// stopped instance costs the server a database lookup; its state also costs a query of the
-        /// host.
+        /// Writes a difference or index stream with its header and checksum. The owner of the
+        /// underlying stream closes it.
         static List<Benchmark> lists() {
             return List.of(
                     new Benchmark(

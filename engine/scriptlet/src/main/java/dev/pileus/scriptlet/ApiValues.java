@@ -26,10 +26,11 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// Converts records of the API to Starlark values by the types in `api-types.txt`.
 ///
-/// A scriptlet sees exactly the fields that Incus has. One that our records lack has its zero
-/// value, and one that only they have is hidden.
+/// A scriptlet sees exactly the fields that Incus has. A field that the Java record lacks has its
+/// zero value, and a field that Incus lacks is hidden.
 final class ApiValues implements ValueSource {
-    /// A question to the cluster may be a query or a network call.
+    /// The interpreter steps charged when a scriptlet requests cluster data, which may take a
+    /// database query or a network call.
     private static final int STEPS_PER_QUESTION = 5_000;
 
     /// The type of each field, by the name of the record's type.
@@ -40,14 +41,15 @@ final class ApiValues implements ValueSource {
         return STEPS_PER_QUESTION;
     }
 
-    /// Converts all fields at once, and charges them to the current run.
+    /// Converts an API record to a Starlark value with all its fields at once, and charges their
+    /// memory to the current run's budget.
     @Override
     public Value of(String type, Object source) {
         return convert(type, tree(source), ApiValues::record);
     }
 
-    /// Returns the JSON of a record or list. Incus shows instances as its database has them, which
-    /// is without a status.
+    /// Returns the JSON of a record or list. Instances lose their status, state and snapshots,
+    /// since Incus gives scriptlets only the database record.
     static JsonNode tree(Object source) {
         return switch (source) {
             case JsonNode json -> json;
@@ -68,6 +70,8 @@ final class ApiValues implements ValueSource {
         return Objects.requireNonNull(TYPES.get(type), type);
     }
 
+    /// Converts JSON to the Starlark value of a type in the notation of `api-types.txt`.
+    ///
     /// @param records converts a record, given its type
     static Value convert(String type, JsonNode json, BiFunction<String, JsonNode, Value> records) {
         boolean absent = json.isMissingNode() || json.isNull();

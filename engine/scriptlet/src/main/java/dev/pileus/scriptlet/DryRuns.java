@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// Runs a scriptlet many times for a forecast, over records that are in memory, and tells which of
-/// their fields it has read. All runs share one allowance of steps. Not thread-safe.
+/// Runs a placement scriptlet repeatedly on in-memory records to forecast its choices, and reports
+/// which fields it has read. All runs share one allowance of interpreter steps. Not thread-safe.
 public final class DryRuns {
     private final PlacementScriptlet scriptlet;
     private final Set<String> reads = new HashSet<>();
@@ -49,12 +49,12 @@ public final class DryRuns {
         return Set.copyOf(reads);
     }
 
-    /// Charges work that the caller does for the runs.
+    /// Deducts steps from the shared allowance, for work that the caller does to prepare the runs.
     public void charge(long steps) {
         stepsLeft -= steps;
     }
 
-    /// Returns the rest of the allowance; 0 or less when it is used up.
+    /// Returns the interpreter steps left in the shared allowance; 0 or less when it is used up.
     public long stepsLeft() {
         return stepsLeft;
     }

@@ -43,7 +43,8 @@ public final class DirFolders implements RootFolders {
 
     private static final AtomicLong COUNT = new AtomicLong();
 
-    /// Lets container users traverse a directory to their own files without listing it.
+    /// The directory mode that lets container users traverse a directory to their own files without
+    /// listing it.
     private static final String PASSABLE = "rwx--x--x";
 
     /// Creates an empty directory that container users can traverse, replacing an existing one.
@@ -82,7 +83,7 @@ public final class DirFolders implements RootFolders {
                                     source.path() + "/.",
                                     to.toString())
                             .run(TIMEOUT));
-            // sync, because the caller may delete the source next
+            // Syncs the copy to disk, because the caller may delete the source next.
             settle(to);
         } catch (IOException e) {
             throw refusal("make", to, e);
@@ -121,9 +122,10 @@ public final class DirFolders implements RootFolders {
         }
     }
 
-    /// Only logs a failure, since the rename has happened and callers must know that.
+    /// Syncs a directory's entries to disk after a rename. A failure is only logged, since the
+    /// rename has happened and callers must not treat it as failed.
     private static void syncEntries(Path directory) {
-        // asynchronous, since an interrupt would close a FileChannel
+        // Uses an asynchronous channel, since an interrupt would close a FileChannel.
         try (var channel = AsynchronousFileChannel.open(directory)) {
             channel.force(true);
         } catch (IOException e) {
@@ -194,7 +196,7 @@ public final class DirFolders implements RootFolders {
 
     private static Path setAside(Path folder) {
         var aside = folder.resolveSibling(OWN + COUNT.incrementAndGet());
-        // keeps concurrent cleanups from deleting it too
+        // Marks the directory as being deleted, so that concurrent cleanups skip it.
         UNDER_WAY.add(aside);
         try {
             rename(folder, aside);

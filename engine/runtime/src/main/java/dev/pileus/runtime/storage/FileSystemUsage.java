@@ -28,7 +28,8 @@ public final class FileSystemUsage {
     private FileSystemUsage() {}
 
     public static PoolUsage of(Path path) throws IOException {
-        // a FileStore would need the mount point, which is not visible in a chroot
+        // Reads the space through File: a FileStore would need the mount point, which is not
+        // visible in a chroot.
         var folder = path.toRealPath().toFile();
         var total = folder.getTotalSpace();
         return new PoolUsage(new Usage(total - folder.getFreeSpace(), total), inodes(path));
@@ -53,7 +54,7 @@ public final class FileSystemUsage {
         }
     }
 
-    // the program is started with --enable-native-access
+    // The restricted native call is allowed: the program starts with --enable-native-access.
     @SuppressWarnings("restricted")
     private static Optional<MethodHandle> statvfs() {
         if (!System.getProperty("os.name").equals("Linux")

@@ -22,8 +22,8 @@ public final class MountPoints {
 
     private MountPoints() {}
 
-    /// Creates a mount point. A missing parent is private, so that host users cannot run the
-    /// programs of instances.
+    /// Creates a mount point. A missing parent directory is created with mode 0700, so that host
+    /// users cannot run the programs of instances.
     public static void create(Path point) {
         try {
             var parent = Objects.requireNonNull(point.getParent());
@@ -38,7 +38,8 @@ public final class MountPoints {
         }
     }
 
-    /// Returns whether something is mounted there. Does not touch the mount, which may hang.
+    /// Returns whether the kernel's mount table lists a path. Does not access the mounted file
+    /// system, which may hang.
     public static boolean isMounted(Path point) {
         var real = real(point);
         return all().anyMatch(real::equals);
@@ -52,7 +53,7 @@ public final class MountPoints {
                 .toList();
     }
 
-    /// Resolves the symbolic links in all but the last name, as the kernel's table shows paths.
+    /// Resolves the symbolic links in a path's parent, so that it matches the kernel's mount table.
     private static Path real(Path point) {
         try {
             return Objects.requireNonNull(point.getParent())

@@ -24,12 +24,14 @@ public abstract class MountedVolumes implements VolumeDriver {
     private final DirFolders folders = new DirFolders();
     private final TarStreams streams = new TarStreams();
 
+    /// Creates the volume driver of one pool.
+    ///
     /// @param mounts the directory below which the pool's volumes are mounted
     protected MountedVolumes(Path mounts) {
         this.mounts = mounts;
     }
 
-    /// Returns the name that stock servers give the directory of a kind of volumes.
+    /// Returns the name of the pool's subdirectory for a kind of volume, as in LXD and Incus.
     public static String directory(VolumeName.Kind kind) {
         return switch (kind) {
             case CONTAINER -> "containers";
@@ -113,8 +115,8 @@ public abstract class MountedVolumes implements VolumeDriver {
                 });
     }
 
-    /// Keeps a mount that [#open] has made from ending with its last user. Called by [#mount],
-    /// since an instance may start while its files are being sent.
+    /// Keeps a volume that [#open] has mounted temporarily from being unmounted when its last user
+    /// closes it. Called by [#mount], since an instance may start while its files are being sent.
     protected final void keepMounted(VolumeName volume) {
         PathLocks.run(path(volume), () -> BORROWED.remove(path(volume)));
     }

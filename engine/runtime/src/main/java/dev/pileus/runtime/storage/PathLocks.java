@@ -6,8 +6,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
-/// Serializes the work on one mount point among the threads of this process. The locks are static,
-/// since a driver's objects live for one use only, and they are reentrant.
+/// Serializes the work on one mount point among the threads of this process. The locks are
+/// reentrant, and static because a volume driver is created anew for each use.
 public final class PathLocks {
     private static final Map<Path, Entry> LOCKS = new ConcurrentHashMap<>();
 

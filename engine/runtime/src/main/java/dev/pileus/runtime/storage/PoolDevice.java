@@ -37,7 +37,7 @@ public final class PoolDevice {
                 : Sizes.bytes(size);
     }
 
-    /// Creates a sparse loop file that only root can read, or lets an existing one grow.
+    /// Creates a sparse loop file that only root can read, or enlarges an existing one.
     ///
     /// @return whether the file has become larger
     public static boolean provide(Path file, long bytes) {

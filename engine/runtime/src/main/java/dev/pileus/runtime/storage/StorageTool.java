@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 public record StorageTool(String program, String debianPackage) {
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
-    /// Returns why the first missing tool cannot be used; empty if the host has all.
+    /// Returns an error text that names the first missing program and its package; empty if all are
+    /// installed.
     public static Optional<String> obstacle(StorageTool... tools) {
         return Stream.of(tools)
                 .filter(tool -> HostProgram.find(tool.program).isEmpty())
@@ -29,7 +30,8 @@ public record StorageTool(String program, String debianPackage) {
         return output(attempt(arguments));
     }
 
-    /// Like [#run], for a listing that may be long.
+    /// Runs the program and returns its standard output, with a custom size limit for long
+    /// listings.
     ///
     /// @param bytes the limit of the output
     public String runKeeping(int bytes, String... arguments) {

@@ -32,8 +32,8 @@ public final class TarStreams {
         return new DigestedTarball(Tar.reading(folder));
     }
 
-    /// Creates a directory from such a stream and syncs it to disk. A failure may leave a partial
-    /// directory.
+    /// Extracts a stream made by [#read] into a new directory and syncs it to disk. A failure may
+    /// leave a partial directory.
     ///
     /// @param folder must not exist
     public void receive(InputStream stream, Path folder) {
@@ -46,7 +46,7 @@ public final class TarStreams {
         receiveInto(stream, folder);
     }
 
-    /// Works like [#receive] on an existing, empty directory.
+    /// Extracts a stream made by [#read] into an existing, empty directory and syncs it to disk.
     public void receiveInto(InputStream stream, Path folder) {
         try {
             fill(folder, stream);
@@ -111,7 +111,7 @@ public final class TarStreams {
                             return FileVisitResult.CONTINUE;
                         }
 
-                        // nested too deep for a path, or just deleted
+                        // Skips a file that was just deleted, or whose path is too long.
                         @Override
                         public FileVisitResult visitFileFailed(Path file, IOException e) {
                             return FileVisitResult.CONTINUE;

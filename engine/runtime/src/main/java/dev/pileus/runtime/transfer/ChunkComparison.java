@@ -12,8 +12,9 @@ import java.lang.foreign.ValueLayout;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// Compares the contents of the regular files of one pass, and sends the chunks that the receiver
-/// lacks. It writes them in place, so that the others stay shared with its snapshots.
+/// Compares regular files chunk by chunk with the receiver's copies during one transfer pass, and
+/// sends the chunks that differ. The receiver writes them in place, so that unchanged chunks stay
+/// shared with its snapshots.
 final class ChunkComparison implements AutoCloseable {
     private static final byte[] ZEROS = new byte[Wire.CHUNK];
 
@@ -24,16 +25,18 @@ final class ChunkComparison implements AutoCloseable {
     private final MemorySegment buffer = arena.allocate(Wire.CHUNK);
     private final byte[] bytes = new byte[Wire.CHUNK];
 
-    /// @param beforeChunk may throw to end the pass
+    /// Creates a comparison that writes changed chunks to `difference` and all digests to `index`.
+    ///
+    /// @param beforeChunk runs before each chunk is read; may throw to end the pass
     ChunkComparison(DifferenceWriter difference, IndexWriter index, Walk beforeChunk) {
         this.difference = difference;
         this.index = index;
         this.beforeChunk = beforeChunk;
     }
 
-    /// Begins a file.
+    /// Starts the comparison of one regular file.
     ///
-    /// @param base at the chunks that the receiver has; null if it lacks the file
+    /// @param base the receiver's index, positioned at the file's chunks; null if it lacks the file
     FilePatch patch(String name, EntryMetadata metadata, @Nullable IndexReader base) {
         return new FilePatch(name, metadata, base);
     }
@@ -65,6 +68,9 @@ final class ChunkComparison implements AutoCloseable {
             }
         }
 
+        /// Reads a file, records its chunks in the index, and sends those that differ from the
+        /// receiver's.
+        ///
         /// @param sparse whether chunks of zeros are holes; in other files they keep their space
         void compare(PathHandle file, boolean sparse) throws IOException {
             advance();
@@ -105,8 +111,8 @@ final class ChunkComparison implements AutoCloseable {
             }
         }
 
-        /// Clears the receiver's chunks that have become holes. Truncation removes those beyond the
-        /// end.
+        /// Sends a hole for each of the receiver's chunks before `limit` that the sender's file
+        /// lacks. Chunks beyond the end of the file are left to truncation.
         private void clearBefore(long limit) throws IOException {
             while (had != null && had.number() < limit) {
                 var number = had.number();

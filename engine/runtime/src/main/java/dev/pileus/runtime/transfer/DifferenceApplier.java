@@ -15,8 +15,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Carries out the steps of one difference. No stream can make it touch anything outside the tree:
-/// it works on single names below open directories, and checks the type of what it opens.
+/// Applies a stream of changes to the receiver's directory tree. No stream can make it touch
+/// anything outside the tree: it works on single names below open directories, and checks the type
+/// of each file that it opens.
 final class DifferenceApplier {
     private static final Step[] STEPS = Step.values();
 
@@ -26,7 +27,7 @@ final class DifferenceApplier {
     private final byte[] bytes = new byte[Wire.CHUNK];
     private final SortedListing listing = new SortedListing();
 
-    /// The names that lead to the entry being changed.
+    /// The path components from the tree's root to the entry being changed.
     private final List<String> path = new ArrayList<>();
 
     private DifferenceApplier(Wire.Input input, PathHandle root, Arena arena) {
@@ -76,7 +77,8 @@ final class DifferenceApplier {
         throw new InterruptedIOException("the transfer was cancelled");
     }
 
-    /// Changes the entries of a directory, and returns the metadata that it is to get.
+    /// Applies the steps for the entries of one directory, and returns the directory's new
+    /// metadata.
     private EntryMetadata fill(PathHandle directory) throws IOException {
         Wire.checkDepth(path.size());
         for (var step = step(); step != Step.LEAVE; step = step()) {
@@ -193,7 +195,7 @@ final class DifferenceApplier {
         }
     }
 
-    /// Removes an entry with all below it, if it exists.
+    /// Deletes a file or a directory tree, if it exists.
     private void remove(PathHandle directory, String name, int depth) throws IOException {
         var status = directory.status(name);
         if (status.isEmpty()) {

@@ -5,11 +5,12 @@ import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Writes the steps that change a tree. A directory is entered only once something in it changes.
+/// Writes the stream of steps that turn the receiver's directory tree into the sender's. The step
+/// that enters a directory is written only once something in it changes.
 final class DifferenceWriter {
     static final int MAGIC = 0x504c4446;
 
-    /// The ordinals are part of the format.
+    /// The kinds of step in a difference stream. Their ordinals are part of the wire format.
     enum Step {
         /// Does nothing but keep the connection from being closed as idle.
         NOTHING,
@@ -35,13 +36,16 @@ final class DifferenceWriter {
     /// The names of the current directory and its parents, beginning with the root's empty one.
     private final List<String> path = new ArrayList<>();
 
-    /// How many of them have been written.
+    /// The number of directories in `path` whose `ENTER` step has been written.
     private int entered;
 
     DifferenceWriter(OutputStream stream) throws IOException {
         output = new Wire.Output(stream, MAGIC);
     }
 
+    /// Descends into a directory. Unless it is fresh, its `ENTER` step is deferred until the first
+    /// change in it.
+    ///
     /// @param fresh whether the receiver lacks the directory, or its content is unknown
     void enter(String name, boolean fresh) throws IOException {
         Wire.checkDepth(path.size());
@@ -52,6 +56,9 @@ final class DifferenceWriter {
         path.add(name);
     }
 
+    /// Leaves the current directory, and sends its metadata if it is the root or anything changed
+    /// in it.
+    ///
     /// @param changed whether the directory's own metadata differs
     void leave(EntryMetadata metadata, boolean changed) throws IOException {
         if (changed || entered == path.size() || path.size() == 1) {

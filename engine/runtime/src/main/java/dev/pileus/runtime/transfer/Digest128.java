@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/// The first half of a SHA-256.
+/// The first 128 bits of a SHA-256 digest.
 record Digest128(long high, long low) {
     static Digest128 of(byte[] bytes, int length) {
         try {

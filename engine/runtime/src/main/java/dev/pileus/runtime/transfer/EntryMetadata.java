@@ -11,10 +11,10 @@ import java.io.IOException;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// All that is transferred of a file but its names and content.
+/// The metadata that is transferred for a file: everything but its names and content.
 ///
 /// @param size 0 for anything but a regular file
-/// @param device what a device node stands for
+/// @param device the device number of a device node
 /// @param target where a symbolic link points; empty for other types
 record EntryMetadata(
         int mode,
@@ -29,7 +29,8 @@ record EntryMetadata(
     /// Limit on the names and values of one file's attributes together, in bytes.
     private static final int MOST_ATTRIBUTE_BYTES = 1 << 22;
 
-    /// The host's policy labels every file, and does not allow removing the label.
+    /// The extended attribute with the SELinux label. It is never removed: the host's policy labels
+    /// every file and forbids that.
     private static final String LABEL = "security.selinux";
 
     static EntryMetadata of(PathHandle file, EntryStatus status) throws IOException {
@@ -56,7 +57,8 @@ record EntryMetadata(
                 attributes);
     }
 
-    /// Excludes the properties of one kind of file system, which another kind refuses.
+    /// Returns whether an extended attribute is transferred. Attributes specific to one type of
+    /// file system are not, since other types refuse them.
     private static boolean isPortable(String attribute) {
         return attribute.startsWith("user.")
                 || attribute.startsWith("security.")
@@ -76,7 +78,8 @@ record EntryMetadata(
         return mode & EntryStatus.TYPE;
     }
 
-    /// Digests all but the access time, which is no reason to send a file.
+    /// Returns a digest of the metadata without the access time, whose change is no reason to send
+    /// a file.
     Digest128 digest() throws IOException {
         var bytes = new ByteArrayOutputStream();
         writeCompared(new DataOutputStream(bytes));

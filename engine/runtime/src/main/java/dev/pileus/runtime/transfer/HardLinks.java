@@ -22,8 +22,10 @@ final class HardLinks implements AutoCloseable {
     private long count;
     private long end = 1;
 
+    /// The first path under which a transfer pass found a file with several hard links.
+    ///
     /// @param created whether the receiver got a new file in this pass, to which it has no links
-    ///   yet
+    ///     yet
     record FirstName(String path, boolean created) {}
 
     Optional<FirstName> find(Version file) {

@@ -10,12 +10,13 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 
-/// Yields what a walk writes on a thread of its own, and throws at the end if the walk has failed.
-/// Another thread than the reader may close it.
+/// An input stream of the bytes that a directory walk writes on its own thread. It throws at the
+/// end if the walk has failed. Any thread may close it.
 final class ProducedStream extends InputStream {
     private static final int BLOCKS = 16;
 
-    /// Holds written blocks, and an empty one for the end.
+    /// The blocks of bytes that are written but not yet read; an empty block marks the end of the
+    /// stream.
     private final BlockingQueue<ByteBuffer> blocks = new LinkedBlockingQueue<>();
 
     private final Semaphore room = new Semaphore(BLOCKS);

@@ -13,30 +13,35 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/// Accepts the files whose next change is sure to give them another change time. That excludes a
-/// file that changed within the current tick of the file system's clock. It also excludes one that
-/// is open for writing: a write sets the time when it begins, and a write to a mapped page that is
-/// already dirty does not set it at all.
+/// Accepts the files whose next modification is sure to change their ctime, so that a later
+/// transfer pass can skip them if it is unchanged. That excludes a file that changed within the
+/// current tick of the file system's clock. It also excludes one that is open for writing: a write
+/// sets the ctime when it begins, and a write to a mapped page that is already dirty does not set
+/// it at all.
 final class QuietFiles implements Predicate<Version> {
-    /// Covers file systems that store whole seconds.
+    /// The assumed granularity of file timestamps, large enough for file systems that store whole
+    /// seconds.
     private static final long TICK_SECONDS = 2;
 
     private static final Path PROCESSES = Path.of("/proc");
     private static final int HEAD = 256;
 
-    /// The head of a file in `fdinfo`, if the access mode is `O_WRONLY` or `O_RDWR`.
+    /// Matches the start of a `/proc/PID/fdinfo` file whose access mode is `O_WRONLY` or `O_RDWR`,
+    /// and captures the inode number.
     private static final Pattern WRITABLE =
             Pattern.compile("flags:\\s+[0-7]*[1256]\n.*?\nino:\\s+(\\d+)\n", Pattern.DOTALL);
 
-    /// A line of `maps` for a shared mapping.
+    /// Matches a line of `/proc/PID/maps` for a shared mapping, and captures the inode number.
     private static final Pattern SHARED = Pattern.compile("\\S+ ...s \\S+ \\S+ (\\d+)");
 
     private final long before;
 
-    /// Inode numbers of all file systems, since a false match only makes a file be read again.
+    /// The inode numbers of the files that are open for writing or mapped shared. The device is
+    /// ignored, since a false match only makes a file be read again.
     private final Set<Long> written = new HashSet<>();
 
-    /// Inspects the host's processes. A file that is opened afterwards changes after `now`.
+    /// Collects the files that the host's processes have open for writing or mapped shared. A file
+    /// that is opened later can only get a ctime after `now`.
     QuietFiles(Instant now) throws IOException {
         before = now.getEpochSecond() - TICK_SECONDS;
         try (var processes = Files.newDirectoryStream(PROCESSES, "[0-9]*")) {
@@ -45,7 +50,8 @@ final class QuietFiles implements Predicate<Version> {
                     addDescriptors(process);
                     addMappings(process);
                 } catch (IOException | DirectoryIteratorException ended) {
-                    // the process has ended, or belongs to another user than a daemon without root
+                    // Skips a process that has ended, or that a daemon without root may not
+                    // inspect.
                 }
             }
         }
@@ -60,7 +66,7 @@ final class QuietFiles implements Predicate<Version> {
                         written.add(Long.parseUnsignedLong(match.group(1)));
                     }
                 } catch (IOException closed) {
-                    // closed since it was listed
+                    // Skips a file descriptor that was closed after it was listed.
                 }
             }
         }

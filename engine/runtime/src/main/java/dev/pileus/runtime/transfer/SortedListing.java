@@ -18,7 +18,9 @@ final class SortedListing {
         this(NAMES);
     }
 
-    /// @param budget the number of names to hold
+    /// Creates a listing with a custom memory budget.
+    ///
+    /// @param budget the number of file names that nested visits hold in memory together
     SortedListing(int budget) {
         this.budget = budget;
     }

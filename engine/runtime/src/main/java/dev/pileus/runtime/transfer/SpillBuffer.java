@@ -19,14 +19,17 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Holds bytes that are written and then read. The first megabytes stay in memory, so that most
-/// instances can leave a member whose disk is full; the rest goes to a file without a name.
+/// Buffers bytes that are written first and read afterwards. The first megabytes stay in memory, so
+/// that most instances can migrate off a member whose disk is full; the rest goes to an unlinked
+/// temporary file.
 final class SpillBuffer extends OutputStream {
     private final Path folder;
     private final List<byte[]> blocks = new ArrayList<>();
     private long room;
     private @Nullable FileChannel file;
 
+    /// Creates a buffer that overflows into a temporary file in `folder`.
+    ///
     /// @param memory how many bytes to keep in memory
     SpillBuffer(Path folder, long memory) {
         this.folder = folder;
@@ -46,7 +49,7 @@ final class SpillBuffer extends OutputStream {
             return;
         }
         if (file == null) {
-            // Linux unlinks the file as soon as it is open
+            // On Linux, DELETE_ON_CLOSE unlinks the temporary file as soon as it is open.
             file =
                     FileChannel.open(
                             Files.createTempFile(folder, ".index", ""),
@@ -74,7 +77,7 @@ final class SpillBuffer extends OutputStream {
                 file.close();
             }
         } catch (IOException e) {
-            // the content is no longer needed
+            // Ignores a failure to close the temporary file, whose content is not needed any more.
         }
     }
 }

@@ -3,9 +3,11 @@ package dev.pileus.runtime.transfer;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/// Runs a walk on a platform thread, since its system calls would pin a virtual thread's carrier.
+/// Runs a directory walk on a platform thread, since its system calls would pin a virtual thread's
+/// carrier.
 final class TransferThread {
-    /// Room for the recursion through [Wire#DEEPEST] directories, twice.
+    /// The thread's stack size: enough for two nested recursions through [Wire#DEEPEST]
+    /// directories.
     private static final long STACK_BYTES = 16L << 20;
 
     private final Thread thread;
@@ -16,7 +18,7 @@ final class TransferThread {
         void run() throws IOException;
     }
 
-    /// Starts the walk.
+    /// Starts a directory walk on a new daemon thread.
     TransferThread(Walk walk) {
         thread =
                 Thread.ofPlatform()

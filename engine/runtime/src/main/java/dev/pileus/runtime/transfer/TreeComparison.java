@@ -18,9 +18,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// One pass over a tree: compares it with the receiver's index, and writes the difference and the
-/// next index. The index records what was sent, from the same descriptors and buffers, so it is
-/// true of the receiver however the tree changes meanwhile. One thread creates, runs and closes it.
+/// One transfer pass over a directory tree: compares it with the index of the receiver's copy, and
+/// writes the difference and the next index. That index is built from the same descriptors and
+/// buffers as the sent data, so it matches the receiver's copy even if the tree changes meanwhile.
+/// One thread creates, runs and closes the comparison.
 final class TreeComparison implements AutoCloseable {
     private static final long KEEP_ALIVE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -34,13 +35,18 @@ final class TreeComparison implements AutoCloseable {
     private final SortedListing listing = new SortedListing();
     private long lastSign = System.nanoTime();
 
+    /// Decides when an unchanged file version (device, inode and ctime) lets a pass skip reading
+    /// the file.
+    ///
     /// @param versions whether the versions in the receiver's index are those of this tree
     /// @param quiet accepts the versions that the next pass may trust
     record Trust(boolean versions, Predicate<Version> quiet) {
         static final Trust NONE = new Trust(false, _ -> false);
     }
 
-    /// @param base the receiver's index; null to replace all that it has
+    /// Prepares a pass that writes the changes to `difference` and the next index to `index`.
+    ///
+    /// @param base the receiver's index; null to replace the receiver's whole tree
     TreeComparison(
             @Nullable IndexReader base,
             DifferenceWriter difference,
@@ -64,6 +70,8 @@ final class TreeComparison implements AutoCloseable {
         difference.end();
     }
 
+    /// Compares a directory recursively with the receiver's copy.
+    ///
     /// @param had the receiver's entry of this name and kind, whose content is next in its index
     private void directory(
             String name, PathHandle directory, EntryStatus status, @Nullable Entry had)
@@ -121,7 +129,8 @@ final class TreeComparison implements AutoCloseable {
         }
     }
 
-    /// Carries an entry over to the next index if its file still has the same version.
+    /// Copies an entry to the next index without reading its file, if device, inode and ctime are
+    /// unchanged; returns whether it did.
     private boolean isUntouched(PathHandle directory, Entry had) throws IOException {
         if (!trust.versions() || had.version().equals(TreeIndex.UNKNOWN)) {
             return false;
@@ -131,7 +140,8 @@ final class TreeComparison implements AutoCloseable {
         if (status.isEmpty() || links.find(had.version()).isPresent()) {
             return false;
         }
-        // the version was recorded while the file was quiet, so any change since would show
+        // Reuses the old index entry: its ctime was recorded while the file had no writer, so any
+        // later write would have changed it.
         index.entry(had);
         if (had.kind() == Kind.FILE) {
             for (var chunk = base().chunk(); chunk != null; chunk = base().chunk()) {
@@ -188,7 +198,8 @@ final class TreeComparison implements AutoCloseable {
         }
     }
 
-    /// Skips an entry of another kind, which the receiver replaces when it creates the new one.
+    /// Returns the receiver's index entry if it is of the given kind. Otherwise skips it and
+    /// returns null; the receiver replaces that file when it creates the new one.
     private @Nullable Entry ofKind(@Nullable Entry had, Kind kind) throws IOException {
         if (had == null || had.kind() == kind) {
             return had;
@@ -208,7 +219,8 @@ final class TreeComparison implements AutoCloseable {
         return Objects.requireNonNull(base);
     }
 
-    /// Ends an abandoned pass, and shows the other side that a pass without changes goes on.
+    /// Throws if the transfer was cancelled, and sends a keep-alive every 2 s, since a pass without
+    /// changes writes nothing else.
     private void proceed() throws IOException {
         if (Thread.currentThread().isInterrupted()) {
             throw new InterruptedIOException("the transfer was cancelled");
@@ -234,7 +246,8 @@ final class TreeComparison implements AutoCloseable {
             next = first;
         }
 
-        /// Removes the entries before a name, and returns the one that has it, if any.
+        /// Sends removals for the receiver's entries that sort before `name`, and returns its entry
+        /// of that name, or null.
         @Nullable Entry upTo(String name) throws IOException {
             while (next != null && next.name().compareTo(name) < 0) {
                 removeNext();

@@ -18,7 +18,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 
-/// Computes and applies differences on this host's file systems.
+/// Computes and applies the differences between directory trees on this host's file systems.
 public final class TreeDifferences implements Differences {
     /// The bytes of an index that are kept in memory; enough for about 60,000 files.
     private static final long MEMORY = 6L << 20;
@@ -27,6 +27,8 @@ public final class TreeDifferences implements Differences {
     private final InstantSource time;
     private final long memory;
 
+    /// Creates an instance that keeps small tree indexes in memory and spills large ones to disk.
+    ///
     /// @param scratch an existing directory for the indexes of large trees
     /// @param time the clock that the file systems use
     public TreeDifferences(Path scratch, InstantSource time) {
@@ -107,7 +109,8 @@ public final class TreeDifferences implements Differences {
         }
     }
 
-    /// Keeps the index of the last pass. The threads of the passes run one after the other.
+    /// Sends each pass as a difference from the index of the previous pass. Each pass has its own
+    /// thread, but passes never overlap.
     private final class IndexedSender implements Sender {
         private volatile @Nullable SpillBuffer received;
         private volatile boolean ready = true;

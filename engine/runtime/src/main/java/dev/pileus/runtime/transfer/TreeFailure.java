@@ -13,6 +13,8 @@ final class TreeFailure extends IOException {
         super(message, cause);
     }
 
+    /// Returns a failure whose message gives the end of the file's path and the reason.
+    ///
     /// @param path from the tree's root, with one byte per character
     static TreeFailure at(String path, IOException cause) {
         var end = path.substring(Math.max(0, path.length() - LONGEST_PATH));

@@ -14,27 +14,31 @@ final class TreeIndex {
     private static final int MAGIC = 0x504c4958;
     private static final long NO_MORE_CHUNKS = -1;
 
-    /// Stands for the version of a file that has to be read again. No file has it.
+    /// The placeholder version that forces the next pass to read a file again; it matches no real
+    /// file.
     static final Version UNKNOWN = new Version(0, 0, new Timestamp(0, -1));
 
     private TreeIndex() {}
 
-    /// The ordinals are part of the format.
+    /// The kinds of entry in an index. Their ordinals are part of the wire format.
     enum Kind {
         END,
         DIRECTORY,
         FILE,
         /// A symbolic link, pipe, socket or device node.
         SPECIAL,
-        /// A further name of a file that came earlier.
+        /// A hard link to a file that is listed earlier in the index.
         LINK
     }
 
+    /// The index entry of one file, directory or link.
+    ///
     /// @param digest of the [EntryMetadata], or of the first name's path for a [Kind#LINK]
-    /// @param version proves the file unchanged as long as it has it; may be [#UNKNOWN]
+    /// @param version the device, inode and ctime, which prove the file unchanged while they stay
+    ///     the same; may be [#UNKNOWN]
     record Entry(Kind kind, String name, Digest128 digest, Version version) {}
 
-    /// A chunk of a file that is no hole.
+    /// The position and digest of one chunk of a file's data. Holes are not listed.
     record Chunk(long number, Digest128 digest) {}
 
     static final class IndexWriter {
@@ -84,7 +88,7 @@ final class TreeIndex {
             input = new Wire.Input(stream, MAGIC);
         }
 
-        /// Reads the first entry.
+        /// Reads the first entry of the index, which must be the root directory.
         Entry root() throws IOException {
             var root = entry();
             if (root == null || root.kind() != Kind.DIRECTORY) {

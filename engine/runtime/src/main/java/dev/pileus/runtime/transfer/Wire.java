@@ -26,7 +26,8 @@ final class Wire {
     private static final int VERSION = 1;
     private static final int BUFFER = 1 << 16;
 
-    /// Enough for the path of a hard link at the deepest level.
+    /// The maximum length of a string in bytes; enough for the path of a hard link in the deepest
+    /// directory.
     private static final int LONGEST_TEXT = 1 << 20;
 
     private Wire() {}
@@ -62,7 +63,7 @@ final class Wire {
         }
     }
 
-    /// Reads one stream.
+    /// Reads a difference or index stream, and verifies its magic number, version and checksum.
     static final class Input extends DataInputStream {
         private final CRC32C checksum;
 

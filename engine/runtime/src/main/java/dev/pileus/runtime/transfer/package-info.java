@@ -1,8 +1,9 @@
 /// Computes and applies the differences between directory trees.
 ///
-/// The sender walks its tree in the order of the names, beside an index of what the receiver has
-/// ([TreeIndex]). It writes the steps that change the one into the other ([DifferenceWriter]), and
-/// the index for the next pass. Both are streams, so the heap does not limit the size of a tree.
+/// The sender walks its tree in name order, in step with an index of the receiver's tree
+/// ([TreeIndex]). It writes the steps that turn the receiver's tree into its own
+/// ([DifferenceWriter]), and the index for the next pass. Both are streams, so the heap does not
+/// limit the size of a tree.
 @NullMarked
 package dev.pileus.runtime.transfer;
 

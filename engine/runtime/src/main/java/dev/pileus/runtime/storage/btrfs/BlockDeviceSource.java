@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A file system on a block device. Once created, `source` is its UUID, since the name of a device
-/// may belong to another one after a reboot.
+/// The source of a btrfs pool on a block device. After creation, the key `source` holds the file
+/// system's UUID, since device names may change with a reboot.
 record BlockDeviceSource(PoolFolder folder, Map<String, String> config) implements BtrfsSource {
     @Override
     public Map<String, String> create() {

@@ -15,10 +15,11 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// The `btrfs` storage driver. [BtrfsSource] has the places where a pool can be.
+/// The `btrfs` storage driver. A pool is on a loop file, a block device or an existing btrfs file
+/// system; see [BtrfsSource].
 public final class BtrfsDriver implements PoolDriver {
-    /// The options that tune the file system. Others would mount something else, or mount it in a
-    /// way in which containers cannot run.
+    /// Matches the allowed mount options, which only tune the file system. Other options could
+    /// mount a different subvolume or device, or keep containers from running.
     private static final Pattern MOUNT_OPTION =
             Pattern.compile(
                     "(no)?(acl|atime|autodefrag|barrier|datacow|datasum|diratime|discard|flushoncommit|lazytime|relatime|space_cache|ssd|ssd_spread|strictatime|treelog)"
@@ -40,6 +41,8 @@ public final class BtrfsDriver implements PoolDriver {
     private final HostFiles host = HostFiles.ofThisHost();
     private volatile String version = "";
 
+    /// Creates the btrfs driver of this member.
+    ///
     /// @param stateDir the member's state directory
     public BtrfsDriver(Path stateDir) {
         this.stateDir = stateDir.toAbsolutePath().normalize();
@@ -80,7 +83,7 @@ public final class BtrfsDriver implements PoolDriver {
                         .matches("0\\s+0\\s+4294967295")) {
             return Optional.of("the daemon must run as root, and not in a container");
         }
-        // the control device exists before the module is loaded
+        // Also accepts the control device, which exists before the btrfs module is loaded.
         if (!host.exists("sys/fs/btrfs") && !host.exists("dev/btrfs-control")) {
             return Optional.of("the kernel lacks btrfs; try modprobe btrfs");
         }

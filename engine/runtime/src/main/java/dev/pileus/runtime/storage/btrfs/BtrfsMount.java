@@ -22,7 +22,7 @@ record BtrfsMount(Path point) {
     private static final StorageTool LOSETUP = new StorageTool("losetup", "mount");
     private static final StorageTool BLKID = new StorageTool("blkid", "util-linux");
 
-    /// The bytes by which a file system may be smaller than its loop file.
+    /// The bytes by which a file system may be smaller than its loop file without being resized.
     private static final long SLACK = 1 << 20;
 
     /// Returns the UUID of the btrfs on a device or in a file; empty if there is none.
@@ -45,8 +45,8 @@ record BtrfsMount(Path point) {
         return MountPoints.isMounted(point);
     }
 
-    /// Mounts the file system, or applies the options if it is mounted. A loop device ends with the
-    /// mount.
+    /// Mounts the file system, or remounts it with the options if it is mounted. A loop device is
+    /// detached automatically on unmount.
     void mount(Path device, String options) {
         if (isMounted()) {
             MOUNT.run(
@@ -69,7 +69,7 @@ record BtrfsMount(Path point) {
                 device.toString(),
                 point.toString());
         if (loop) {
-            // keeps the pages from being cached twice, where the host's file system allows it
+            // Tries direct I/O on the loop device, which keeps pages from being cached twice.
             var _ = LOSETUP.attempt("--direct-io=on", loopDevice());
         }
     }
@@ -80,7 +80,7 @@ record BtrfsMount(Path point) {
         }
     }
 
-    /// Lets the mounted file system fill its loop file.
+    /// Grows the mounted file system to the size of its loop file.
     void grow(Path file) {
         if (file.toFile().length() - point.toFile().getTotalSpace() > SLACK) {
             LOSETUP.run("--set-capacity", loopDevice());

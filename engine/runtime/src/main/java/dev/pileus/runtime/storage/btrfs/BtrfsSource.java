@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/// The storage of a `btrfs` pool on this host. The methods are those of
-/// [dev.pileus.domain.storage.PoolDriver].
+/// The backing storage of a `btrfs` pool on this host: a loop file, a block device or a subvolume.
+/// Its lifecycle methods match those of [dev.pileus.domain.storage.PoolDriver].
 sealed interface BtrfsSource permits LoopFileSource, BlockDeviceSource, SubvolumeSource {
     String SOURCE = "source";
     String INITIAL_SOURCE = "volatile.initial_source";
@@ -32,7 +32,8 @@ sealed interface BtrfsSource permits LoopFileSource, BlockDeviceSource, Subvolum
     static BtrfsSource wanted(Path stateDir, String pool, Map<String, String> config) {
         var source = config.getOrDefault(SOURCE, "");
         if (UUID.matcher(source).matches() && config.containsKey(INITIAL_SOURCE)) {
-            // the keys of a pool that was deleted on only some members, and is created again
+            // Uses the original device path: the config is that of a pool that was deleted on only
+            // some members and is being created again.
             return wanted(
                     stateDir,
                     pool,
@@ -68,7 +69,7 @@ sealed interface BtrfsSource permits LoopFileSource, BlockDeviceSource, Subvolum
     }
 
     static void format(Path device, String pool) {
-        // a label has at most 255 bytes
+        // Cuts the pool name to 60 code points, since a btrfs label has at most 255 bytes.
         var label =
                 pool.codePoints()
                         .limit(60)
@@ -79,7 +80,7 @@ sealed interface BtrfsSource permits LoopFileSource, BlockDeviceSource, Subvolum
         BtrfsMount.MKFS.run("--quiet", "--label=" + label, "--", device.toString());
     }
 
-    /// Runs a step of a creation, and undoes the creation if it fails.
+    /// Runs a step of a pool's creation; if it fails, runs `undo` and rethrows the failure.
     static void orUndo(Runnable step, Runnable undo) {
         try {
             step.run();

@@ -24,8 +24,8 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The volumes of a `btrfs` pool: the directories of a `dir` pool, but each is a subvolume, and
-/// snapshots are read-only.
+/// The volumes of a `btrfs` pool. They have the directory layout of a `dir` pool, but each is a
+/// subvolume, and snapshots are read-only.
 final class BtrfsVolumes extends DirVolumes {
     static final Set<PoolFeature> FEATURES =
             Set.of(PoolFeature.INSTANCES, PoolFeature.COPY_ON_WRITE, PoolFeature.QUOTAS);
@@ -97,8 +97,8 @@ final class BtrfsVolumes extends DirVolumes {
                 });
     }
 
-    /// Replaces a subvolume with a new one that has the same limit. The limit is set last, so that
-    /// a full volume still fits where its metadata takes a little more room.
+    /// Replaces a subvolume with a new one that has the same quota. The quota is set last, so that
+    /// a full volume still fits if its new metadata is slightly larger.
     private void refill(VolumeName volume, String snapshot, Step fill) {
         var target = path(volume, snapshot);
         var limit = limit(target);
@@ -112,12 +112,13 @@ final class BtrfsVolumes extends DirVolumes {
         }
     }
 
-    /// Also makes the new name durable: the database, which is on another file system, may already
-    /// rely on it after a power loss.
+    /// Renames a volume with its snapshots and syncs the new name to disk: the database, which is
+    /// on another file system, may already refer to that name after a power loss.
     @Override
     public void rename(VolumeName from, VolumeName to) {
         if (to.kind() == VolumeName.Kind.IMAGE) {
-            // an image is never unpacked again, so its files must be on the disk before its name
+            // Syncs an image's files before the rename: with its final name it is never unpacked
+            // again.
             DirFolders.settle(path(from));
         }
         if (folders.exists(snapshotsOf(from))) {
@@ -129,7 +130,7 @@ final class BtrfsVolumes extends DirVolumes {
 
     @Override
     public void renameSnapshot(VolumeName volume, String from, String to) {
-        // without the option, Java refuses to move a directory that it cannot write to
+        // Uses ATOMIC_MOVE, without which Java refuses to move a read-only directory.
         attempt(
                 "move",
                 path(volume, from),
@@ -139,7 +140,8 @@ final class BtrfsVolumes extends DirVolumes {
 
     @Override
     public void replace(VolumeName volume, VolumeName staged) {
-        // in a repeated call the volume may have lost its limit, which the staged one then has
+        // Copies the quota to the staged volume first, so that it survives if the call is
+        // interrupted and repeated.
         var limit = limit(path(volume));
         if (limit > 0) {
             resize(staged, limit);
@@ -182,7 +184,8 @@ final class BtrfsVolumes extends DirVolumes {
             try {
                 Subvolumes.delete(path);
             } catch (IOException e) {
-                // for example, a privileged container has made a directory immutable
+                // Falls back to deleting file by file, for example if a privileged container has
+                // made a directory immutable.
                 LOG.info("Deletes the subvolume {} file by file: {}", path, e.getMessage());
             }
         }

@@ -8,10 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/// A file system in a sparse file of the state directory.
+/// The source of a btrfs pool whose file system is in a sparse loop file in the state directory.
 record LoopFileSource(PoolFolder folder, Map<String, String> config, Path file)
         implements BtrfsSource {
-    /// The smallest file that `mkfs.btrfs` accepts is a little smaller.
+    /// The minimum size of a loop file in bytes, slightly above what `mkfs.btrfs` requires.
     private static final long SMALLEST = 128L << 20;
 
     @Override
@@ -21,7 +21,8 @@ record LoopFileSource(PoolFolder folder, Map<String, String> config, Path file)
             throw new ApiException(400, "A btrfs pool needs a size of at least 128MiB");
         }
         folder.createParent();
-        // a file is from an earlier attempt, or from an earlier pool whose volumes must not be lost
+        // Keeps an existing loop file: it is from an earlier attempt, or from an earlier pool whose
+        // volumes must not be lost.
         var found = Files.exists(file);
         BtrfsSource.orUndo(
                 () -> {

@@ -9,15 +9,17 @@ import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The quotas of one btrfs file system. They are enabled with the first limit, since counting slows
-/// down snapshots. A limit belongs to a subvolume's ID: it follows a rename, and no snapshot has
-/// it.
+/// The quota groups of one btrfs file system. Quotas are enabled only when the first limit is set,
+/// since accounting slows down snapshots. A limit belongs to a subvolume's ID: it survives a
+/// rename, and snapshots do not inherit it.
 final class QuotaGroups {
     private static final Logger LOG = LoggerFactory.getLogger(QuotaGroups.class);
 
     private final BtrfsDirectory anywhere;
     private final HostFiles figures;
 
+    /// Accesses the quota groups of the file system that holds a directory.
+    ///
     /// @param anywhere a directory of the file system, which the caller keeps open
     QuotaGroups(BtrfsDirectory anywhere) throws IOException {
         this.anywhere = anywhere;
@@ -28,7 +30,8 @@ final class QuotaGroups {
         return figures.exists("qgroups");
     }
 
-    /// Sets a subvolume's limit. The first limit waits until all subvolumes have been counted.
+    /// Sets a subvolume's quota. The first quota on a file system waits for the scan of all
+    /// subvolumes.
     ///
     /// @param bytes 0 for none
     void limit(long subvolume, long bytes) throws IOException {
@@ -36,7 +39,8 @@ final class QuotaGroups {
             return;
         }
         var first = !areEnabled();
-        // not only if they seem disabled: this waits for another thread that is enabling them
+        // Enables quotas even if they seem enabled, since the call waits for another thread that is
+        // still enabling them.
         anywhere.enableQuotas();
         anywhere.limit(subvolume, bytes);
         if (first) {
@@ -58,7 +62,8 @@ final class QuotaGroups {
                 : OptionalLong.of(written.getAsLong() + figure(subvolume, "rsv_data").orElse(0));
     }
 
-    /// Drops the group of a deleted subvolume. Newer kernels refuse, and do it themselves later.
+    /// Deletes the quota group of a deleted subvolume. Newer kernels refuse, and delete it
+    /// themselves later.
     void forget(long subvolume) throws IOException {
         try {
             if (areEnabled()) {
@@ -69,8 +74,8 @@ final class QuotaGroups {
         }
     }
 
-    /// Starts a new count if the kernel has given up counting, as it does when a large snapshot is
-    /// deleted. Until then it enforces no limit.
+    /// Starts a quota rescan if the kernel has marked the accounting inconsistent, as it does when
+    /// a large snapshot is deleted. Until the rescan, it enforces no limit.
     void repair() throws IOException {
         if (isCountWrong()) {
             anywhere.startQuotaScan();

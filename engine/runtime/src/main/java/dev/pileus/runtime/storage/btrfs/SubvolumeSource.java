@@ -8,7 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/// A subvolume or directory of a btrfs that the host has mounted. A missing one is created.
+/// The source of a pool in a subvolume or directory of a btrfs file system that the host has
+/// mounted. A missing path is created as a subvolume.
 record SubvolumeSource(PoolFolder folder) implements BtrfsSource {
     @Override
     public Map<String, String> create() {
@@ -57,7 +58,7 @@ record SubvolumeSource(PoolFolder folder) implements BtrfsSource {
 
     @Override
     public void deactivate() {
-        // the mount is the host's
+        // Unmounts nothing: the host, not the daemon, has mounted the file system.
     }
 
     @Override

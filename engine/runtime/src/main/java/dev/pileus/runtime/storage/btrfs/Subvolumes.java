@@ -55,6 +55,8 @@ final class Subvolumes {
     /// A snapshot that has empty directories in the place of its source's nested subvolumes.
     private record Unfinished(long id, List<Nested> missing, boolean readOnly) {}
 
+    /// Takes a snapshot of a subvolume and of all subvolumes nested in it.
+    ///
     /// @return false if nested subvolumes changed meanwhile, so that some may be missing
     private static boolean snapshotAll(
             BtrfsDirectory source, BtrfsDirectory parent, byte[] name, boolean readOnly)
@@ -86,6 +88,8 @@ final class Subvolumes {
         return true;
     }
 
+    /// Takes a snapshot of a single subvolume, without the nested ones.
+    ///
     /// @param open receives the snapshot if it lacks nested subvolumes
     /// @return false if the list of nested subvolumes changed while the snapshot was taken
     private static boolean snapshotOne(
@@ -103,7 +107,7 @@ final class Subvolumes {
         return nested.equals(source.nested(source.subvolume()));
     }
 
-    /// Returns the ID of a subvolume, followed by those of all within it, each after its parent.
+    /// Returns the IDs of a subvolume and of all subvolumes nested in it, parents first.
     static List<Long> tree(BtrfsDirectory subvolume) throws IOException {
         var ids = new ArrayList<>(List.of(subvolume.subvolume()));
         for (var i = 0; i < ids.size(); i++) {
@@ -112,8 +116,8 @@ final class Subvolumes {
         return ids;
     }
 
-    /// Deletes a subvolume. Btrfs frees its space in the background. What a failure leaves is
-    /// writable.
+    /// Deletes a subvolume with its nested ones. Btrfs frees the space in the background.
+    /// Subvolumes that remain after a failure are writable.
     static void delete(Path path) throws IOException {
         try (var parent = parentOf(path)) {
             List<Long> ids;
@@ -122,7 +126,8 @@ final class Subvolumes {
             }
             var quotas = new QuotaGroups(parent);
             if (ids.size() > 1) {
-                // deleting a nested subvolume writes to its parent
+                // Lifts the quota and the read-only flags: deleting a nested subvolume writes to
+                // its parent.
                 quotas.limit(ids.getFirst(), 0);
                 for (var id : ids) {
                     setReadOnly(parent, id, false);

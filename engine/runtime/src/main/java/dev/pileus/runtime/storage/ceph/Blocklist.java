@@ -12,13 +12,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
-/// Bars single clients from a Ceph cluster for good.
+/// Adds individual clients to Ceph's OSD blocklist, which bars them from the cluster permanently.
 public final class Blocklist {
-    /// Ceph keeps the end of an entry in 32 bits of seconds, which overflow in 2106.
+    /// The expiry of blocklist entries. Ceph stores it as 32-bit seconds, which overflow in 2106.
     private static final Instant END = Instant.parse("2100-01-01T00:00:00Z");
 
-    /// An address with the number of one client. Without it, or with 0, it stands for the whole
-    /// host.
+    /// Matches the address of one Ceph client, `IP:PORT/NONCE`. An address without a nonce, or with
+    /// 0, would block the whole host.
     private static final Pattern CLIENT =
             Pattern.compile("([\\d.]+|\\[[\\da-fA-F:.]+]):\\d+/[1-9]\\d*");
 
@@ -44,14 +44,14 @@ public final class Blocklist {
         return bare;
     }
 
-    /// Adds a client. An OSD rejects it once it has the new map, which it fetches at the latest
-    /// before it serves a client that connects from now on.
+    /// Adds a client to the blocklist without waiting. An OSD rejects it once it has the new OSD
+    /// map, which it fetches at the latest before serving a client that connects after this call.
     public void add(String address) {
         var seconds = Duration.between(client.host().clock().instant(), END).toSeconds();
         client.run(CEPH, "osd", "blocklist", "add", clientAddress(address), Long.toString(seconds));
     }
 
-    /// Adds clients, and waits until every OSD that is up rejects them.
+    /// Adds clients to the blocklist, and waits until every OSD that is up rejects them.
     ///
     /// @throws ApiException if that cannot be proved
     public void fence(Collection<String> addresses) {
@@ -73,9 +73,11 @@ public final class Blocklist {
         }
     }
 
-    /// Removes the OSDs that have the map, or are down by now, and returns whether none is left.
+    /// Removes from `behind` the OSDs that have the OSD map of this epoch or are down, and returns
+    /// whether the set is empty.
     private boolean haveCaughtUp(Set<Integer> behind, long epoch) {
-        // one process asks all; it fails for those that are down, and reports the others
+        // Queries all OSDs with one command, ignoring its exit code: it fails if any is down, but
+        // still prints the status of the rest.
         var answer = client.attempt(CEPH, "tell", "osd.*", "status");
         behind.removeAll(osdsWithMap(answer.output(), epoch));
         if (!behind.isEmpty()) {

@@ -25,8 +25,8 @@ public record CephClient(CephHost host, String cluster, String user) {
     static final StorageTool RBD = new StorageTool("rbd", "ceph-common");
     static final StorageTool RADOS = new StorageTool("rados", "ceph-common");
 
-    /// Accepts names of clusters, users, OSD pools and file systems that no program takes for an
-    /// option or a path.
+    /// Accepts names of clusters, users, OSD pools and file systems that cannot be mistaken for a
+    /// command-line option or a path.
     public static final ValueRule NAME =
             ValueRule.matching(Pattern.compile("(\\w[\\w.-]{0,199})?"));
 
@@ -65,7 +65,8 @@ public record CephClient(CephHost host, String cluster, String user) {
         return CephHost.output(tool, attempt(tool, arguments));
     }
 
-    /// Runs a program whose work grows with the size of a volume or a pool.
+    /// Runs a Ceph program with the long timeout, for work that grows with the size of a volume or
+    /// a pool.
     String runLong(StorageTool tool, String... arguments) {
         return CephHost.output(tool, attempt(tool, List.of(arguments), CephHost.LONG_WORK));
     }

@@ -24,6 +24,8 @@ public final class CephDriver implements PoolDriver {
     private final CephHost host;
     private final Map<String, RecentUsage> usages = new ConcurrentHashMap<>();
 
+    /// Creates the ceph driver of this member.
+    ///
     /// @param stateDir the member's state directory
     public CephDriver(Path stateDir, CephHost host) {
         this.pools = stateDir.toAbsolutePath().normalize().resolve("storage-pools");

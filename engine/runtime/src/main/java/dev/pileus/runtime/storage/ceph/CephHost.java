@@ -15,7 +15,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/// How this host runs Ceph's programs.
+/// The environment and timeouts with which this host runs Ceph's programs.
 ///
 /// @param environment variables that the programs get on top of the daemon's
 /// @param patience how long Ceph may take to answer one request
@@ -23,7 +23,7 @@ public record CephHost(Map<String, String> environment, Duration patience, Insta
     public static final CephHost DEFAULT =
             new CephHost(Map.of(), Duration.ofSeconds(30), InstantSource.system());
 
-    /// The limit for work that grows with the size of a volume.
+    /// The timeout for commands whose duration grows with the size of a volume.
     public static final Duration LONG_WORK = Duration.ofHours(12);
 
     public CephHost {
@@ -39,7 +39,7 @@ public record CephHost(Map<String, String> environment, Duration patience, Insta
                         .anyMatch(suffix -> Files.exists(folder.resolve(name + ".ko" + suffix)));
     }
 
-    /// Runs a program that needs a few answers from Ceph, and returns its standard output.
+    /// Runs a short Ceph command, and returns its standard output.
     ///
     /// @throws ApiException 500 with its standard error if it fails, 503 if Ceph does not answer
     public String run(StorageTool tool, String... arguments) {
@@ -74,7 +74,7 @@ public record CephHost(Map<String, String> environment, Duration patience, Insta
         if (ended.well()) {
             return ended.output();
         }
-        // Ceph's programs mix lines of their log, which start with the time, into their errors
+        // Strips the timestamped log lines that Ceph's programs mix into their error output.
         var plain = ended.errors().replaceAll("(?m)^\\d{4}-\\d\\d-\\d\\dT.*\\n?", "").strip();
         throw new ApiException(
                 500,

@@ -65,7 +65,8 @@ record CephKeys(Map<String, String> config) {
         return SharedKeys.required(config, OSD_POOL);
     }
 
-    /// Returns the OSD pool for the data of images; empty if it lies with their headers.
+    /// Returns the separate OSD pool for the data of RBD images; empty if the data is in the same
+    /// pool as their headers.
     String dataPool() {
         return config.getOrDefault(DATA_POOL, "");
     }
@@ -98,7 +99,7 @@ record CephKeys(Map<String, String> config) {
         return config.getOrDefault(MOUNT_OPTIONS, "discard");
     }
 
-    /// Returns the bytes of a volume that is created without a size.
+    /// Returns the default size of a volume in bytes: `volume.size`, else 10 GiB.
     long volumeSize() {
         var size = Sizes.parse(config.getOrDefault("volume.size", "")).orElse(0);
         return size > 0 ? size : 10L << 30;
