@@ -27,7 +27,7 @@ public final class MetricsService {
     private final Instant started;
     private Measurement last = new Measurement(Instant.MIN, Set.of(), List.of());
 
-    /// Creates the service.
+    /// Creates the service that collects this member's metrics.
     ///
     /// @param instances supplies the instances of this member
     /// @param counts supplies the samples that belong to no instance
@@ -43,7 +43,8 @@ public final class MetricsService {
         started = time.instant();
     }
 
-    /// Returns what a caller may see: a restricted one only the instances of its projects.
+    /// Returns the metrics that the caller may see. A restricted caller gets only those of the
+    /// instances in its projects.
     ///
     /// @param project the only project whose instances are wanted; empty for all
     /// @throws ApiException 403 if the caller is untrusted or may not use that project

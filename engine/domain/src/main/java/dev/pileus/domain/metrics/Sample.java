@@ -23,7 +23,7 @@ public record Sample(Metric metric, Map<String, String> labels, double value) {
         return new Sample(metric, all, value);
     }
 
-    /// Returns its line in the text format of Prometheus.
+    /// Formats the sample as a line in the Prometheus text format.
     String line(String product) {
         var pairs =
                 new TreeMap<>(labels)

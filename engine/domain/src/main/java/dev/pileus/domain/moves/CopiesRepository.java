@@ -6,7 +6,8 @@ import dev.pileus.database.Row;
 import java.util.List;
 import java.util.Optional;
 
-/// The table `instances_copies`.
+/// Reads and writes the table `instances_copies`, which records the instance files that migrations
+/// are sending or have left behind.
 final class CopiesRepository {
     private static final String COPIES = "SELECT c.* FROM instances_copies c ";
 
@@ -67,8 +68,8 @@ final class CopiesRepository {
                 .build();
     }
 
-    /// Deletes the row of a copy that becomes the instance; the batch fails unless it is still
-    /// arriving.
+    /// Deletes the row of a received copy when its migration is committed. The batch fails unless
+    /// the copy is still marked as arriving.
     static Batch accept(InstanceCopy copy) {
         return Batch.builder()
                 .one(
@@ -78,7 +79,7 @@ final class CopiesRepository {
                 .build();
     }
 
-    /// Marks a copy as stale, so that it can never become the instance.
+    /// Marks a copy as stale, so that its migration can never be committed.
     static Batch markStale(InstanceCopy copy) {
         return Batch.builder()
                 .run(

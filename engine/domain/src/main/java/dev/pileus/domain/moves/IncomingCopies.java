@@ -50,7 +50,8 @@ public final class IncomingCopies {
         if (!part.snapshot().isEmpty() && !SNAPSHOT.matcher(part.snapshot()).matches()) {
             throw new ApiException(400, "Invalid snapshot name");
         }
-        // reads the migration again: it may have been aborted while this waited for the lock
+        // Looks the migration up again under the instance lock: it may have been aborted during the
+        // wait.
         work.alone(
                 expected(part.attempt()).instance(),
                 _ -> store(expected(part.attempt()), part, stream));
@@ -77,11 +78,11 @@ public final class IncomingCopies {
         }
     }
 
-    /// Sends the difference between the previous part and an instance or snapshot to the
-    /// migration's target.
+    /// The message that carries one part of a migration to the target member: the files of a
+    /// snapshot or of the instance, as a difference from the previous part.
     ///
     /// @param snapshot the snapshot's name; empty for the instance itself, which follows its
-    ///   snapshots and is sent repeatedly if it runs
+    ///     snapshots and is sent repeatedly if it runs
     /// @param first whether no other part of this migration has been sent
     /// @param last whether no other part follows
     public record ReceiveFiles(String attempt, String snapshot, boolean first, boolean last)

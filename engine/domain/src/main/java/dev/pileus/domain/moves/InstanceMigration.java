@@ -97,11 +97,12 @@ public final class InstanceMigration {
         carryAsItIs(held, instance, target, phase, keys, progress);
     }
 
-    /// Migrates an instance that may be up, with the outcomes of the other `carry`. It is stopped
-    /// only after its files have been copied once, so it may still be up after an exception.
+    /// Migrates an instance that may be running. On return it is located on the target; after an
+    /// exception it is still on this member, unless the database became unreachable. It is stopped
+    /// only after its files have been copied once, so it may still be running after an exception.
     ///
-    /// The caller starts it on the target and then calls [#clearSource], which would otherwise
-    /// prolong the downtime.
+    /// The caller starts it on the target and only then calls [#clearSource], so that deleting the
+    /// source files does not prolong the downtime.
     public void carry(
             Held held,
             StoredInstance instance,
@@ -172,7 +173,8 @@ public final class InstanceMigration {
         try {
             announce(instance, copy);
             outgoing.send(instance, copy.attempt(), target, progress, shutdown);
-            // frees the name: after the commit another instance may take its name here
+            // Moves the source volume to a temporary name: after the commit, another instance on
+            // this member may take the original name.
             moves.setAside(held, volumes.of(instance));
             commit(instance, copy, target, phase, keys);
         } catch (RuntimeException | InterruptedException e) {
@@ -190,8 +192,9 @@ public final class InstanceMigration {
                         .with("location", target.name()));
     }
 
-    /// Moves the staged files back if the instance is still on this member. If the database is
-    /// unreachable, they stay staged for [dev.pileus.domain.instances.InstanceRecovery].
+    /// Restores the name of the source volume after a failed migration, if the instance is still on
+    /// this member. If the database is unreachable, the volume keeps its temporary name for
+    /// [dev.pileus.domain.instances.InstanceRecovery] to resolve.
     private void putBack(Held held, StoredInstance instance) {
         try {
             if (database.readLatest(reader -> Instances.find(reader, instance.id()))
@@ -268,7 +271,8 @@ public final class InstanceMigration {
                 return batch.build();
             });
         } catch (DatabaseException e) {
-            // the write may have been applied despite the error
+            // Fails only if the instance is not located on the target: the commit may have been
+            // applied despite the error.
             if (!livesOn(copy, target)) {
                 throw e;
             }

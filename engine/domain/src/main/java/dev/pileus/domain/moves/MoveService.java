@@ -152,7 +152,8 @@ public final class MoveService implements InstanceDelivery {
         if (!target.isEmpty() && !here.isClustered()) {
             throw new ApiException(400, "Target only allowed when clustered");
         }
-        // without any of these, the client wants to send the instance to another server
+        // Rejects a request without target, project or pool: it asks to send the instance to
+        // another server.
         if (target.isEmpty() && wanted.project().isEmpty() && wanted.pool().isEmpty()) {
             throw new ApiException(400, "The instance is there already");
         }
@@ -206,8 +207,8 @@ public final class MoveService implements InstanceDelivery {
         return known(chosen.name());
     }
 
-    /// Returns the member that the scriptlet chooses, or else the requested target. As in Incus,
-    /// the candidates of a group include the instance's present member.
+    /// Returns the member that the placement scriptlet chooses, or else the requested target. As in
+    /// Incus, the candidates of a cluster group include the instance's current member.
     private PlacementTarget scripted(StoredInstance instance, PlacementTarget asked) {
         var online = placement.online();
         var candidates =
@@ -267,7 +268,8 @@ public final class MoveService implements InstanceDelivery {
             Progress progress)
             throws InterruptedException {
         var before = latest(instance);
-        // it may have been started while this waited for the lock
+        // Checks again that the instance is stopped: it may have been started during the wait for
+        // its lock.
         demandDown(before, wanted.live());
         if (!before.whole() || !before.project().equals(instance.project())) {
             throw new ApiException(404, "Instance not found");

@@ -17,10 +17,12 @@ import dev.pileus.domain.transfer.VolumeDifferences.StreamSink;
 
 /// Sends the files of migrating instances to the [IncomingCopies] of their targets. Thread-safe.
 public final class OutgoingCopies {
-    /// A pass that sends more bytes has taken long enough for further changes to pile up.
+    /// The size in bytes up to which a pre-copy pass of a running instance counts as short. A
+    /// larger pass takes long enough for more changes to accumulate, so it is repeated.
     private static final long SHORT_PASS = 16_000_000;
 
-    /// Ends the catching up with an instance that writes as fast as it is copied.
+    /// The maximum number of pre-copy passes before the instance is stopped, since it may write as
+    /// fast as it is copied.
     private static final int MOST_PASSES_AHEAD = 3;
 
     private final InstanceRunner power;
@@ -42,8 +44,9 @@ public final class OutgoingCopies {
         this.peers = peers;
     }
 
-    /// Sends the snapshots and, if the instance is up, its files; then shuts it down and sends what
-    /// has changed. The caller holds the instance's lock.
+    /// Sends an instance's snapshots to the target member and, if it is running, pre-copies its
+    /// files; then shuts it down and sends the remaining changes. The caller holds the instance's
+    /// lock.
     void send(
             StoredInstance instance,
             String attempt,
@@ -78,7 +81,8 @@ public final class OutgoingCopies {
         }
     }
 
-    /// Addresses the streams of one migration.
+    /// Creates the sinks that send the streams of one migration to the target member, and flags the
+    /// first and the last stream.
     private final class Parts {
         private final String attempt;
         private final Member target;

@@ -58,9 +58,10 @@ public final class RunningMove {
         this.time = time;
     }
 
-    /// Moves an instance, and starts it on the target unless it has been stopped before the move.
+    /// Moves an instance to the target member, and starts it there unless it was already stopped
+    /// before the move.
     ///
-    /// @param check sees the instance once it is locked, and may throw to refuse the move
+    /// @param check called with the instance once it is locked; may throw to refuse the move
     /// @param keys instance configuration keys to set with the new location
     public void run(
             StoredInstance instance,
@@ -86,7 +87,8 @@ public final class RunningMove {
                                 () -> stop(held, now, stopped));
                     });
             if (stopped.get()) {
-                // outside the instance lock, which a return needs
+                // Starts the instance on the target without holding its lock, which a migration
+                // back to this member needs.
                 peers.ask(target, new InstanceStart(instance.id()));
             }
         } catch (RuntimeException e) {
@@ -107,8 +109,9 @@ public final class RunningMove {
         }
     }
 
-    /// Starts the instance here after a failed move, fetching it first if it has left. The target
-    /// refuses if the instance runs there after all.
+    /// Starts the instance on this member after a failed move. If the move was committed, first
+    /// asks the target to migrate it back, which the target refuses if the instance is running
+    /// there.
     private void restart(StoredInstance instance) throws InterruptedException {
         try {
             var location =
@@ -151,8 +154,9 @@ public final class RunningMove {
         return new Done();
     }
 
-    /// Has the instances started that left this member just before its daemon ended. Their stale
-    /// copies show them, since those are deleted after the start. Must be called only at startup.
+    /// Asks the target members to start the running instances that were moved away just before this
+    /// daemon exited. Finds them by their stale copies, which are deleted only after the start.
+    /// Must be called only at startup.
     public void recover() {
         database.readLatest(reader -> CopiesRepository.on(reader, here.id())).stream()
                 .filter(copy -> !copy.arriving())
@@ -184,9 +188,10 @@ public final class RunningMove {
         return database.read(reader -> MembersReader.known(reader, id));
     }
 
-    /// Requests the return of an instance that did not start on its target.
+    /// Asks the target member of a move to migrate an instance back, because it did not start
+    /// there.
     ///
-    /// @param group its `volatile.cluster.group` before the move
+    /// @param group the instance's `volatile.cluster.group` before the move
     public record Undo(long instance, long origin, String group) implements Message<Done> {
         @Override
         public Class<Done> answer() {

@@ -42,7 +42,9 @@ public final class SharedMigration {
         this.events = events;
     }
 
-    /// Migrates an instance as [InstanceMigration#carry] describes. The caller holds its lock.
+    /// Migrates a stopped instance by unmounting its shared volume and changing its location in the
+    /// database, with the outcomes of [InstanceMigration#carry]. The caller holds the instance's
+    /// lock.
     void carry(
             StoredInstance instance, Member target, MemberPhase phase, Map<String, String> keys) {
         if (!database.readLatest(reader -> StaleMount.on(reader, target.id())).isEmpty()) {
@@ -61,7 +63,8 @@ public final class SharedMigration {
                             .add(CopiesRepository.insert(trace(instance)))
                             .build());
         } catch (DatabaseException e) {
-            // the write may have been applied despite the error
+            // Fails only if the instance is not located on the target: the write may have been
+            // applied despite the error.
             if (database.readLatest(reader -> Instances.find(reader, instance.id()))
                     .filter(now -> now.member() == target.id())
                     .isEmpty()) {
@@ -72,8 +75,9 @@ public final class SharedMigration {
         events.publish(migrated(instance, target.name()));
     }
 
-    /// Returns a stale copy without files. It has the instance's logs deleted on this member, and
-    /// lets [RunningMove#recover] find a move whose start was lost.
+    /// Returns a stale-copy record, without files, for the source member. Its cleanup deletes the
+    /// instance's logs there, and it lets [RunningMove#recover] find a moved instance that was not
+    /// started on its target.
     private static InstanceCopy trace(StoredInstance instance) {
         return new InstanceCopy(
                 instance.id(),
@@ -132,7 +136,8 @@ public final class SharedMigration {
                 .with("location", target);
     }
 
-    /// Requests that a member release its [StaleMount]s now.
+    /// Asks a member to release its [StaleMount]s, the leftover mounts of volumes on shared pools,
+    /// without delay.
     public record ReleaseStale() implements Message<Done> {
         @Override
         public Class<Done> answer() {

@@ -91,7 +91,8 @@ public final class StaleCopies {
         temporary.values().stream().flatMap(List::stream).forEach(PoolVolume::delete);
     }
 
-    /// Omits shared pools, whose temporary volumes may be another member's.
+    /// Returns this member's storage pools except the shared ones, whose temporary volumes may
+    /// belong to another member.
     private List<String> localPools(Reader reader) {
         var shared = SharedPools.names(reader);
         return Instances.pools(reader, here.id()).stream()
@@ -106,7 +107,8 @@ public final class StaleCopies {
                 .collect(Collectors.toSet());
     }
 
-    /// Registers an outgoing migration, so that its copy is not taken for abandoned.
+    /// Registers an outgoing migration as in progress, so that the periodic cleanup does not mark
+    /// its copy as stale.
     void begins(InstanceCopy copy) {
         underWay.add(copy.attempt());
     }
@@ -123,7 +125,8 @@ public final class StaleCopies {
                 .forEach(this::haveCleared);
     }
 
-    /// Triggers a cleanup on the member; an unreachable one runs it periodically anyway.
+    /// Asks a member to delete its stale copies. A failure is only logged, since each member also
+    /// runs that cleanup periodically.
     private void haveCleared(Member member) {
         try {
             peers.ask(member, new Clear());
@@ -140,7 +143,7 @@ public final class StaleCopies {
         }
     }
 
-    /// Marks a copy as stale, so that it can never become the instance.
+    /// Marks a copy as stale, so that its migration can never be committed.
     private void markStale(InstanceCopy copy) {
         database.change(reader -> CopiesRepository.markStale(copy));
     }
@@ -193,8 +196,8 @@ public final class StaleCopies {
         return instances.stream().map(StoredInstance::handle).toList();
     }
 
-    /// Returns the copy's volume; empty if its storage pool has been deleted, or is shared and so
-    /// has only the original.
+    /// Returns the copy's volume; empty if its storage pool has been deleted, or is a shared pool,
+    /// where the only volume is the instance's own.
     private Optional<PoolVolume> place(InstanceCopy copy) {
         try {
             return Optional.of(volumes.of(copy.pool(), copy.handle()))

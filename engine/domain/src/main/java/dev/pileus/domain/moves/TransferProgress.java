@@ -32,12 +32,14 @@ public final class TransferProgress {
         this.told = begin.minus(PAUSE);
     }
 
-    /// Returns an instance that reports nothing, for callers that report progress themselves.
+    /// Returns a `TransferProgress` that reports nothing, for callers that report progress
+    /// themselves.
     public static TransferProgress silent(InstantSource time) {
         return new TransferProgress(Progress.NONE, "", time);
     }
 
-    /// @param bytes the estimated total size of the transfer
+    /// Sets the estimated total size of the transfer in bytes, from which the percentage is
+    /// computed.
     void expect(long bytes) {
         total = bytes;
     }

@@ -29,7 +29,8 @@ public final class BridgeAddresses {
         private final String prefix;
         private final Pattern shape;
 
-        /// Returns the family's key with this suffix, such as `ipv4.nat` for `nat`.
+        /// Returns the address family's configuration key with this suffix, such as `ipv4.nat` for
+        /// `nat`.
         String key(String suffix) {
             return prefix + "." + suffix;
         }
@@ -45,7 +46,8 @@ public final class BridgeAddresses {
         }
     }
 
-    /// Returns the rule for `ipv4.address` or `ipv6.address` of a bridge.
+    /// Returns the validation rule for `ipv4.address` or `ipv6.address` of a bridge: CIDR notation,
+    /// `auto` or `none`.
     public static ValueRule rule(Family family) {
         return value ->
                 WORDS.contains(value) || family.isCidr(value)
@@ -56,7 +58,7 @@ public final class BridgeAddresses {
     private static boolean isLiteral(String cidr) {
         try {
             var address = InetAddress.ofLiteral(cidr.substring(0, cidr.indexOf('/')));
-            // Java reads an IPv4-mapped address as IPv4
+            // Rejects IPv4-mapped IPv6 addresses, which Java parses as IPv4.
             return cidr.contains(":") == address instanceof Inet6Address;
         } catch (IllegalArgumentException e) {
             return false;

@@ -20,7 +20,10 @@ public record Fan(Prefix underlay, Prefix overlay) {
     /// The prefix length of a member's subnet, in bits.
     private static final int MEMBER_LENGTH = 24;
 
-    /// @throws ApiException 400 if the overlay has no /24 for each address of the underlay
+    /// Validates the sizes of the underlay and overlay subnets.
+    ///
+    /// @throws ApiException 400 if a prefix length is unsupported, the subnets overlap, or the
+    ///     overlay has no /24 for each address of the underlay
     public Fan {
         if (!underlay.isUnderlaySize()) {
             throw new ApiException(400, "Only /16 or /24 underlays are supported at this time");
@@ -43,9 +46,10 @@ public record Fan(Prefix underlay, Prefix overlay) {
         return "fan".equals(config.get(MODE));
     }
 
-    /// Returns the plan of a network whose underlay is no longer `auto`.
+    /// Returns the fan address plan for a network's configuration, in which an underlay of `auto`
+    /// must already have been resolved.
     ///
-    /// @throws ApiException 400
+    /// @throws ApiException 400 if the underlay or overlay subnet is invalid
     public static Fan of(Map<String, String> config) {
         return new Fan(Prefix.of(config.getOrDefault(UNDERLAY, "")), Prefix.of(overlayOf(config)));
     }
@@ -108,7 +112,7 @@ public record Fan(Prefix underlay, Prefix overlay) {
             return CIDR.matcher(cidr).matches() && of(cidr).toString().equals(cidr);
         }
 
-        /// Returns the address at an offset from the lowest.
+        /// Returns the IPv4 address at an offset from the subnet's lowest address.
         public String address(int offset) {
             var number = first + offset;
             return (number >>> 24)

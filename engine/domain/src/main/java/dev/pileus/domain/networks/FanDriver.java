@@ -6,9 +6,9 @@ import java.util.Set;
 
 /// Connects this member's bridges in fan mode to those of the other members. Thread-safe.
 public interface FanDriver {
-    /// Returns the subnet of the interface that leads to the default gateway.
+    /// Returns the IPv4 subnet of the host interface that leads to the default gateway.
     ///
-    /// @throws dev.pileus.api.ApiException 400 if there is not exactly one
+    /// @throws dev.pileus.api.ApiException 400 if there is not exactly one such subnet
     Fan.Prefix gatewaySubnet();
 
     /// Returns the address in the underlay that the network's tunnel uses; empty if it is down.
@@ -21,7 +21,7 @@ public interface FanDriver {
     /// Replaces the members that a network exchanges packets with. Does nothing if it is down.
     void connect(LocalNetwork network, FanPeers peers);
 
-    /// The other members of a fan.
+    /// The other cluster members on a fan network, to which this member's bridge is connected.
     ///
     /// @param addresses their addresses in the underlay
     /// @param names the addresses of their instances, by host name without a domain

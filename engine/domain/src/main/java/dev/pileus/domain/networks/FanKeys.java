@@ -19,7 +19,8 @@ public final class FanKeys {
     private static final Set<String> IPV4_KEYS =
             Set.of("ipv4.dhcp.expiry", "ipv4.firewall", "ipv4.nat", "ipv4.nat.order");
 
-    /// Leaves room for the suffix `-fan` in the name of the tunnel.
+    /// The maximum length of a fan network's name, which leaves room for the suffix `-fan` in the
+    /// name of its tunnel interface.
     private static final int LONGEST_NAME = 11;
 
     private static final int LARGEST_MTU = 1450;
@@ -33,7 +34,7 @@ public final class FanKeys {
                         : Prefix.rule().complaint(value);
     }
 
-    /// Rejects keys of a bridge that contradict its mode.
+    /// Rejects configuration keys of a bridge that are not allowed with its `bridge.mode`.
     public static void validate(LocalNetwork network) {
         var config = Options.present(network.config());
         if (!Fan.isFan(config)) {
@@ -70,8 +71,9 @@ public final class FanKeys {
         }
     }
 
-    /// Replaces an underlay that is `auto` or missing. A fan that has one keeps it, so that
-    /// repeating a set-up on another member changes no addresses.
+    /// Returns the configuration with a `fan.underlay_subnet` of `auto`, or a missing one, resolved
+    /// to the default gateway's subnet. A stored underlay is kept instead, so that repeating the
+    /// setup on another member changes no addresses.
     static Map<String, String> complete(
             NetworkSetup setup, Map<String, String> present, Map<String, String> wanted) {
         var config = new TreeMap<>(wanted);

@@ -10,14 +10,15 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 
-/// Stores what the members of a fan know of each other (decision 0044). Networks are identified by
-/// name, which is unique across projects.
+/// Stores the underlay address and the leased host names that each member publishes for a fan
+/// network (decision 0044). Networks are identified by name, which is unique across projects.
 final class FanRepository {
     private static final String NETWORK = "(SELECT id FROM networks WHERE name = ?)";
 
-    /// Selects the names that count. The name of an instance counts only on that instance's member,
-    /// so neither a lease left on a dead member nor a guest that claims the name can take it. An
-    /// instance in the network's own project comes before those of other projects.
+    /// Selects the published host names of a fan network that DNS may resolve. An instance's name
+    /// is accepted only from the member that hosts the instance, so neither a lease left on a dead
+    /// member nor a guest that claims the name can take it over. An instance in the network's own
+    /// project takes precedence over those of other projects.
     private static final String NAMES =
             """
             WITH owners AS MATERIALIZED (
@@ -41,7 +42,8 @@ final class FanRepository {
         this.self = self;
     }
 
-    /// Returns what this member has published; empty before the first time.
+    /// Returns the underlay address and host names that this member has published for a fan
+    /// network; empty if it has published nothing yet.
     Optional<Announcement> own(String network) {
         return database.read(reader -> own(reader, network));
     }
@@ -68,8 +70,8 @@ final class FanRepository {
         return addresses;
     }
 
-    /// Replaces what this member has published. Writes nothing if the network or the member is
-    /// gone.
+    /// Replaces the underlay address and host names that this member has published for a fan
+    /// network. Writes nothing if the network or the member has been deleted.
     void publish(String network, Announcement own) {
         var member = self.id();
         var batch =
@@ -102,8 +104,9 @@ final class FanRepository {
         database.change(reader -> batch.build());
     }
 
-    /// Returns the other members, also those that are offline, whose instances may still run. Skips
-    /// what a member published under an earlier address plan.
+    /// Returns the underlay addresses and host names of the other members of a fan network,
+    /// including offline members, whose instances may still run. Skips addresses outside the
+    /// current underlay or the member's overlay subnet.
     FanPeers peers(String network, Fan fan) {
         return database.read(reader -> {
             var addresses = addresses(reader, network);
@@ -124,10 +127,10 @@ final class FanRepository {
         });
     }
 
-    /// What a member tells the others.
+    /// The addresses that a member publishes to the other members of a fan network.
     ///
-    /// @param address its address in the underlay
-    /// @param names the addresses that it has leased, by host name in lower case
+    /// @param address the member's address in the underlay
+    /// @param names the addresses that it has leased by DHCP, by host name in lower case
     record Announcement(String address, Map<String, String> names) {
         Announcement {
             names = Map.copyOf(names);

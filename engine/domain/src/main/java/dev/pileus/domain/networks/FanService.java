@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Publishes this member's address and leased names on each fan, and gives the host those of the
-/// other members (decision 0044).
+/// Publishes this member's underlay address and DHCP host names for each fan network, and
+/// configures the host with those of the other members (decision 0044).
 public final class FanService {
     /// The tables after whose changes [#invalidate] must be called.
     public static final Set<String> TABLES =
@@ -34,7 +34,8 @@ public final class FanService {
 
     private static final Logger LOG = LoggerFactory.getLogger(FanService.class);
 
-    /// Guests can choose their names, which end in files on other members.
+    /// Matches the host names that may be published. Guests choose their own names, which are
+    /// written to files on other members.
     private static final Pattern HOST_NAME = Pattern.compile("[a-z0-9][a-z0-9_-]{0,62}");
 
     private final NetworksService networks;
@@ -42,12 +43,14 @@ public final class FanService {
     private final Runnable reconcile;
     private final AtomicBoolean isStale = new AtomicBoolean(true);
 
-    // used only by the thread that polls
+    // The following fields are not synchronized: only the polling thread uses them.
     private final Map<String, Optional<Announcement>> published = new HashMap<>();
     private List<LocalNetwork> fans = List.of();
     private String problem = "";
     private long polls;
 
+    /// Creates the service that keeps this member's fan networks connected.
+    ///
     /// @param reconcile brings all networks up again
     FanService(NetworksService networks, Runnable reconcile) {
         this.networks = networks;
@@ -55,13 +58,13 @@ public final class FanService {
         this.reconcile = reconcile;
     }
 
-    /// Makes the next [#poll] read the database.
+    /// Makes the next [#poll] reload the fan networks and their peers from the database.
     public void invalidate() {
         isStale.set(true);
     }
 
-    /// Routes a fan that was just brought up; does nothing for other networks. Synchronized, so
-    /// that an older list of peers never replaces a newer one.
+    /// Connects a fan network that was just brought up to the other members; does nothing for other
+    /// networks. Synchronized, so that an older list of peers never replaces a newer one.
     synchronized void connect(LocalNetwork network) {
         if (Fan.isFan(network.config())) {
             var peers = repository.peers(network.name(), Fan.of(network.config()));
@@ -69,7 +72,8 @@ public final class FanService {
         }
     }
 
-    /// Follows the database and the host. To be called each second, by one thread at a time. Blocks
+    /// Applies database changes to this member's fan networks, and publishes changes of its
+    /// underlay address and DHCP leases. To be called each second, by one thread at a time. Blocks
     /// while it has something to publish and the cluster has no quorum.
     public void poll() {
         var isDone = false;

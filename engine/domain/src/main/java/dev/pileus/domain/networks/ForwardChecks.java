@@ -13,7 +13,8 @@ import java.util.Map;
 final class ForwardChecks {
     private ForwardChecks() {}
 
-    /// Rejects a listen address that the member uses for another network.
+    /// Rejects a listen address that another forward on the member already uses, or that lies in
+    /// the subnet of another network.
     static void demandFree(Reader reader, Definition network, long member, NetworkForward forward) {
         var listen = ForwardRules.listenAddress(forward);
         var family = ForwardRules.familyOf(listen);
@@ -27,8 +28,9 @@ final class ForwardChecks {
         }
     }
 
-    /// Rejects rules that take the traffic for a cluster address. On that member they would cut off
-    /// the others, and on any other member the connections to it.
+    /// Rejects forward rules that capture the traffic for a member's cluster address and port. On
+    /// that member they would block connections from the other members, and on any other member the
+    /// connections to it.
     static void demandMembersReachable(Reader reader, List<ForwardRule> rules) {
         for (var member : MembersReader.all(reader)) {
             var colon = member.address().lastIndexOf(':');
@@ -55,7 +57,7 @@ final class ForwardChecks {
                         || (rule.protocol().equals("tcp") && rule.listenPorts().contains(port)));
     }
 
-    /// Rejects new keys of a network with which its forward would be invalid.
+    /// Rejects a new network configuration that would make an existing forward invalid.
     static void demandKept(NetworkForward forward, Map<String, String> config) {
         try {
             ForwardRules.of(forward, config);

@@ -29,7 +29,8 @@ final class ForwardRules {
     private final Family family;
     private final String cidr;
 
-    /// The listen ports so far, such as `tcp80`.
+    /// The protocol and listen port pairs already used by the forward's port specifications, such
+    /// as `tcp80`, for detecting duplicates.
     private final Set<String> taken = new HashSet<>();
 
     private ForwardRules(InetAddress listen, Map<String, String> network) {
@@ -64,10 +65,11 @@ final class ForwardRules {
                 port.snat());
     }
 
-    /// Returns the rules of a normalized forward, that of the default target last.
+    /// Validates a normalized forward and returns its rules, with the rule for the default target
+    /// last.
     ///
-    /// @param network the keys of its network
-    /// @throws ApiException 400
+    /// @param network the configuration of the forward's network
+    /// @throws ApiException 400 if the forward is invalid
     static List<ForwardRule> of(NetworkForward forward, Map<String, String> network) {
         return new ForwardRules(listenAddress(forward), network).rules(forward);
     }

@@ -9,8 +9,8 @@ import dev.pileus.database.Row;
 import dev.pileus.domain.definitions.Definition;
 import java.util.List;
 
-/// Reads and writes the table `networks_forwards`. Each write raises the network's revision, so
-/// that concurrent changes of the network and its forwards are decided again.
+/// Reads and writes the table `networks_forwards`. Each write increments the network's revision, so
+/// that a concurrent change of the network or its forwards conflicts and is validated again.
 final class ForwardsRepository {
     private ForwardsRepository() {}
 
@@ -39,7 +39,7 @@ final class ForwardsRepository {
                 row.text("location"));
     }
 
-    /// Returns whether a member listens on the address, for any network.
+    /// Returns whether a member has a forward with this listen address, on any network.
     static boolean listens(Reader reader, long member, String address) {
         return !reader.select(
                         "SELECT id FROM networks_forwards WHERE node_id = ? AND listen_address = ?",
@@ -48,8 +48,8 @@ final class ForwardsRepository {
                 .isEmpty();
     }
 
-    /// Returns the subnets of the other networks under a key such as `ipv4.address`, and their
-    /// words such as `none`.
+    /// Returns the values that the other networks have for a key such as `ipv4.address`: subnets in
+    /// CIDR notation, or keywords such as `none`.
     static List<String> otherSubnets(Reader reader, Definition network, String key) {
         return reader.select(
                         "SELECT value FROM networks_config WHERE key = ? AND network_id != ?",

@@ -23,7 +23,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /// Manages network forwards. Each belongs to one member, and only that member changes it: a change
-/// is applied to the host before it is answered, and taken back if the host refuses. Methods take
+/// is applied to the host before the response is sent, and rolled back if that fails. Methods take
 /// the request's project. Refusals are [ApiException]s. Safe for use by many threads.
 public final class ForwardsService {
     private final Database database;
@@ -48,7 +48,8 @@ public final class ForwardsService {
 
     /// Returns the forward for a listen address.
     ///
-    /// @param member empty for the only member that has one
+    /// @param member the member that has the forward; may be empty if only one member has a forward
+    ///     for the address
     public NetworkForward get(String project, String network, String address, String member) {
         var found = matching(list(project, network), address, member);
         if (found.size() > 1) {
@@ -59,7 +60,8 @@ public final class ForwardsService {
         return found.stream().findFirst().orElseThrow(ForwardsService::notFound);
     }
 
-    /// Returns the member that is to change a forward: this one if it has one for the address.
+    /// Returns the name of the member that must handle a change of a forward: the local member if
+    /// it has a forward for the listen address, otherwise the only member that does.
     public String location(String project, String network, String address) {
         return matching(list(project, network), address, self.name()).isEmpty()
                 ? get(project, network, address, "").location()

@@ -14,7 +14,7 @@ public interface HostInterfaces {
     /// Returns whether this process has the privilege to create and change interfaces.
     boolean isConfigurable();
 
-    /// An interface.
+    /// The name and type of a network interface on the host.
     ///
     /// @param type `loopback`, `physical`, `bridge`, `bond`, `vlan` or `unknown`
     record HostInterface(String name, String type) {}

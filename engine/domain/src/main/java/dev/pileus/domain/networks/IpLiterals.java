@@ -7,7 +7,8 @@ import java.util.regex.Pattern;
 
 /// Parses and formats IP addresses as the API spells them.
 public final class IpLiterals {
-    /// Excludes the short forms, leading zeros and zones that Java would also read.
+    /// Matches the IP literals that are accepted. Excludes abbreviated IPv4 addresses, IPv4 octets
+    /// with leading zeros and IPv6 zones, which Java would also parse.
     private static final Pattern LITERAL =
             Pattern.compile(
                     "((0|[1-9]\\d{0,2})\\.){3}(0|[1-9]\\d{0,2})|[0-9a-fA-F]*:[0-9a-fA-F:]+");
@@ -17,7 +18,7 @@ public final class IpLiterals {
 
     private IpLiterals() {}
 
-    /// Returns the address; empty if the text is none.
+    /// Parses an IPv4 or IPv6 literal; empty if the text is not a valid one.
     public static Optional<InetAddress> parse(String text) {
         try {
             return LITERAL.matcher(text).matches()

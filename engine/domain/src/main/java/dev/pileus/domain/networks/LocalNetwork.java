@@ -3,9 +3,9 @@ package dev.pileus.domain.networks;
 import dev.pileus.api.Network;
 import java.util.Map;
 
-/// A managed network as one member has to provide it.
+/// The name and effective configuration of a managed network on one cluster member.
 ///
-/// @param config the global keys merged with the member's
+/// @param config the global keys merged with the member-specific ones
 public record LocalNetwork(String name, Map<String, String> config) {
     public LocalNetwork {
         config = Map.copyOf(config);

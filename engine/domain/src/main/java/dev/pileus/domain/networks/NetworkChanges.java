@@ -34,7 +34,8 @@ final class NetworkChanges {
         this.setup = setup;
     }
 
-    /// Checks a change of the global keys, which on a standalone server covers all keys.
+    /// Checks a change of a network's cluster-wide configuration keys; on a standalone server, of
+    /// all its keys.
     void check(Definition network, UnaryOperator<ConfigUpdate> edit) {
         var part = network.on(self.id()).filter(_ -> !self.isClustered());
         part.ifPresent(own -> checkOn(network, own, edit));
@@ -45,7 +46,8 @@ final class NetworkChanges {
         }
         var config = edited(network, part.map(network::config).orElse(network.config()), edit);
         NetworkKeys.check(setup.driver(network.type()), new LocalNetwork(network.name(), config));
-        // `auto` keeps the present subnet
+        // Checks the forwards against the current subnet where the new value is `auto`, which keeps
+        // that subnet.
         config.replaceAll((key, value) ->
                 value.equals(BridgeAddresses.AUTO)
                         ? network.config().getOrDefault(key, value)
@@ -53,7 +55,8 @@ final class NetworkChanges {
         forwards.forEach(forward -> ForwardChecks.demandKept(forward, config));
     }
 
-    /// Asks a member whether its host can carry changed member-specific keys.
+    /// Asks a member whether its host can provide the network with the changed member-specific
+    /// keys.
     void checkOn(Definition network, DefinitionPart part, UnaryOperator<ConfigUpdate> edit) {
         var config = edited(network, network.config(part), edit);
         var own = new TreeMap<>(config);

@@ -30,8 +30,8 @@ public interface NetworkDriver {
     /// the global or the member-specific keys may be missing.
     default void validate(LocalNetwork network) {}
 
-    /// Rejects with 400 a network that this host cannot carry, and changes nothing. Called before a
-    /// network is created here, and before this member's keys change.
+    /// Rejects with 400 a network that cannot be set up on this host, and changes nothing. Called
+    /// before a network is created on this member, and before its member-specific keys change.
     void checkHost(LocalNetwork network);
 
     /// Rejects with 400 a new name that is taken on this host, before a network is renamed.
@@ -41,15 +41,17 @@ public interface NetworkDriver {
     /// anything has changed, for a key that is accepted but not implemented.
     void bringUp(LocalNetwork network);
 
-    /// Removes what [#bringUp] made, and nothing else.
+    /// Removes from the host what [#bringUp] created for a network, and nothing else.
     default void tearDown(String name) {}
 
-    /// Returns the networks for which [#tearDown] has something to remove.
+    /// Returns the names of the networks that are at least partly set up on the host, so that
+    /// [#tearDown] has something to remove.
     default Set<String> active() {
         return Set.of();
     }
 
-    /// Returns whether the network is among [#active], which may be slower.
+    /// Returns whether the network is set up on the host. Equivalent to searching the result of
+    /// [#active], but may be faster.
     default boolean isActive(String name) {
         return active().contains(name);
     }
@@ -91,13 +93,13 @@ public interface NetworkDriver {
 
     /// Replaces the forwards of an active network. Also called after a NIC has been attached.
     ///
-    /// @param rules the first that matches applies
+    /// @param rules the forward rules, of which the first match applies
     default void forward(LocalNetwork network, List<ForwardRule> rules) {}
 
     /// Returns the state of the host interface that carries the network; empty if it is missing.
     Optional<NetworkState> state(LocalNetwork network);
 
-    /// Returns the part of the driver that serves networks in fan mode; empty if it has none.
+    /// Returns the driver for networks in fan mode; empty if this network type has no fan mode.
     default Optional<FanDriver> fan() {
         return Optional.empty();
     }
