@@ -22,10 +22,11 @@ import tools.jackson.databind.node.ObjectNode;
 /// Replaces the values in a sandbox's answers that differ between runs or computers: times,
 /// fingerprints, hardware, load and disk usage.
 final class FixedAnswers {
-    /// Every time that a server reports; the console's clock in a tour is a few days later.
+    /// The timestamp that replaces those in the server's answers. The console's clock during the
+    /// screenshot tour is two weeks later.
     static final Instant TIME = Instant.parse("2026-11-02T09:30:00Z");
 
-    /// Leaves out the years 1 and 1970, which mean "never".
+    /// Matches JSON timestamps, except those in the years 1 and 1970, which mean "never".
     private static final Pattern TIMESTAMP = Pattern.compile("\"2\\d{3}-\\d\\d-\\d\\dT[^\"]+\"");
 
     private static final long GIB = 1L << 30;
@@ -42,7 +43,7 @@ final class FixedAnswers {
     private static final Map<String, Object> SYSTEM =
             Map.of("uptime", 1_100_000, "load_averages", List.of(2.0, 1.8, 1.7));
 
-    /// Fixed fingerprints of images by the real ones, which depend on the host's busybox.
+    /// Maps real image fingerprints, which depend on the host's busybox, to fixed ones.
     private final Map<String, String> fingerprints = new LinkedHashMap<>();
 
     FixedAnswers(List<String> imageFingerprints) {
@@ -63,8 +64,9 @@ final class FixedAnswers {
         }
     }
 
-    /// Returns the path and query to send to the server. Events are limited to a project in which
-    /// nothing happens, since their number and order depend on timing.
+    /// Returns the path and query to send to the server, with the real image fingerprints restored.
+    /// Event subscriptions are limited to an idle project, since the number and order of events
+    /// depend on timing.
     String realTarget(String target) {
         var real =
                 target.startsWith("/1.0/events")
@@ -76,7 +78,8 @@ final class FixedAnswers {
         return real;
     }
 
-    /// Returns the JSON answer to a request with fixed values.
+    /// Returns the server's JSON answer with the values that vary between runs replaced by fixed
+    /// ones.
     String rewrite(String target, String json) {
         var text = TIMESTAMP.matcher(json).replaceAll("\"" + TIME + "\"");
         for (var image : fingerprints.entrySet()) {
@@ -117,7 +120,8 @@ final class FixedAnswers {
         state.set("disk", tree(Map.of()));
     }
 
-    /// Servers order them by fingerprint.
+    /// Replaces the trust store's certificates with fixed ones and sorts them by name, since
+    /// servers order them by fingerprint, which varies between runs.
     private static JsonNode fixedCertificates(JsonNode certificates) {
         for (var certificate : certificates) {
             var identity = identity(certificate.path("name").asString());

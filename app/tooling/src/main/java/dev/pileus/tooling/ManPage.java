@@ -43,7 +43,8 @@ final class ManPage {
         return page + ENDING + "/usr/share/doc/%s/manual/README.md\n".formatted(name);
     }
 
-    /// Lists `--help` and `--version`, which all commands have, for the top command only.
+    /// Appends the positional parameters and options of a command. `--help` and `--version`, which
+    /// all commands have, are listed for the top command only.
     private static void appendArguments(StringBuilder page, CommandSpec command) {
         for (var parameter : command.positionalParameters()) {
             page.append(item("\\fI" + escape(parameter.paramLabel()), parameter.description()));
@@ -57,7 +58,8 @@ final class ManPage {
         }
     }
 
-    /// `\&` keeps a description that starts with a dot or a quote from being read as a request.
+    /// Formats a term and its description as a roff list item. `\&` keeps a description that starts
+    /// with a dot or a quote from being read as a roff request.
     private static String item(String term, String[] description) {
         return ".TP\n%s\\fR\n\\&%s\n".formatted(term, text(description));
     }

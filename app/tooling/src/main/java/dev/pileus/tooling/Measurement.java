@@ -39,7 +39,8 @@ import javafx.scene.input.ScrollEvent;
 public final class Measurement {
     private static final int FRAMES = 120;
 
-    /// The frames that are not measured, since they include class loading and JIT compilation.
+    /// The number of warm-up frames, which are not measured since they include class loading and
+    /// JIT compilation.
     private static final int WARM_UP = 60;
 
     private static final double MILLION = 1e6;
@@ -66,6 +67,8 @@ public final class Measurement {
         this.failed = session.failed();
     }
 
+    /// Starts the console and runs the benchmark.
+    ///
     /// Usage: `Measurement CONSOLE_OPTION...`
     public static void main(String[] arguments) {
         var driver =

@@ -24,14 +24,15 @@ import java.util.Map;
 import java.util.Random;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Prepares the history for `./pileus bench console`: records the past day of the large cluster
-/// through the console's own recorder, by a clock that it turns, and prints the size of the file.
+/// Prepares the history for `./pileus bench console`: records a simulated past day of the large
+/// cluster through the console's own recorder, with a fake clock, and prints the size of the file.
 public final class RecordedDay {
-    /// The time between two changes. Each has its lifecycle event; a third of them are moves, and
-    /// the others starts and stops.
+    /// The time between two simulated instance changes. Each has its lifecycle event; a third of
+    /// them are moves, the rest starts and stops.
     private static final Duration INTERVAL = Duration.ofMinutes(1);
 
-    /// The writes in each interval, since a longer silence would leave a gap.
+    /// The number of recorder flushes between two simulated changes. With fewer, the recording
+    /// would have gaps.
     private static final int HEARTBEATS = 3;
 
     private static final Duration DAY = Duration.ofDays(1);
@@ -42,10 +43,10 @@ public final class RecordedDay {
 
     private RecordedDay() {}
 
-    /// Records the day, or turns the history off.
+    /// Records a simulated day of history, or turns the history off.
     ///
     /// @param arguments the configuration directory with the connection `large`; `on`, or `off` to
-    ///   turn the history off instead
+    ///     turn the history off instead
     public static void main(String[] arguments)
             throws IOException, InterruptedException, HistoryFault {
         var folder = Path.of(arguments[0]);

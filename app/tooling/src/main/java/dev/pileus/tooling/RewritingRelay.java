@@ -53,7 +53,8 @@ final class RewritingRelay {
             var words = request.firstLine().split(" ", -1);
             var target = answers.realTarget(words[1]);
             boolean upgrades = request.header("upgrade").isPresent();
-            // an answer to HTTP/1.0 has no chunks, and ends with the connection
+            // Uses HTTP/1.0 except for upgrades, so that the response is not chunked and ends with
+            // the connection.
             var line = "%s %s HTTP/%s".formatted(words[0], target, upgrades ? "1.1" : "1.0");
             var headers =
                     upgrades ? request.headers() : request.without("connection", "accept-encoding");
@@ -99,7 +100,8 @@ final class RewritingRelay {
     private record Head(String firstLine, List<String> headers) {
         private static final String END = "\r\n\r\n";
 
-        /// Reads no byte of the body.
+        /// Reads the first line and the headers of an HTTP message, without consuming any byte of
+        /// the body.
         static Head read(InputStream in) throws IOException {
             var bytes = new ByteArrayOutputStream();
             while (!bytes.toString(ISO_8859_1).endsWith(END)) {
@@ -120,6 +122,8 @@ final class RewritingRelay {
             return headers.stream().filter(line -> nameOf(line).equals(name)).findFirst();
         }
 
+        /// Returns the header lines except those with the given names.
+        ///
         /// @param names in lower case
         List<String> without(String... names) {
             return headers.stream().filter(line -> !List.of(names).contains(nameOf(line))).toList();

@@ -26,10 +26,12 @@ final class SliderSteps extends AnimationTimer {
     private static final int GOAL = 100;
     private static final double MILLION = 1e6;
 
-    /// The frames between two steps, in which the regular painting of the last one ends.
+    /// The number of idle frames between two slider clicks, in which the regular painting after the
+    /// previous click finishes.
     private static final int REST = 6;
 
-    /// The frames after which a click counts as having hit the moment that is shown already.
+    /// The number of frames to wait for a reaction to a click. After that, the click is taken to
+    /// have selected the moment that was already shown.
     private static final int PATIENCE = 120;
 
     private static final int MOST_MISSES = 10;
@@ -51,7 +53,7 @@ final class SliderSteps extends AnimationTimer {
         this.session = session;
     }
 
-    /// Runs all steps and ends the session.
+    /// Clicks the time slider repeatedly, prints the timings and ends the console session.
     void run() {
         session.shell().views().show(View.Place.MAP);
         session.scene().getRoot().applyCss();

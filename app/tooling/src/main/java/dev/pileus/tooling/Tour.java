@@ -43,7 +43,7 @@ public final class Tour {
     private static final Clock CLOCK =
             Clock.fixed(Instant.parse("2026-11-16T14:00:00Z"), ZoneOffset.UTC);
 
-    /// A caret blinks, and would be in some pictures only.
+    /// The CSS that hides the text caret, which blinks and would appear in only some screenshots.
     private static final String WITHOUT_CARET = "-fx-display-caret: false";
 
     /// The command that hides a terminal's cursor, which blinks and changes with the focus.
@@ -55,7 +55,7 @@ public final class Tour {
     /// The most frames that a step waits for data to load.
     private static final int MOST = 1200;
 
-    /// Frames until a small change is drawn.
+    /// The number of frames to wait until a small change, such as another theme, is drawn.
     private static final int DRESSING = 10;
 
     private static final Entity POOL = new Entity.StoragePool("default");
@@ -76,6 +76,8 @@ public final class Tour {
         this.finished = session.finished();
     }
 
+    /// Starts the console and writes the guide's screenshots to a folder.
+    ///
     /// Usage: `Tour FOLDER CONSOLE_OPTION...`
     public static void main(String[] arguments) {
         var driver =

@@ -17,7 +17,8 @@ public final class TourMain {
         var member = Path.of(arguments[0]);
         FixedAnswers answers;
         try (var client = ServerClient.open(ClientSettings.unix(member))) {
-            // The repair wizard reads this certificate from the members' ports, past the relay.
+            // Installs a fixed cluster certificate, since the repair wizard reads it directly from
+            // the members' ports, where the relay cannot rewrite it.
             var pem = IdentityPem.of(FixedAnswers.identity("cluster"));
             client.cluster().replaceCertificate(pem.certificate(), pem.key());
             answers =

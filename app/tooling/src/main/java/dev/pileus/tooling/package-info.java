@@ -1,4 +1,5 @@
-/// Programs for developers, which no package contains.
+/// Developer tools (benchmarks, guide screenshots, man page generation), which are not shipped in
+/// any distribution package.
 @NullMarked
 package dev.pileus.tooling;
 

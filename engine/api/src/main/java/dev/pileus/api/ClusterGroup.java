@@ -22,7 +22,7 @@ public record ClusterGroup(
         usedBy = Absent.list(usedBy);
     }
 
-    /// The part that `PUT` replaces.
+    /// Returns the writable fields of the group, as the body of a `PUT`.
     public GroupChange writable() {
         return new GroupChange(description, members, config);
     }

@@ -62,7 +62,7 @@ public record ClusterMember(
         return value.isEmpty() ? "all" : value;
     }
 
-    /// The part that `PUT` replaces.
+    /// Returns the writable fields of the member, as the body of a `PUT`.
     public MemberUpdate writable() {
         return new MemberUpdate(roles, failureDomain, description, config, groups);
     }

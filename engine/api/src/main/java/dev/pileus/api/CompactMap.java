@@ -28,7 +28,7 @@ final class CompactMap<V> extends AbstractMap<String, V> {
         this.values = values;
     }
 
-    /// A copy without the keys that have no value.
+    /// Returns a compact copy of a map, without the entries whose value is null.
     static <V> Map<String, V> of(Map<String, ? extends @Nullable V> source) {
         var keys = new String[source.size()];
         var values = new Object[source.size()];

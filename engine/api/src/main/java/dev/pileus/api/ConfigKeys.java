@@ -15,7 +15,7 @@ public record ConfigKeys(Map<String, Map<String, Group>> configs) {
         configs = Absent.map(configs);
     }
 
-    /// Keys that belong together.
+    /// A group of configuration keys within one entity of the server's configuration metadata.
     ///
     /// @param keys each map has one entry: the key's name and its documentation
     public record Group(List<Map<String, Key>> keys) {

@@ -89,7 +89,8 @@ final class MemberObservations {
         update(name, page -> page.evidence.connected(accepted, at));
     }
 
-    /// Records which other leader a member names; empty if it names the listed one, or none.
+    /// Records the leader that a member names if it differs from the leader in the member list.
+    /// `other` is empty if the member names the listed leader, or none.
     synchronized void namesLeader(String name, Optional<String> other) {
         update(name, page -> page.namesLeader(other));
     }
@@ -98,7 +99,8 @@ final class MemberObservations {
         return pages.containsKey(name) && page(name).evidence.isFailing();
     }
 
-    /// Returns whether a member has named another leader at its last answer.
+    /// Returns whether the member's last answer named a leader other than the one in the member
+    /// list.
     synchronized boolean dissents(String name) {
         return pages.containsKey(name) && page(name).named.isPresent();
     }
@@ -112,6 +114,8 @@ final class MemberObservations {
         return listed.isBefore(now.minus(LIST_AGE));
     }
 
+    /// Returns a snapshot of each member with its load, load history and reachability.
+    ///
     /// @param threshold the silence after which the cluster counts a member as offline
     synchronized List<MemberImage> images(Instant now, Duration threshold) {
         boolean outdated = isOutdated(now);
@@ -151,8 +155,8 @@ final class MemberObservations {
             }
         }
 
-        /// A leader counts when it is named twice in a row, since members also differ during an
-        /// election.
+        /// Records that the member names a different leader. That counts only when it names the
+        /// same one twice in a row, since members also disagree during an election.
         private void namesLeader(Optional<String> other) {
             otherLeader = other.equals(named) ? other : Optional.empty();
             named = other;
@@ -162,7 +166,8 @@ final class MemberObservations {
             load = now;
             evidence.answered(at);
             if (now.processors() > 0) {
-                // not the share, which ends at 1 and would hide an overload
+                // Samples the load average per processor, uncapped: a cap at 1 would hide an
+                // overload.
                 now.load().ifPresent(average -> sample(average / now.processors(), at));
             }
         }

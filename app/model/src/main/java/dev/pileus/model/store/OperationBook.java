@@ -21,7 +21,9 @@ final class OperationBook {
 
     private final Duration keep;
 
-    /// @param keep how long a finished operation stays
+    /// Creates an empty operation list.
+    ///
+    /// @param keep how long a finished operation stays listed
     OperationBook(Duration keep) {
         this.keep = keep;
     }
@@ -61,6 +63,8 @@ final class OperationBook {
                 .toList();
     }
 
+    /// A stored operation with the times at which it was last reported and last changed.
+    ///
     /// @param heard when an event or a list last contained the operation
     /// @param changed when its stored state arrived; for a finished one, when its end first did
     private record Entry(Operation operation, Instant heard, Instant changed) {
@@ -79,7 +83,8 @@ final class OperationBook {
                             operation.isFinished() ? changed : later.changed);
         }
 
-        /// Detects the same state in a list of LXD 6.8 or newer, which leaves out the progress.
+        /// Returns whether a later report differs only in lacking the progress, which the operation
+        /// lists of LXD 6.8 and newer leave out.
         private boolean onlyLacksProgress(Operation later) {
             return later.statusCode() == operation.statusCode()
                     && later.updatedAt().equals(operation.updatedAt())

@@ -11,12 +11,14 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/// Whether a member's port answers this computer, through the proxy or directly. A proxy for the
-/// internet often cannot reach a cluster, so its word alone never makes a member silent.
+/// The result of connecting from this computer to a member's port, through the proxy or directly.
+/// An internet proxy often cannot reach a cluster, so a failure through the proxy alone never marks
+/// a member as silent.
 ///
-/// @param certificate the one that the member presents, if it answers
+/// @param certificate the certificate that the member presents, if it answers
 public record PortProbe(Result result, Optional<Fingerprint> certificate) {
-    /// The errors with which an HTTP or SOCKS proxy reports that it has tried in vain.
+    /// Matches the errors with which an HTTP or SOCKS proxy reports that it could not reach the
+    /// target host.
     private static final Pattern TRIED =
             Pattern.compile(
                     "CONNECT: 50[234]|SOCKS: (Host unreachable|Network unreachable|Connection refused|TTL expired)");
@@ -48,7 +50,10 @@ public record PortProbe(Result result, Optional<Fingerprint> certificate) {
                 way -> Fingerprint.of(FirstContact.presentedBy(endpoint, timeouts, way)));
     }
 
-    /// @param contact fetches the certificate by one way, or throws [ClientException]
+    /// Probes the port through the proxy, if there is one, and directly if that fails.
+    ///
+    /// @param contact fetches the certificate with the given proxy settings, or throws
+    ///     [ClientException]
     static PortProbe of(ProxySettings proxy, Function<ProxySettings, Fingerprint> contact) {
         var doubt = Optional.<Result>empty();
         if (!proxy.equals(ProxySettings.NONE)) {
@@ -70,14 +75,16 @@ public record PortProbe(Result result, Optional<Fingerprint> certificate) {
         }
     }
 
-    /// Returns whether the member answers; empty if the proxy leaves that open.
+    /// Returns whether the member answers; empty if that is unknown because the proxy failed or
+    /// timed out.
     public Optional<Boolean> answers() {
         return result == Result.PROXY_SILENT || result == Result.PROXY_FAILS
                 ? Optional.empty()
                 : Optional.of(certificate.isPresent());
     }
 
-    /// Returns what may be wrong with the proxy; empty if the failure lies behind it.
+    /// Classifies a failed connection as a timeout or failure of the proxy; empty if the proxy
+    /// works and could not reach the member.
     private static Optional<Result> doubt(Failure failure) {
         return switch (failure) {
             case Failure.Unreachable(var _, var detail) when TRIED.matcher(detail).find() ->

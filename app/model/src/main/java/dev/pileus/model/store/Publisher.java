@@ -9,9 +9,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Delivers new images to subscribers: on one thread, in order, and without gaps between one
-/// subscriber's deltas. Images that arrive faster than they are delivered are coalesced into one
-/// delta; the last one is never lost. A subscriber that throws is logged and stays subscribed.
+/// Delivers new cluster images (snapshots of the cluster's state) to subscribers: on one thread, in
+/// order, and without gaps between one subscriber's deltas. Images that arrive faster than they are
+/// delivered are coalesced into one delta; the last one is never lost. A subscriber that throws is
+/// logged and stays subscribed.
 final class Publisher implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Publisher.class);
     private static final Issue UNTOLD = new Issue(0, ClusterImage.nothing());
@@ -84,7 +85,7 @@ final class Publisher implements AutoCloseable {
 
     private record Issue(long number, ClusterImage image) {}
 
-    /// One image and the subscribers that have not received it yet.
+    /// A cluster image and the subscribers that have not received it yet.
     private record Round(Issue issue, List<Subscriber> behind) {
         void tell() {
             long before = 0;
@@ -109,7 +110,8 @@ final class Publisher implements AutoCloseable {
         private final Consumer<ClusterUpdate> listener;
         private volatile boolean closed;
 
-        /// The image delivered last. Accessed by the publisher's thread only.
+        /// The cluster image last delivered to this subscriber. Accessed by the publisher's thread
+        /// only.
         private Issue told = UNTOLD;
 
         private Subscriber(Consumer<ClusterUpdate> listener) {

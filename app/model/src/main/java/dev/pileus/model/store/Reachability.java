@@ -10,20 +10,21 @@ import java.util.Optional;
 /// @param since when the member stopped answering; empty if it answers, or if the time is not known
 public record Reachability(State state, Probe probe, Optional<Instant> since) {
 
-    /// A member whose status hides whether it runs, and that no probe has reached or missed lately.
+    /// The reachability of a member whose status hides whether it runs (such as Evacuated), and for
+    /// which there is no recent probe result.
     public static final Reachability UNPROBED =
             new Reachability(State.UNKNOWN, Probe.NONE, Optional.empty());
 
-    /// What the evidence shows.
+    /// Whether the member answers, according to the latest heartbeat, request or direct connection.
     public enum State {
         ANSWERS,
-        /// Has not answered for as long as the cluster's offline threshold.
+        /// The member has not answered for as long as the cluster's offline threshold.
         SILENT,
         /// There is no current evidence, or the member has only just stopped answering.
         UNKNOWN
     }
 
-    /// A source of evidence.
+    /// The source of the evidence on whether a member answers.
     public enum Probe {
         /// The status Online or Offline, which the leader derives from heartbeats.
         HEARTBEAT,

@@ -24,8 +24,9 @@ import java.util.function.Supplier;
 final class Readers implements AutoCloseable {
     private static final Duration NEVER = Duration.ofDays(365);
 
-    /// The minimum wait for the member list. The other parts are read afterwards in any case, since
-    /// they may be readable when the members are not.
+    /// The minimum time for which the other parts of the cluster image wait for the first member
+    /// list. They are read afterwards in any case, since they may be readable when the members are
+    /// not.
     private static final Duration LEAST_HEAD_START = Duration.ofSeconds(1);
 
     private final ClusterSource source;
@@ -64,7 +65,8 @@ final class Readers implements AutoCloseable {
         var watch = new LoadWatch(source, board, members, intervals.loadTimeout(), loadNews::ask);
         load = new Repeater("load", intervals.load(), intervals.gap(), watch::ask);
         var asker = new DirectWatch(source, board, members, intervals.loadTimeout());
-        // each round also publishes, since evidence ages even while every request hangs
+        // Publishes the members after every round, since their reachability gets outdated even
+        // while every request hangs.
         direct =
                 new Repeater(
                         "direct",
@@ -168,8 +170,8 @@ final class Readers implements AutoCloseable {
         };
     }
 
-    /// Falls back to what the server says about itself, since not every server shows `/1.0/cluster`
-    /// to a restricted client.
+    /// Reads `/1.0/cluster`. If access is denied, takes the name and the clustered flag from the
+    /// server's environment, since not every server shows that endpoint to a restricted client.
     static Cluster clusterOf(ClusterSource source, Server server) {
         try {
             return source.cluster();
@@ -187,7 +189,7 @@ final class Readers implements AutoCloseable {
         var first = unread.contains(Part.MEMBERS);
         var turned = members.seen(source.members(), board.time().instant());
         if (turned && !first) {
-            // an instance's status follows that of its member
+            // Reads the instances again, since an instance's status follows that of its member.
             askAllInstances();
             load.ask();
         }
@@ -216,8 +218,9 @@ final class Readers implements AutoCloseable {
         return draft -> draft.operations(operations.operations(board.time().instant()));
     }
 
-    /// Starts the readers, the members first. The other parts follow when the head start ends or,
-    /// without one, after the first read of the members, but within a second.
+    /// Starts polling, with the member list first. The other parts of the cluster image follow when
+    /// the configured head start ends or, without one, after the first read of the members, but
+    /// within a second.
     void start() {
         var pause = Collections.max(List.of(LEAST_HEAD_START, intervals.headStart()));
         parts.forEach((part, reader) -> reader.start(part == Part.MEMBERS ? Duration.ZERO : pause));
@@ -226,7 +229,8 @@ final class Readers implements AutoCloseable {
         loadNews.start();
     }
 
-    /// Reads at once what has not been read yet.
+    /// Requests an immediate read of the members' load and of the parts of the cluster image that
+    /// have not been read yet.
     void readRest() {
         unread.forEach(this::ask);
         load.ask();
@@ -275,8 +279,8 @@ final class Readers implements AutoCloseable {
         loadNews.close();
     }
 
-    /// Reads one part and puts it into the image, or notes why it could not be read; the last known
-    /// values stay.
+    /// Reads one part of the cluster image and stores it. On failure it records the reason and
+    /// keeps the last known values.
     private static final class PartReader implements Runnable {
         private final Board board;
         private final Part part;
@@ -284,6 +288,8 @@ final class Readers implements AutoCloseable {
         private final BiConsumer<ClusterImageDraft, Trouble> failed;
         private final Runnable done;
 
+        /// Creates the reader for one part of the cluster image.
+        ///
         /// @param read blocks, and returns the change to apply to the next image
         /// @param failed applies further changes after a failed read
         /// @param done called after every attempt

@@ -28,6 +28,8 @@ public final class Repeater implements AutoCloseable {
         this(name, () -> interval, gap, job);
     }
 
+    /// Creates a repeater whose interval can vary.
+    ///
     /// @param interval evaluated after each run
     Repeater(String name, Supplier<Duration> interval, Duration gap, Runnable job) {
         this.interval = interval;
@@ -40,7 +42,9 @@ public final class Repeater implements AutoCloseable {
         start(Duration.ZERO);
     }
 
-    /// @param delay before the first run, unless a run is requested earlier
+    /// Starts the thread that runs the job.
+    ///
+    /// @param delay the wait before the first run, unless a run is requested earlier
     void start(Duration delay) {
         first = delay.toNanos();
         thread.start();
@@ -64,7 +68,7 @@ public final class Repeater implements AutoCloseable {
         }
     }
 
-    /// Interrupts a run that is under way.
+    /// Stops repeating the job, and interrupts a run that is under way.
     @Override
     public void close() {
         thread.interrupt();

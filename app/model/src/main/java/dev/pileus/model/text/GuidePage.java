@@ -23,7 +23,7 @@ public record GuidePage(List<Block> blocks) {
 
     public record Heading(String text) implements Block {}
 
-    /// A paragraph, a list item with its mark, or a line of code.
+    /// A paragraph, a list item with its bullet or number, or a line of code.
     public record Paragraph(List<Span> spans) implements Block {}
 
     /// A table whose first row holds the column titles.

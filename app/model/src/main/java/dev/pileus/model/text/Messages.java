@@ -49,8 +49,8 @@ public final class Messages {
         this.quantities = new Quantities(language.locale(), symbolic);
     }
 
-    /// Returns texts for comparing instead of reading: each is its key with its arguments, and
-    /// times of day, percentages and byte counts are `*`.
+    /// Returns messages that are meant for comparison, not for display: each text is its key with
+    /// its arguments, and times of day, percentages and byte counts are `*`.
     public static Messages symbolic() {
         return new Messages(Language.ENGLISH, Clock.fixed(Instant.EPOCH, ZoneOffset.UTC), true);
     }

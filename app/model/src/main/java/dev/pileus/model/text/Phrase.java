@@ -86,7 +86,7 @@ public sealed interface Phrase {
         }
     }
 
-    /// A date alone.
+    /// A date, formatted without the time of day.
     record Day(Instant at) implements Phrase {
         @Override
         public String in(Messages messages) {

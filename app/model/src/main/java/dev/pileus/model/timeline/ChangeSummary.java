@@ -10,7 +10,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// A [MapDifference] in short: how many changes of each kind it has.
+/// A summary of a [MapDifference]: the number of member and instance changes of each kind.
 ///
 /// @param counts in the order of the kinds; none is zero
 public record ChangeSummary(List<Count> counts) {
@@ -20,7 +20,7 @@ public record ChangeSummary(List<Count> counts) {
         counts = List.copyOf(counts);
     }
 
-    /// The changes of one kind.
+    /// The number of changes of one kind, such as moved instances.
     ///
     /// @param name the member or instance if there is only one; otherwise empty
     public record Count(Kind kind, int count, String name) {
@@ -44,7 +44,7 @@ public record ChangeSummary(List<Count> counts) {
         return counts.isEmpty();
     }
 
-    /// Returns the tone of the gravest change; neutral if there is none.
+    /// Returns the status colour of the most severe change; neutral if there is none.
     public Tone tone() {
         return counts.stream()
                 .map(count -> count.kind().tone())

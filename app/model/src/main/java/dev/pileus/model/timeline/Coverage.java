@@ -8,18 +8,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// The times at which the map was recorded.
+/// The time spans during which the console recorded the cluster map.
 ///
 /// @param spans oldest first; they do not overlap
 /// @param running whether the last span is still being extended, in which case it ends now
 record Coverage(List<Span> spans, boolean running) {
-    /// A time without a gap; both ends belong to it.
+    /// A span of uninterrupted recording; both ends are inclusive.
     ///
-    /// @param difference across the gap before it, if that is known
+    /// @param difference the net change of the cluster across the preceding gap, if that is known
     record Span(Instant began, Instant ended, Optional<ChangeSummary> difference) {}
 
-    /// Cuts each stored span to the period in which it began, whose heartbeat tells how long the
-    /// console ran.
+    /// Builds the coverage from the stored spans. Each span ends no later than the recording period
+    /// in which it began, since the period's heartbeat tells how long the console ran.
     static Coverage of(List<StoredSpan> stored, List<RecordedPeriod> periods, Instant now) {
         var byStart = new TreeMap<Long, RecordedPeriod>();
         periods.forEach(period -> byStart.put(period.start().toEpochMilli(), period));
@@ -64,8 +64,8 @@ record Coverage(List<Span> spans, boolean running) {
                 || (running && moment.isAfter(spans.getLast().ended()));
     }
 
-    /// Returns the gaps after the first span, oldest first. The last one ends now unless the map is
-    /// being recorded.
+    /// Returns the gaps in the recording after its first span, oldest first. The last one ends now
+    /// unless the cluster map is being recorded.
     List<Gap> gaps(Instant now) {
         var gaps = new ArrayList<Gap>();
         for (int index = 1; index < spans.size(); index++) {

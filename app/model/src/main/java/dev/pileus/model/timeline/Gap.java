@@ -4,8 +4,8 @@ import dev.pileus.model.text.Phrase;
 import java.time.Instant;
 import java.util.Optional;
 
-/// A time in which the map was not recorded, because the console was closed or could not read the
-/// cluster.
+/// An interval in which the cluster map was not recorded, because the console was closed or could
+/// not read the cluster.
 ///
 /// @param from the last recorded moment before it
 /// @param to the first recorded moment after it

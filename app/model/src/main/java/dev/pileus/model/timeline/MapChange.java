@@ -15,7 +15,8 @@ import java.util.Optional;
 /// @param after the later value
 public record MapChange(
         Kind kind, String name, Optional<InstanceKey> instance, String before, String after) {
-    /// The kinds of change, in the order in which texts list them. Their names are stored.
+    /// The kinds of change, in the order in which summaries list them. The constant names are
+    /// persisted.
     public enum Kind {
         /// The member stopped answering, in any status.
         OFFLINE(Tone.DANGER),

@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// The net difference between two moments. It says nothing of order or authors, nor of what came
-/// and went in between. A renamed member or instance appears as one that left and one that came.
+/// The net changes to members and instances between two moments. It holds neither their order nor
+/// their authors, nor anything that was created and deleted in between. A renamed member or
+/// instance appears as one removal and one addition.
 ///
 /// @param changes ordered by kind, then by name
 public record MapDifference(List<MapChange> changes) {
@@ -28,8 +29,8 @@ public record MapDifference(List<MapChange> changes) {
         changes = List.copyOf(changes);
     }
 
-    /// Compares two moments in time linear in their size. If they were seen by clients with
-    /// different access, an instance that only one has counts as neither created nor deleted.
+    /// Compares two states of the cluster map, in linear time. If clients with different access
+    /// recorded them, an instance that only one state has counts as neither created nor deleted.
     public static MapDifference between(MapState before, MapState after) {
         var found = new Comparison();
         found.members(before.members(), after.members());
@@ -118,7 +119,8 @@ public record MapDifference(List<MapChange> changes) {
             compare(Kind.ADDRESS, now, old.url(), now.url());
         }
 
-        /// Lists the roles but the leader's, whose change is a kind of its own.
+        /// Lists the member's roles without the leader role, since a change of leader is reported
+        /// separately.
         private static String roles(RecordedMember member) {
             return member.roles().stream()
                     .filter(role -> !role.equals(MemberRole.LEADER))
@@ -167,7 +169,8 @@ public record MapDifference(List<MapChange> changes) {
             add(kind, now, shownStatus(old, before), shownStatus(now, after));
         }
 
-        /// Replaces the Error of an instance whose member does not answer, as the tables do.
+        /// Returns the instance's status for display: Unknown in place of Error if its member does
+        /// not answer, as in the instance tables.
         private static String shownStatus(RecordedInstance instance, MapState state) {
             boolean unreachable =
                     !instance.isKnown()

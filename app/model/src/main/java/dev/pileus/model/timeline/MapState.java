@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What the map shows at one moment. It is not a [ClusterImage], so that no plan, check or verdict
-/// can be computed from the past.
+/// The members and instances that the cluster map shows at one moment. It is not a [ClusterImage],
+/// so that no plan, check or verdict can be computed from past state.
 ///
 /// @param viewer the client's name if it may see only some projects; otherwise empty
 /// @param members in the server's order; empty for a standalone server
@@ -26,8 +26,8 @@ public record MapState(
         instances = Collections.unmodifiableMap(instances);
     }
 
-    /// Returns what the map shows of an image; empty if its server, members or instances are
-    /// pending, unread or outdated.
+    /// Extracts the map state from a live cluster image; empty if its server, members or instances
+    /// are pending, unread or outdated.
     public static Optional<MapState> of(ClusterImage image) {
         return isCurrent(image)
                 ? Optional.of(of(image, instancesOf(image.instances())))

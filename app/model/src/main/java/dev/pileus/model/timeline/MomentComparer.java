@@ -12,8 +12,8 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Reconstructs moments and compares them with the present. It keeps the last moment and the last
-/// present, since usually only one of them changes. Thread-safe.
+/// Reconstructs past states of the cluster map and compares them with the present state. Caches the
+/// last past and present state, since usually only one of them changes. Thread-safe.
 public final class MomentComparer {
     private final Timeline timeline;
     private final Replayer replayer = new Replayer();
@@ -27,11 +27,12 @@ public final class MomentComparer {
         this.timeline = timeline;
     }
 
-    /// A past moment, and what has changed since.
+    /// A past state of the cluster map, and the changes from then to the present.
     ///
     /// @param since empty if the map of that moment, or of the present, is not known
     public record Comparison(PastMoment moment, Optional<MapDifference> since) {
-        /// Returns the sentence on what has changed since, or on why that is not known.
+        /// Returns a sentence that summarizes the changes since the past moment, or says why they
+        /// are not known.
         public Phrase words() {
             return switch (moment) {
                 case PastMoment.Unrecorded unrecorded -> unrecorded.words();
@@ -47,7 +48,8 @@ public final class MomentComparer {
         }
     }
 
-    /// Blocks while it reads the file.
+    /// Compares the cluster map at a past moment with the present cluster image. Blocks while it
+    /// reads the history file.
     public synchronized Comparison compare(Instant moment, ClusterImage present)
             throws HistoryFault {
         if (!(past instanceof PastMoment.Recorded known && known.at().equals(moment))) {

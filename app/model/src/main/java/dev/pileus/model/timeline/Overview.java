@@ -4,7 +4,8 @@ import dev.pileus.model.text.Phrase;
 import java.time.Instant;
 import java.util.List;
 
-/// What the time slider draws for a range of time. Its size is bounded.
+/// The change marks and recording gaps that the time slider draws for a range of time. Their number
+/// is bounded.
 ///
 /// @param to the present
 /// @param marks oldest first
@@ -17,10 +18,10 @@ public record Overview(
         gaps = List.copyOf(gaps);
     }
 
-    /// The changes of one slot of the range.
+    /// A mark on the time slider, which stands for the changes in one time slot.
     ///
-    /// @param at the time of the gravest
-    /// @param summary of the gravest
+    /// @param at the time of the most severe change
+    /// @param summary the summary of the most severe change
     /// @param others how many more changes the slot has
     public record Mark(Instant at, ChangeSummary summary, int others) {
         public Phrase words() {

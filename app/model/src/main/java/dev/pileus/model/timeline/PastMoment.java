@@ -4,7 +4,7 @@ import dev.pileus.model.text.Phrase;
 import java.time.Instant;
 import java.util.Optional;
 
-/// What is known of the map at a past moment.
+/// The state of the cluster map at a past moment, or the reason why it is not known.
 public sealed interface PastMoment {
     Instant at();
 
@@ -19,6 +19,6 @@ public sealed interface PastMoment {
         }
     }
 
-    /// A moment that was recorded, but whose rows are damaged.
+    /// A moment that was recorded, but whose rows in the history database are damaged.
     record Damaged(Instant at) implements PastMoment {}
 }

@@ -4,7 +4,8 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.StatusCode;
 import dev.pileus.model.store.InstanceKey;
 
-/// What the map shows of an instance. It holds no configuration.
+/// An instance as the history of the cluster map records it: key, type, status and location,
+/// without configuration.
 ///
 /// @param type `container` or `virtual-machine`
 /// @param status the server's status text

@@ -12,14 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What the map shows of a member, without its load.
+/// A member as the history of the cluster map records it, without its load.
 ///
 /// @param status the server's status text
 /// @param silentSince in whole seconds; empty unless the member is silent since a known time
 /// @param roles sorted
 /// @param groups sorted
 /// @param disputed whether the member is listed as the leader while another member names a
-///   different one
+///     different one
 public record RecordedMember(
         String name,
         String url,
@@ -36,15 +36,18 @@ public record RecordedMember(
         groups = groups.stream().sorted().toList();
     }
 
-    /// A member's [Reachability] without the probe, which changes while nothing else does.
+    /// A member's [Reachability] without its source of evidence, which can change while the
+    /// member's state stays the same.
     public enum Presence {
         ANSWERS,
         SILENT,
-        /// Has stopped answering, but not for long enough to count as offline.
+        /// The member has stopped answering, but not for long enough to count as offline.
         FAILING,
         UNPROBED
     }
 
+    /// Converts a member of the live cluster image to its recorded form.
+    ///
     /// @param split whether the members disagree about the leader
     static RecordedMember of(MemberImage image, boolean split) {
         var member = image.member();
@@ -76,8 +79,8 @@ public record RecordedMember(
         return roles.contains(MemberRole.LEADER);
     }
 
-    /// Returns the member for drawing. It has no load, message or configuration, so no verdict may
-    /// rest on it.
+    /// Converts this record to a [MemberImage] for drawing the map. The result has no load, message
+    /// or configuration, so no check or verdict may be based on it.
     public MemberImage image() {
         var member =
                 new ClusterMember(

@@ -4,8 +4,9 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 
-/// Replays recorded steps, and keeps the last checkpoint decoded: it holds every instance, and
-/// neighbouring moments mostly share it. For one thread at a time.
+/// Reconstructs a state of the cluster map from a checkpoint and the recorded deltas after it.
+/// Caches the last decoded checkpoint: it holds every instance, and neighbouring moments mostly
+/// share it. Not thread-safe.
 final class Replayer {
     private byte[] checkpoint = {};
     private MapState decoded = MapState.EMPTY;

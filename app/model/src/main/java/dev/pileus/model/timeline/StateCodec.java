@@ -13,20 +13,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Encodes the step from one [MapState] to the next, and replays such steps. A checkpoint is the
-/// step from the empty state.
+/// Encodes the delta (a "step") from one [MapState] to the next, and replays such steps. A
+/// checkpoint is the step from the empty state.
 ///
-/// A step holds the viewer, then the removed members, the new or changed members, the removed
-/// instances and the new or changed instances.
+/// A step holds the name of the restricted client that recorded it, if any, then the removed
+/// members, the new or changed members, the removed instances and the new or changed instances.
 final class StateCodec {
-    /// Neighbours in this order are alike, which halves a compressed checkpoint.
+    /// Sorts instances by project and name. Adjacent entries are then alike, which halves the size
+    /// of a compressed checkpoint.
     private static final Comparator<RecordedInstance> ORDER =
             Comparator.comparing((RecordedInstance one) -> one.key().project())
                     .thenComparing(one -> one.key().name());
 
     private StateCodec() {}
 
-    /// Encodes a step. Instances that do not change may be left out of both states.
+    /// Encodes the delta between two map states. Unchanged instances may be left out of both
+    /// states.
     static byte[] encode(MapState before, MapState after) {
         var out = new PackedBytes.Writer();
         out.word(after.viewer());
@@ -92,15 +94,15 @@ final class StateCodec {
         out.word(instance.location());
     }
 
-    /// Returns the state after a checkpoint and the steps that follow it.
+    /// Reconstructs a map state from a checkpoint and the encoded deltas that follow it.
     ///
     /// @throws IOException if a step is damaged, or of a later format
     static MapState replay(List<byte[]> steps) throws IOException {
         return replay(MapState.EMPTY, steps);
     }
 
-    /// Returns the state after steps that follow `base`, with which it shares all that is
-    /// unchanged.
+    /// Applies encoded deltas to `base` and returns the resulting state, which shares the unchanged
+    /// members and instances with it.
     ///
     /// @throws IOException if a step is damaged, or of a later format
     static MapState replay(MapState base, List<byte[]> steps) throws IOException {

@@ -17,15 +17,15 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reads what a [TimelineTrack] has recorded, in this console or in another. All reads block.
-/// Thread-safe.
+/// Reads the history of the cluster map that a [TimelineTrack] has recorded, in this console or in
+/// another. All reads block. Thread-safe.
 public final class Timeline {
-    /// The most marks, and the most gaps, of an overview.
+    /// The maximum number of change marks, and of recording gaps, on the time slider.
     public static final int MOST_MARKS = 60;
 
     private static final Logger LOG = LoggerFactory.getLogger(Timeline.class);
 
-    /// The shortest range of an overview.
+    /// The shortest time range that the time slider shows.
     private static final Duration SHORTEST = Duration.ofMinutes(1);
 
     private final HistoryStore store;
@@ -36,7 +36,7 @@ public final class Timeline {
         this.time = time;
     }
 
-    /// Reconstructs the map at a moment.
+    /// Reconstructs the cluster map as it was at a past moment.
     public PastMoment at(Instant moment) throws HistoryFault {
         return at(moment, new Replayer());
     }
@@ -62,7 +62,8 @@ public final class Timeline {
         }
     }
 
-    /// Returns the marks and gaps up to now; empty if nothing is recorded.
+    /// Returns the change marks and recording gaps for the time slider, up to now; empty if nothing
+    /// is recorded.
     ///
     /// @param range how far back to look; cut to what is recorded
     public Optional<Overview> overview(Duration range) throws HistoryFault {
@@ -90,7 +91,8 @@ public final class Timeline {
         return Optional.of(new Overview(from, now, marks, gaps, coverage.running()));
     }
 
-    /// Divides a range into slots whose bounds stay put as time passes, so that marks do not jump.
+    /// Returns one slider mark for each time slot that has changes. The slot bounds stay fixed as
+    /// time passes, so that marks do not jump.
     private static List<Mark> marks(TimelineTables tables, Instant from, Instant to)
             throws SQLException {
         long first = from.toEpochMilli();
@@ -107,14 +109,16 @@ public final class Timeline {
         return marks;
     }
 
-    /// Returns the latest moment before another at which the map changed or a gap ended.
+    /// Returns the latest time before `moment` at which the cluster map changed or recording
+    /// resumed.
     public Optional<Instant> previous(Instant moment) throws HistoryFault {
         var change =
                 read(tables -> tables.changeBefore(moment.toEpochMilli()), Optional.<Long>empty());
         return stops(change).filter(moment::isAfter).max(Comparator.naturalOrder());
     }
 
-    /// Returns the first moment after another at which the map changed or a gap ended.
+    /// Returns the earliest time after `moment` at which the cluster map changed or recording
+    /// resumed.
     public Optional<Instant> next(Instant moment) throws HistoryFault {
         var change =
                 read(tables -> tables.changeAfter(moment.toEpochMilli()), Optional.<Long>empty());
@@ -128,7 +132,8 @@ public final class Timeline {
     }
 
     private Coverage coverage(Instant now) throws HistoryFault {
-        // the spans first, so that the period of each is among those read next
+        // Reads the spans before the recording periods, so that every span finds its period even
+        // while a recorder writes.
         var spans = read(TimelineTables::spans, List.<TimelineTables.StoredSpan>of());
         return Coverage.of(spans, store.periods(), now);
     }

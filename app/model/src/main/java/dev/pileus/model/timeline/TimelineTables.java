@@ -8,10 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The timeline's tables in a history file. Times are milliseconds since the epoch.
+/// Reads and writes the timeline's tables in the SQLite history file. Times are milliseconds since
+/// the epoch.
 ///
-/// The state at a moment is the newest checkpoint up to it, followed by the later changes up to it.
-/// It counts only within a span: a part of a recorded period in which the map was current.
+/// The state of the cluster map at a moment is the newest checkpoint up to that moment, plus the
+/// later changes up to it. It is valid only within a span: a part of a recorded period in which the
+/// map was current.
 final class TimelineTables {
     /// The severity of a change that has no mark on the slider.
     static final int UNMARKED = 0;
@@ -32,19 +34,20 @@ final class TimelineTables {
         this.database = database;
     }
 
-    /// A span as it is stored.
+    /// A row of `timeline_spans`: an interval in which the cluster map was recorded without a gap.
     ///
-    /// @param ended its latest end; its period may have ended earlier
-    /// @param difference across the gap before it, if that is known
+    /// @param ended the latest possible end; the recording period that contains the span may have
+    ///     ended earlier
+    /// @param difference the net change across the preceding gap, if that is known
     record StoredSpan(long began, Optional<Long> ended, Optional<ChangeSummary> difference) {}
 
-    /// The changes in a range of time.
+    /// The number of map changes in a range of time, with the most severe of them.
     ///
-    /// @param at the time of the gravest
-    /// @param summary of the gravest
+    /// @param at the time of the most severe change
+    /// @param summary the summary of the most severe change
     record Changes(long at, ChangeSummary summary, int count) {}
 
-    /// The changes that follow the newest checkpoint.
+    /// The number and total size of the changes recorded since the newest checkpoint.
     record Backlog(int changes, long bytes) {
         static final Backlog NONE = new Backlog(0, 0);
     }
@@ -97,7 +100,7 @@ final class TimelineTables {
         }
     }
 
-    /// Ends the span that is open, if any.
+    /// Sets the end time of the open recording span, if there is one.
     void endSpan(long at) throws SQLException {
         change("UPDATE timeline_spans SET ended = ? WHERE ended IS NULL", at);
     }
@@ -141,9 +144,11 @@ final class TimelineTables {
                 .getFirst();
     }
 
-    /// Returns the marked changes from one moment until before another.
+    /// Returns the count and the most severe of the changes that have a slider mark, from `from`
+    /// (inclusive) to `before` (exclusive); empty if there are none.
     Optional<Changes> changes(long from, long before) throws SQLException {
-        // SQLite takes the plain columns from the row that has the maximum
+        // Relies on SQLite taking the non-aggregated columns from the row with the maximum
+        // severity.
         return rows(
                         "SELECT at, summary, count(*), max(severity) FROM timeline_changes"
                                 + " WHERE at >= ? AND at < ? AND severity > 0 HAVING count(*) > 0",
@@ -179,7 +184,8 @@ final class TimelineTables {
                 moment);
     }
 
-    /// Deletes the steps before `oldest` but a checkpoint at `base`, and cuts the spans to match.
+    /// Deletes the changes before `oldest` and the checkpoints before `base`, and trims the
+    /// recording spans to begin no earlier than `oldest`.
     void deleteBefore(long oldest, long base) throws SQLException {
         change("DELETE FROM timeline_checkpoints WHERE at < ?", base);
         change("DELETE FROM timeline_changes WHERE at < ?", oldest);

@@ -18,13 +18,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Records what the map shows in a history file. An image that is not current is not recorded: the
-/// time until the next current one becomes a gap. It keeps no instances in memory, and the work for
-/// a change does not grow with their number.
+/// Records the members and instances of the cluster map in a history file. A cluster image that is
+/// not current is not recorded: the time until the next current one becomes a gap. The track keeps
+/// no instances in memory, and the work for a change does not grow with their number.
 public final class TimelineTrack implements HistoryTrack {
     private static final Logger LOG = LoggerFactory.getLogger(TimelineTrack.class);
 
-    /// The changes that a moment needs at most besides its checkpoint.
+    /// The number and size in bytes of changes at which a new checkpoint is written. This bounds
+    /// the work to reconstruct a moment.
     private static final Backlog USUAL_LIMIT = new Backlog(2000, 200_000);
 
     /// How many milliseconds a row may be dated later than the clock, to stay in order. A clock
@@ -35,7 +36,7 @@ public final class TimelineTrack implements HistoryTrack {
     private Backlog backlog = Backlog.NONE;
     private long head;
 
-    /// The last recorded state without its instances; null outside a span.
+    /// The last recorded map state without its instances; null during a gap in the recording.
     private @Nullable MapState last;
 
     public TimelineTrack() {
@@ -56,7 +57,8 @@ public final class TimelineTrack implements HistoryTrack {
         var tables = new TimelineTables(database);
         last = null;
         head = tables.head().orElse(0L);
-        // otherwise pruning could move the start of the last span into this period
+        // Closes a span left open by the previous recording period; otherwise pruning could move
+        // its start into this period.
         tables.endSpan(Math.max(head, at.toEpochMilli() - 1));
         if (canRecord(at, image)) {
             resume(tables, next(at), image);
@@ -88,7 +90,8 @@ public final class TimelineTrack implements HistoryTrack {
         return head;
     }
 
-    /// Returns false if only the load, or a part that the map does not show, has changed.
+    /// Returns whether a cluster update may affect the map: false if only the load, or data that
+    /// the map does not show, has changed.
     private static boolean concernsMap(ClusterDelta delta) {
         var members = delta.members();
         return delta.server()
@@ -107,7 +110,8 @@ public final class TimelineTrack implements HistoryTrack {
                                                 .equals(one.after().otherLeader()));
     }
 
-    /// Begins a span, with the net difference from the last recorded state.
+    /// Resumes recording after a gap: begins a span, and stores the net difference from the last
+    /// recorded state.
     private void resume(TimelineTables tables, long at, ClusterImage image) throws SQLException {
         var now = MapState.of(image, MapState.instancesOf(image.instances()));
         var before = stateAt(tables, at);
@@ -154,7 +158,7 @@ public final class TimelineTrack implements HistoryTrack {
         backlog = Backlog.NONE;
     }
 
-    /// Folds all steps before `oldest` into one checkpoint.
+    /// Replaces all checkpoints and changes before `oldest` with one checkpoint.
     @Override
     public void prune(Connection database, Instant oldest) throws SQLException {
         var tables = new TimelineTables(database);

@@ -1,4 +1,5 @@
-/// Records what the map shows, reconstructs any recorded moment, and compares two moments.
+/// Records the history of the cluster map's members and instances, reconstructs any recorded
+/// moment, and compares two moments.
 @NullMarked
 package dev.pileus.model.timeline;
 

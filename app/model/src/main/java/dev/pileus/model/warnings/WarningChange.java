@@ -14,16 +14,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 
-/// Acknowledges or deletes warnings of the servers.
+/// A plan that acknowledges or deletes server warnings.
 ///
-/// @param warnings those that the change applies to
+/// @param warnings the warnings that the change applies to
 public record WarningChange(Kind kind, List<Target> warnings, StockCommands commands)
         implements StepPlan {
     public WarningChange {
         warnings = List.copyOf(warnings);
     }
 
-    /// What happens to the warnings.
+    /// Whether the warnings are acknowledged or deleted.
     public enum Kind {
         ACKNOWLEDGE("acknowledge"),
         DELETE("delete");
@@ -34,7 +34,8 @@ public record WarningChange(Kind kind, List<Target> warnings, StockCommands comm
             this.verb = verb;
         }
 
-        /// Returns whether this would change a warning: only a new one can be acknowledged.
+        /// Returns whether this action would change the warning: any warning can be deleted, but
+        /// only a new one acknowledged.
         public boolean appliesTo(Warning warning) {
             return this == DELETE || warning.status().equals("new");
         }
@@ -111,7 +112,8 @@ public record WarningChange(Kind kind, List<Target> warnings, StockCommands comm
     }
 
     private record Request(Kind kind, String uuid) implements Task {
-        /// Ignores 404, since servers delete resolved warnings by themselves.
+        /// Acknowledges or deletes the warning. Ignores 404, since servers delete resolved warnings
+        /// by themselves.
         @Override
         public void run(ServerApi server) {
             try {
