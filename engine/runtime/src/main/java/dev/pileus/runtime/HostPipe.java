@@ -18,7 +18,8 @@ import java.util.function.Predicate;
 /// shell line, and the daemon's environment is not inherited. The process is never leaked: it ends
 /// at the end of its input, on [#close], or after 12 hours.
 public final class HostPipe implements AutoCloseable {
-    /// Long enough for any image or volume on a slow disk.
+    /// The time after which the process is killed; long enough for any image or volume on a slow
+    /// disk.
     private static final Duration TIMEOUT = Duration.ofHours(12);
 
     private static final String SEARCHED =
@@ -29,7 +30,8 @@ public final class HostPipe implements AutoCloseable {
 
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(2);
 
-    /// The wait for the end of standard error where success depends on it.
+    /// How long to wait for the end of standard error when its content decides whether a non-zero
+    /// exit code is tolerated.
     private static final Duration VERDICT_TIMEOUT = Duration.ofMinutes(1);
 
     private static final Path NOTHING = Path.of("/dev/null");
@@ -73,7 +75,8 @@ public final class HostPipe implements AutoCloseable {
         return start(command, Redirect.PIPE, Redirect.to(NOTHING.toFile()));
     }
 
-    /// Starts a command like [#into(List)], for [#demandSuccess(int, int)].
+    /// Starts a command that reads from [#input] and whose harmless warnings [#demandSuccess(int,
+    /// int)] can tolerate. Discards its standard output.
     ///
     /// @param harmless tests a line of standard error
     public static HostPipe into(List<String> command, Predicate<String> harmless) {
@@ -104,8 +107,8 @@ public final class HostPipe implements AutoCloseable {
         run(command, NOTHING);
     }
 
-    /// Runs a command like [#run(List)], but accepts one more exit code if the command has
-    /// complained, and only of harmless things.
+    /// Runs a command to completion without input. Besides 0, accepts the exit code `code` if
+    /// standard error has at least one line and all its lines are harmless.
     ///
     /// @param harmless tests a line of standard error; error messages begin at the first other line
     public static void runTolerating(List<String> command, int code, Predicate<String> harmless) {
@@ -152,8 +155,8 @@ public final class HostPipe implements AutoCloseable {
         demandSuccess(status, 0);
     }
 
-    /// Waits like [#demandSuccess(int)], but accepts one more exit code if the command has
-    /// complained, and only of harmless things.
+    /// Waits for the process to exit, and throws unless the exit code is 0, or is `tolerated` while
+    /// standard error has at least one line and all its lines are harmless.
     public void demandSuccess(int status, int tolerated) {
         try {
             var code = process.waitFor();
@@ -184,7 +187,7 @@ public final class HostPipe implements AutoCloseable {
             // drain the rest, or the process would block on a full pipe
             errors.transferTo(OutputStream.nullOutputStream());
         } catch (IOException ended) {
-            // the pipe was closed, so the output is no longer needed
+            // Stops reading standard error: the pipe was closed, so the rest is not needed.
         }
     }
 

@@ -85,7 +85,8 @@ public final class HostProgram {
 
     private Process start() {
         var builder = new ProcessBuilder(new ArrayList<>(command));
-        // the daemon's own PATH may lack the sbin directories
+        // Resolves the program in the system directories, since the daemon's own PATH may lack
+        // sbin.
         find(command.getFirst()).ifPresent(program -> builder.command().set(0, program.toString()));
         if (searching) {
             builder.environment().put("PATH", SEARCHED);
@@ -115,7 +116,8 @@ public final class HostProgram {
 
     /// Drains one output stream in the background, so that the program never blocks on a full pipe.
     private static final class Reading {
-        /// Many short waits, so that a stall of the host uses up only one of them.
+        /// The number of waits for the end of the output. Many short waits are used, so that a
+        /// stall of the host consumes only one of them.
         private static final int DRAIN_WAITS = 40;
 
         private static final Duration DRAIN_WAIT = Duration.ofMillis(50);
@@ -126,7 +128,8 @@ public final class HostProgram {
 
         Reading(InputStream stream, int most) {
             this.most = most;
-            // not virtual: while all carriers are busy, the output would be taken for empty
+            // Reads on a platform thread: a virtual one might not run while all carriers are busy,
+            // and the output would seem empty.
             thread = Thread.ofPlatform().daemon().name("host-output").start(() -> read(stream));
         }
 
@@ -137,12 +140,14 @@ public final class HostProgram {
                     kept.write(buffer, 0, Math.min(count, most - kept.size()));
                 }
             } catch (IOException closed) {
-                // destroying the process closes its streams, when the output is no longer needed
+                // Stops reading: the process was destroyed, which closes its streams, and the
+                // output is not needed.
             }
         }
 
         String text() throws InterruptedException {
-            // bounded wait: a daemon it started may keep the pipe open; its own output has arrived
+            // Limits the wait for the end of the stream: the program's own output has arrived, but
+            // a daemon that it started may keep the pipe open.
             for (var i = 0; i < DRAIN_WAITS && thread.isAlive(); i++) {
                 thread.join(DRAIN_WAIT);
             }

@@ -100,7 +100,7 @@ public final class SeparateJvm {
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), program.getName()));
         command.addAll(List.of(arguments));
         var builder = new ProcessBuilder(command);
-        // these options are meant for the daemon's JVM only
+        // Removes the JVM option variables, which are meant for the daemon's JVM only.
         builder.environment().keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"));
         return builder.start();
     }
@@ -110,7 +110,8 @@ public final class SeparateJvm {
         try (stream) {
             stream.write(input);
         } catch (IOException e) {
-            // the exit code shows whether the unread input mattered
+            // Ignores the write error: the child's exit code shows whether the unread input
+            // mattered.
         }
     }
 

@@ -37,8 +37,8 @@ public interface VolumeDriver {
     /// @param volume must not exist
     void create(VolumeName volume, VolumeSettings settings);
 
-    /// Creates a volume with the files of another one, and without snapshots. Either can be
-    /// changed, renamed and deleted afterwards without affecting the other.
+    /// Creates a volume with the files of another volume or snapshot, and without snapshots. Source
+    /// and clone can each be changed, renamed and deleted afterwards without affecting the other.
     ///
     /// @param snapshot may be [#CURRENT]
     /// @param to must not exist
@@ -54,15 +54,16 @@ public interface VolumeDriver {
         }
     }
 
-    /// Renames a volume with its snapshots, and unmounts it first if it has to. One of the two
-    /// names is temporary. If the daemon dies half way, the temporary volume exists, and renaming
-    /// it to the other name brings all parts together.
+    /// Renames a volume with its snapshots, unmounting it first if necessary. One of the two names
+    /// is temporary. If the daemon dies half way, the temporary volume exists, and renaming it to
+    /// the other name reunites the volume and its snapshots.
     ///
     /// @param to must not exist
     void rename(VolumeName from, VolumeName to);
 
-    /// Gives a volume the files of another one, which then no longer exists. The volume keeps its
-    /// snapshots and its quota. An interrupted call can be repeated while `staged` exists.
+    /// Replaces a volume's files with those of the volume `staged`, which is gone afterwards. The
+    /// volume keeps its snapshots and its quota. An interrupted call can be repeated while `staged`
+    /// exists.
     ///
     /// @param staged has a temporary name and no snapshots
     void replace(VolumeName volume, VolumeName staged) throws InterruptedException;
@@ -95,22 +96,23 @@ public interface VolumeDriver {
     /// Mounts a volume unless it is mounted, and returns [#path]. The mount outlasts the daemon.
     Path mount(VolumeName volume);
 
-    /// Flushes a volume and releases all that the host holds of it, so that another member may
+    /// Flushes and unmounts a volume and releases its host resources, so that another member may
     /// mount it. Does nothing if it is not mounted, or if its files are visible without a mount.
     void unmount(VolumeName volume);
 
-    /// Revokes, for good, the access of whichever other member has a volume of a shared pool
-    /// mounted. Does nothing if none has, or if the volume does not exist. That member can still
-    /// [#unmount] the volume, losing its unwritten data, and mount it anew once it is free.
+    /// Permanently revokes the access of any other member that has a volume of a shared pool
+    /// mounted. Does nothing if there is none, or if the volume does not exist. The fenced member
+    /// can still [#unmount] the volume, losing its unwritten data, and mount it anew once it is
+    /// free.
     ///
     /// @throws dev.pileus.api.ApiException unless it is proved that the other member cannot write
     default void fence(VolumeName volume) {
         throw new ApiException(500, "The storage driver cannot revoke another member's access");
     }
 
-    /// Like [#fence(VolumeName)], but spares all members except one. Pools with
-    /// [PoolFeature#MULTI_MOUNT] must implement it, and may revoke its access to all of their
-    /// volumes.
+    /// Revokes one member's access to a volume of a shared pool, without affecting other members.
+    /// Pools with [PoolFeature#MULTI_MOUNT] must implement it, and may revoke that member's access
+    /// to all of their volumes.
     ///
     /// @param member that member's value of [PoolDriver#MEMBER]
     default void fence(VolumeName volume, String member) {
@@ -126,8 +128,8 @@ public interface VolumeDriver {
     /// @throws dev.pileus.api.ApiException 400 if the driver cannot apply that size
     void resize(VolumeName volume, long bytes);
 
-    /// Returns whether a volume can do without a quota, and can be given one below its use. A copy
-    /// is then limited once it is filled, so that a full volume always fits.
+    /// Returns whether volumes may have no quota, or a quota below their usage. If so, a copy gets
+    /// its quota only after it is filled, so that a full volume always fits.
     default boolean hasSoftQuotas() {
         return false;
     }
@@ -138,9 +140,9 @@ public interface VolumeDriver {
     /// @param snapshot may be [#CURRENT]
     Usage usage(VolumeName volume, String snapshot);
 
-    /// Opens a stream of files that the [#receive] of every driver understands. It preserves
-    /// owners, modes, links, attributes and devices, and fails before its end if a file is
-    /// unreadable.
+    /// Opens a stream of a volume's or snapshot's files, which the [#receive] of every driver
+    /// accepts. It preserves owners, modes, links, attributes and devices, and fails before its end
+    /// if a file is unreadable.
     ///
     /// @param snapshot may be [#CURRENT]
     InputStream send(VolumeName volume, String snapshot);

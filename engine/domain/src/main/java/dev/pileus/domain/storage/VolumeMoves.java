@@ -71,7 +71,8 @@ public final class VolumeMoves {
         finish(held, to, List.of(from));
     }
 
-    /// Renames a snapshot as [#move] renames a volume.
+    /// Renames a snapshot in the database and in its pool, or rolls both back. It has a temporary
+    /// name during the database write.
     ///
     /// @param held for the snapshot's row
     public void renameSnapshot(
@@ -101,8 +102,8 @@ public final class VolumeMoves {
         }
     }
 
-    /// Deletes an object's row and volume. The volume is renamed before the name is released, so a
-    /// new object of that name is not affected.
+    /// Deletes the database row and the volume of an instance or custom volume. The volume gets a
+    /// temporary name before the row is deleted, so a new volume of the same name is not affected.
     ///
     /// @param deletion deletes the row
     public void remove(Held held, PoolVolume volume, Function<Reader, Batch> deletion) {

@@ -20,22 +20,23 @@ public record VolumeName(Kind kind, String name) {
 
     /// Why a volume or snapshot has a temporary name.
     public enum Purpose {
-        /// It is being filled, and may be incomplete.
+        /// Marks a volume that is being filled, and may be incomplete.
         INCOMING,
-        /// It is complete, and its files are to replace those of its owner.
+        /// Marks a complete copy whose files are to replace those of the original volume.
         RESTORED,
-        /// It is a clone of its owner that receives the differences of a refresh.
+        /// Marks a clone of a volume that receives the differences of a `copy --refresh`.
         REFRESH,
-        /// It is being renamed, moved or deleted.
+        /// Marks a volume or snapshot that is being renamed, moved or deleted.
         MOVING,
-        /// It is empty, and shows that its owner may be frozen for a snapshot. A snapshot of this
-        /// name is being exported.
+        /// Marks an empty volume which records that its instance may be frozen for a snapshot, or a
+        /// temporary snapshot that is being exported.
         SNAPSHOT,
-        /// It holds its owner's files from before a restore. Only earlier releases create it.
+        /// Marks a volume that holds the files from before a restore. Only earlier releases create
+        /// it.
         ASIDE;
 
-        /// Returns the temporary name for an object. It holds the row ID, so that it is still found
-        /// after the object has been renamed.
+        /// Returns the temporary name `.PURPOSE.ROW`. It holds the database row ID of the instance,
+        /// volume or snapshot, so that it is still found after a rename.
         public String of(long row) {
             return "." + name().toLowerCase(Locale.ROOT) + "." + row;
         }

@@ -27,14 +27,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Brings a volume of this member up to date with one on any member. This member sends a
-/// description of its files ([Pull]), and before the other one answers, it sends each difference
-/// ([Part]). So neither keeps any state beyond one request. Thread-safe.
+/// Brings a volume of this member up to date with a source volume on any member. This member sends
+/// an index of its files ([Pull]); the source member sends each difference ([Part]) before it
+/// answers that request. So neither keeps any state beyond one request. Thread-safe.
 public final class DifferencePulls {
     /// Stands for a volume's own files among the row IDs of its snapshots.
     public static final long OWN_FILES = 0;
 
-    /// Ends the deadlock of two volumes that are refreshed from each other.
+    /// The longest wait for a volume's lock. It ends the deadlock of two volumes that are refreshed
+    /// from each other.
     public static final Duration LONGEST_WAIT = Duration.ofMinutes(2);
 
     private final Database database;
@@ -58,10 +59,10 @@ public final class DifferencePulls {
         this.ids = ids;
     }
 
-    /// The volume to read, by row IDs, which outlast a renaming.
+    /// The source volume of a pull, identified by database row IDs, which survive a rename.
     ///
     /// @param parts its snapshots, oldest first, and then the one that becomes the receiver's own
-    ///   files; [#OWN_FILES] for the volume itself
+    ///     files; [#OWN_FILES] for the volume itself
     public record Origin(long member, VolumeName.Kind kind, long row, List<Long> parts) {
         public Origin {
             parts = List.copyOf(parts);
@@ -73,7 +74,8 @@ public final class DifferencePulls {
         }
     }
 
-    /// The receiving side alone; see [DifferencePulls#pull].
+    /// Pulls the snapshots and files of a source volume into a local one; see
+    /// [DifferencePulls#pull].
     @FunctionalInterface
     public interface Puller {
         void pull(Origin origin, PoolVolume volume, List<String> snapshots)
@@ -83,9 +85,9 @@ public final class DifferencePulls {
     /// Finds this member's volumes of one kind, under their locks.
     @FunctionalInterface
     public interface VolumeFinder {
-        /// Returns the volume of a row.
+        /// Returns the volume with this database row ID.
         ///
-        /// @throws ApiException 404 if the volume is not whole on this member
+        /// @throws ApiException 404 if the volume is incomplete or not on this member
         FoundVolume find(long row);
     }
 
@@ -99,7 +101,8 @@ public final class DifferencePulls {
         offers.put(kind, new Offer(locks, finder));
     }
 
-    /// Returns the local side of a refresh, whose steps call [#pull].
+    /// Returns a [VolumeRefresh] for the local side of a `copy --refresh`, whose steps call
+    /// [#pull].
     VolumeRefresh refresh() {
         return new VolumeRefresh(differences);
     }
@@ -109,7 +112,8 @@ public final class DifferencePulls {
         handlers.on(Pull.class, this::serve).on(Part.class, this::receive);
     }
 
-    /// Gives a volume with a temporary name the snapshots and files of another one.
+    /// Copies the snapshots and files of a source volume into a local volume with a temporary name,
+    /// transferring only differences.
     ///
     /// @param snapshots the names for all of the origin's parts but the last
     public void pull(Origin origin, PoolVolume volume, List<String> snapshots)
@@ -169,7 +173,8 @@ public final class DifferencePulls {
         }
     }
 
-    /// Sends a clone where that costs nothing, so that the files of a volume in use are consistent.
+    /// Sends a volume's current files. On a copy-on-write pool it sends a temporary clone, so that
+    /// the files of a volume in use are consistent.
     public static void sendOwnFiles(Outgoing outgoing, PoolVolume volume, long row, StreamSink sink)
             throws InterruptedException {
         if (!volume.has(PoolFeature.COPY_ON_WRITE)) {
@@ -213,7 +218,8 @@ public final class DifferencePulls {
         return database.read(reader -> MembersReader.known(reader, id));
     }
 
-    /// Applies the parts of one pull, and none once it has ended.
+    /// Applies the incoming differences of one pull to its volume, and refuses them once the pull
+    /// has ended.
     private final class Receiver {
         private final PoolVolume volume;
         private final List<String> snapshots;
@@ -234,13 +240,15 @@ public final class DifferencePulls {
                     stream);
         }
 
-        /// Waits for a part that is being applied, so that the caller can delete the volume.
+        /// Refuses further differences and waits for the one being applied, so that the caller can
+        /// delete the volume.
         synchronized void close() {
             closed = true;
         }
     }
 
-    /// Asks for the parts of a volume. The stream describes the receiver's files.
+    /// The message that asks the source member for a volume's snapshots and files. Its stream is
+    /// the index of the receiver's files.
     record Pull(String id, long receiver, Origin origin) implements Message<Done> {
         @Override
         public Class<Done> answer() {
@@ -248,7 +256,8 @@ public final class DifferencePulls {
         }
     }
 
-    /// Carries the difference for one of the parts that a [Pull] has asked for.
+    /// The message that carries the difference for one snapshot, or for the current files, in
+    /// response to a [Pull].
     record Part(String pull, int index) implements Message<Done> {
         @Override
         public Class<Done> answer() {

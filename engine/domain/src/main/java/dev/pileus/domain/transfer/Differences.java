@@ -17,8 +17,8 @@ public interface Differences {
     /// @throws IOException if it cannot be read; damage fails the first difference
     Sender to(InputStream description) throws IOException;
 
-    /// Opens a description of a tree for [#to]. Reads all files, which must not change until the
-    /// last difference has been applied.
+    /// Opens a stream with the index of a directory tree, which the sender passes to [#to]. Reads
+    /// all files, which must not change until the last difference has been applied.
     InputStream describe(Path folder);
 
     /// Applies the next difference of a sender, durably. A failure leaves the tree incomplete.
@@ -27,24 +27,27 @@ public interface Differences {
     ///   cannot be written
     void apply(Path folder, InputStream difference) throws InterruptedException;
 
-    /// Applies an untrusted difference to an instance's folder, like [#apply]. The folder keeps its
-    /// own owner and mode, which shield the files from the host's users.
+    /// Applies an untrusted difference to an instance's directory, durably. Unlike with [#apply],
+    /// the directory keeps its own owner and mode, which shield the files from the host's users.
     ///
-    /// @throws dev.pileus.api.ApiException also 400 if `rootfs` is no directory afterwards
+    /// @throws dev.pileus.api.ApiException as [#apply] does, and 400 if `rootfs` is no directory
+    ///     afterwards
     void applyToInstance(Path folder, InputStream difference) throws InterruptedException;
 
-    /// What a difference is computed from.
+    /// The kinds of transfer pass, which differ in whether the source tree is read again later.
     enum Pass {
-        /// A tree that no later pass reads again. All its files are read and compared.
+        /// A pass over a tree that no later pass reads again, such as a snapshot. All its files are
+        /// read and compared.
         SNAPSHOT,
-        /// A tree that may be in use, and that the next pass reads again. That pass skips the files
-        /// that have not been touched since.
+        /// A pass over a tree that may be in use. The next pass reads the same tree, and skips the
+        /// files that have not been touched since.
         LIVE,
-        /// A tree after which nothing is sent. The result is exact if it is not in use.
+        /// The final pass of a transfer. The copy is exact if the source tree is not in use.
         LAST
     }
 
-    /// Remembers what one receiver has been sent. Not thread-safe.
+    /// Computes successive differences for one receiver, and remembers what it has been sent. Not
+    /// thread-safe.
     interface Sender extends AutoCloseable {
         /// Opens the difference between what the receiver has and a tree. It must be read to its
         /// end, closed and applied before the next one. Reading fails if a file is unreadable.

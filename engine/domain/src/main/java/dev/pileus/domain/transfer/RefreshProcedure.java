@@ -22,6 +22,8 @@ public final class RefreshProcedure<S> {
     private final KeyedLocks locks;
     private final LongFunction<RefreshTarget<S>> targets;
 
+    /// Creates the refresh procedure for either instances or custom volumes.
+    ///
     /// @param targets loads the target of a locked row; throws if it is no longer on this member
     public RefreshProcedure(
             DifferencePulls pulls, KeyedLocks locks, LongFunction<RefreshTarget<S>> targets) {
@@ -30,7 +32,8 @@ public final class RefreshProcedure<S> {
         this.targets = targets;
     }
 
-    /// Refreshes a locked row from a member of this cluster.
+    /// Refreshes an instance or custom volume, whose lock the caller holds, from a member of this
+    /// cluster.
     ///
     /// @param offered the source's snapshots; empty to leave the snapshots alone
     /// @param origin says where to read, given the snapshots to copy
@@ -46,7 +49,7 @@ public final class RefreshProcedure<S> {
         run(held, target, selection, (clone, names) -> pulls.pull(from, clone, names));
     }
 
-    /// Locks a row and refreshes it from another server, like [#fromMember].
+    /// Locks an instance or custom volume and refreshes it from a server outside the cluster.
     ///
     /// @throws ApiException 409 if it stays busy
     public void fromOutside(

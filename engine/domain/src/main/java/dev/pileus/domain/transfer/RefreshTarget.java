@@ -12,18 +12,20 @@ import java.util.List;
 public interface RefreshTarget<S> {
     PoolVolume volume();
 
-    /// Returns its complete snapshots, oldest first.
+    /// Returns the target's complete snapshots, oldest first.
     List<S> snapshots();
 
     SnapshotIdentity identity(S snapshot);
 
-    /// Checks for the last time that it may be overwritten, by throwing.
+    /// Checks, just before the refresh commits, that the target may still be overwritten; throws if
+    /// not.
     void confirm();
 
-    /// Deletes the row and the files of one of its snapshots.
+    /// Deletes the database row and the files of one of the target's snapshots.
     void deleteSnapshot(S snapshot);
 
-    /// Stores a row like that of the source's snapshot, before or after it calls `take`.
+    /// Adds a copy of a source snapshot to the target: stores its database row and calls `take` to
+    /// create its files, in either order.
     void addSnapshot(S snapshot, Taking take) throws InterruptedException;
 
     /// Publishes the event of a completed refresh.

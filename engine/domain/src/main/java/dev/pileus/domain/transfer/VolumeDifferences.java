@@ -26,7 +26,7 @@ public final class VolumeDifferences implements VolumeCopier {
         this.differences = differences;
     }
 
-    /// Takes a whole stream to where it is needed.
+    /// Consumes a whole difference or index stream, locally or by sending it to another server.
     @FunctionalInterface
     public interface StreamSink {
         void accept(InputStream stream) throws IOException, InterruptedException;
@@ -44,7 +44,8 @@ public final class VolumeDifferences implements VolumeCopier {
         return new Outgoing(differences.to(description));
     }
 
-    /// Describes the files of a volume that is not in use.
+    /// Passes the index of a volume's files to `sink`, so that a sender can compute differences.
+    /// The volume must not be in use.
     public void describe(PoolVolume volume, StreamSink sink) throws InterruptedException {
         try (var files = open(volume, VolumeDriver.CURRENT);
                 var stream = differences.describe(files.path())) {
@@ -66,7 +67,8 @@ public final class VolumeDifferences implements VolumeCopier {
         }
     }
 
-    /// Applies a difference like [#receive], to an instance that comes from outside the cluster.
+    /// Applies an untrusted difference from outside the cluster to an instance's volume, and then
+    /// takes the snapshot, if one is named.
     public void receiveForeignInstance(PoolVolume volume, String snapshot, InputStream difference)
             throws InterruptedException {
         differences.applyToInstance(volume.mount(), difference);
@@ -75,8 +77,8 @@ public final class VolumeDifferences implements VolumeCopier {
         }
     }
 
-    /// Copies by differences where that saves space: with snapshots, into another pool that is
-    /// copy-on-write.
+    /// Copies a volume with its snapshots. Uses differences where that saves space: if there are
+    /// snapshots and the target is in another pool that is copy-on-write.
     @Override
     public void copy(
             PoolVolume target, PoolVolume source, List<String> snapshots, VolumeSettings settings)
@@ -106,7 +108,7 @@ public final class VolumeDifferences implements VolumeCopier {
         try {
             stream.transferTo(OutputStream.nullOutputStream());
         } catch (IOException gone) {
-            // the sender has disconnected and cannot receive the error
+            // Ignores the failure: the sender has disconnected and cannot receive the error.
         }
     }
 
@@ -137,7 +139,7 @@ public final class VolumeDifferences implements VolumeCopier {
         return new ApiException(500, "Failed to send the files: " + why);
     }
 
-    /// The sending side of one transfer. It is of no use after a failure. Not thread-safe.
+    /// The sending side of one volume transfer. It cannot be used after a failure. Not thread-safe.
     public static final class Outgoing implements AutoCloseable {
         private final Sender sender;
 
@@ -145,7 +147,8 @@ public final class VolumeDifferences implements VolumeCopier {
             this.sender = sender;
         }
 
-        /// Sends a snapshot, or as the last part the volume's own files.
+        /// Sends the difference for a snapshot or, at the end of the transfer, for the volume's
+        /// current files.
         ///
         /// @param snapshot may be [VolumeDriver#CURRENT]
         /// @param sink passes the difference to [#receive]
@@ -155,7 +158,8 @@ public final class VolumeDifferences implements VolumeCopier {
             send(volume, snapshot, snapshot.isEmpty() ? Pass.LAST : Pass.SNAPSHOT, sink);
         }
 
-        /// Sends the files of a volume in use, so that a later part holds only their changes.
+        /// Sends the files of a volume in use ahead of time, so that a later pass sends only their
+        /// changes.
         public void sendAhead(PoolVolume volume, StreamSink sink) throws InterruptedException {
             send(volume, VolumeDriver.CURRENT, Pass.LIVE, sink);
         }

@@ -7,9 +7,10 @@ import dev.pileus.domain.storage.VolumeName.Purpose;
 import dev.pileus.domain.storage.VolumeSettings;
 import java.util.List;
 
-/// Brings a volume up to date with another one. All differences arrive in a clone, so that a source
-/// that fails half way leaves the volume as it was: it may be the only backup. From the commit on,
-/// the new files have the name [Purpose#RESTORED], which recovery puts in place. Thread-safe.
+/// Brings a volume up to date with a source volume. All differences are applied to a clone first,
+/// so that a source that fails half way leaves the volume, possibly the only backup, unchanged. The
+/// refresh commits by renaming the new files to [Purpose#RESTORED], which crash recovery puts in
+/// place. Thread-safe.
 public final class VolumeRefresh {
     private final VolumeDifferences differences;
 
@@ -17,18 +18,21 @@ public final class VolumeRefresh {
         this.differences = differences;
     }
 
-    /// What differs between instances and custom volumes, and between kinds of sources.
+    /// The steps of a refresh that differ between instances and custom volumes, and between kinds
+    /// of sources.
     public interface RefreshSteps {
         /// Brings the clone up to date: first the new snapshots, then the files.
         void fetch(PoolVolume clone) throws InterruptedException;
 
-        /// Checks for the last time that the volume may be replaced, by throwing.
+        /// Checks, just before the refresh commits, that the volume may still be replaced; throws
+        /// if not.
         void confirm();
 
         /// Deletes the snapshots that the source lacks.
         void deleteSurplus();
 
-        /// Stores the row of a new snapshot, before or after it calls `take`.
+        /// Stores the database row of a new snapshot and calls `take` to create its files, in
+        /// either order.
         void record(String snapshot, Taking take) throws InterruptedException;
     }
 
@@ -75,7 +79,8 @@ public final class VolumeRefresh {
             steps.deleteSurplus();
             if (!snapshots.isEmpty()) {
                 replay(clone, volume, snapshots, steps);
-                // renamed before it is deleted, or recovery could restore half of it
+                // Renames the staged files before deleting them, or recovery could restore a
+                // half-deleted copy.
                 restored.moveTo(incoming);
             }
         } finally {
@@ -85,7 +90,8 @@ public final class VolumeRefresh {
         }
     }
 
-    /// Repeats the transfer within the pool, since snapshots cannot be moved between volumes.
+    /// Transfers the new snapshots and the files from the clone to the volume, since snapshots
+    /// cannot be moved between volumes.
     private void replay(
             PoolVolume clone, PoolVolume volume, List<String> snapshots, RefreshSteps steps)
             throws InterruptedException {

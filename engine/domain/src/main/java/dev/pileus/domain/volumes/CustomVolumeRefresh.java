@@ -64,7 +64,7 @@ public final class CustomVolumeRefresh {
         this.procedure = new RefreshProcedure<>(pulls, work, this::target);
     }
 
-    /// Lets members read this member's custom volumes.
+    /// Lets other members pull this member's custom volumes as the source of a copy or refresh.
     public void offer() {
         pulls.offer(
                 VolumeName.Kind.CUSTOM,
@@ -189,8 +189,8 @@ public final class CustomVolumeRefresh {
         return volume;
     }
 
-    /// Keeps a snapshot's row incomplete while its files are written or deleted: [VolumeRecovery]
-    /// removes such snapshots.
+    /// A custom volume as the target of a refresh. A snapshot's row is marked incomplete while its
+    /// files are written or deleted, so that [VolumeRecovery] removes it after a crash.
     private final class Target implements RefreshTarget<StoredVolumeSnapshot> {
         private final StoredVolume volume;
 

@@ -48,7 +48,8 @@ public final class IncompleteVolumes {
         this.moves = new VolumeMoves(database);
     }
 
-    /// Creates the files under the volume's lock and marks it complete, or else deletes it.
+    /// Creates a new volume's files under its lock and marks it complete. Deletes the volume on
+    /// failure.
     void fill(StoredVolume volume, KeyedLocks.Job<RuntimeException> filling) {
         try {
             work.alone(
@@ -74,7 +75,8 @@ public final class IncompleteVolumes {
 
     private void undo(Held held, StoredVolume volume) {
         if (places.of(volume).has(PoolFeature.SHARED)) {
-            // throws if another member has taken over, and may have given the name to a new volume
+            // Aborts the cleanup if another member has taken the volume over, since the name may
+            // belong to a new volume by then.
             var _ = database.readLatest(reader -> VolumesService.again(reader, volume));
         }
         places.incoming(volume).delete();
@@ -89,6 +91,9 @@ public final class IncompleteVolumes {
         return insert(drawing, sourceConfig, 0);
     }
 
+    /// Checks the size against the pool and the project's limits, inserts the row of a volume that
+    /// has no files yet, and returns it as stored.
+    ///
     /// @param replaced the row ID of the volume that moves into the new row's place
     StoredVolume insert(
             Function<Reader, StoredVolume> drawing,

@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
 public final class SharedPoolUpkeep {
     private static final Logger LOG = LoggerFactory.getLogger(SharedPoolUpkeep.class);
 
-    /// How long a member may be offline before its volumes get another holder, which then recovers
-    /// them and takes and expires their snapshots.
+    /// How long a member may be offline before another member takes over its volumes on shared
+    /// pools, including their recovery and their scheduled and expiring snapshots.
     private static final Duration PATIENCE = Duration.ofMinutes(10);
 
     private final Database database;

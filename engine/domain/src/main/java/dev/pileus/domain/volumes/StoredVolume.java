@@ -41,7 +41,7 @@ public record StoredVolume(
         return shared || member == other;
     }
 
-    /// Returns its directory name within the pool: `PROJECT_NAME`.
+    /// Returns the volume's directory name within the pool: `PROJECT_NAME`.
     public String handle() {
         return handle(project, name);
     }
@@ -50,8 +50,8 @@ public record StoredVolume(
         return project + "_" + name;
     }
 
-    /// Returns its API URL. In a cluster this includes `target`, since other members may have
-    /// volumes of the same name, unless the pool is shared.
+    /// Returns the volume's API URL. In a cluster this includes `target`, since other members may
+    /// have volumes of the same name, unless the pool is shared.
     public String url(boolean clustered) {
         var url = Urls.in(project, "storage-pools", pool, "volumes", StorageVolume.CUSTOM, name);
         return clustered && !shared ? targeted(url, location) : url;
@@ -94,7 +94,7 @@ public record StoredVolume(
                 shared);
     }
 
-    /// Returns a copy with other keys.
+    /// Returns a copy of the volume with the given config.
     StoredVolume configured(Map<String, String> keys) {
         return new StoredVolume(
                 id,

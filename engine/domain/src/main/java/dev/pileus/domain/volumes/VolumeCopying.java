@@ -101,7 +101,8 @@ public final class VolumeCopying {
 
     private void copyFiles(StoredVolume source, String snapshot, StoredVolume volume)
             throws InterruptedException {
-        // stage and rename, so that no instance can plant a symlink while root is still writing
+        // Copies under a temporary name, so that no instance can plant a symlink while root is
+        // still writing.
         var staged = places.incoming(volume);
         if (source.member() == here.id() && volume.snapshots().isEmpty()) {
             var from =
@@ -116,7 +117,8 @@ public final class VolumeCopying {
             staged.create(places.settings(volume));
             for (var brought : volume.snapshots()) {
                 if (!copyPart(source, brought.name(), staged, brought.name())) {
-                    // the source snapshot expired or was deleted before it could be copied
+                    // Drops the snapshot's row: its source expired or was deleted before it could
+                    // be copied.
                     database.change(reader -> VolumesRepository.delete(brought));
                 }
             }
@@ -143,6 +145,8 @@ public final class VolumeCopying {
         staged.filled(places.settings(volume));
     }
 
+    /// Copies one snapshot, or the current files, of a source volume on any member.
+    ///
     /// @param source the source volume at the time of the request
     /// @return false if the snapshot no longer exists
     private boolean copyPart(StoredVolume source, String snapshot, PoolVolume to, String asSnapshot)
@@ -175,7 +179,8 @@ public final class VolumeCopying {
                 database.readLatest(reader -> {
                     Projects.known(reader, project).demandPool(wanted.pool());
                     var owner = Volumes.owner(reader, inProject);
-                    // ignored on a standalone server, whose location can go by several names
+                    // Ignores the source's location on a standalone server, whose location can have
+                    // several names.
                     var target = here.isClustered() ? wanted.location() : "";
                     var near =
                             target.isEmpty()

@@ -95,7 +95,8 @@ public final class VolumeCustody {
         return files.path();
     }
 
-    /// Returns a volume with a holder that can work on it: this member, if the holder is down.
+    /// Returns the volume after making sure that its holder can work on it: on a shared pool, this
+    /// member takes it over if the holder is down, and fences former holders.
     ///
     /// @throws ApiException 409 if an instance that may still run on that holder has it mounted
     public StoredVolume reachable(StoredVolume volume) {
@@ -164,8 +165,8 @@ public final class VolumeCustody {
         }
     }
 
-    /// Fences the members that a volume was taken from, if this member holds it. The caller holds
-    /// its lock, so the volume cannot be handed to a member that this would hit.
+    /// Fences the former holders of a volume, if this member holds it. The caller holds the
+    /// volume's lock, so it cannot meanwhile be handed to a member that is being fenced.
     private void fenceOthers(StoredVolume volume) {
         if (volume.member() == here.id()) {
             database.readLatest(reader -> unfenced(reader, volume))
@@ -276,9 +277,11 @@ public final class VolumeCustody {
         /// Returns whether the instance is up, or locked as for a start.
         boolean isActive(StoredInstance instance);
 
-        /// Returns the activity of containers whose instances have these locks.
+        /// Returns an `Activity` that counts an instance as active while it is locked or its
+        /// container is up.
         static Activity of(Containers containers, KeyedLocks locks) {
-            // the lock first: a start that ends between the two checks has left the container up
+            // Checks the lock first: if a start finishes between the two checks, the container is
+            // seen as up.
             return instance ->
                     locks.isBusy(instance.id()) || containers.power(instance.handle()).isUp();
         }

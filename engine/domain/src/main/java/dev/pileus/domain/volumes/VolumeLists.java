@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 final class VolumeLists {
     private VolumeLists() {}
 
+    /// Returns the root volumes and then the custom volumes of a pool that pass the filters.
+    ///
     /// @param target a member's name; empty for all members
     static List<StorageVolume> of(
             Reader reader,

@@ -39,8 +39,8 @@ public final class VolumeMemberHooks implements MemberHooks {
         return batch.add(noSharedVolumes(member)).build();
     }
 
-    /// Returns a guard against a volume that the member takes meanwhile, whose row would go with
-    /// it.
+    /// Returns a guard that fails the member's removal if it has meanwhile taken over a shared
+    /// volume, whose row would be deleted with the member's.
     private static Batch noSharedVolumes(Member member) {
         return Batch.builder()
                 .one(

@@ -37,7 +37,8 @@ public final class VolumeRecovery {
     private final VolumeSnapshotsService snapshots;
     private final InstantSource time;
 
-    /// Incomplete rows older than this were left by an earlier run of the daemon.
+    /// The time at which the daemon started. Incomplete rows older than this were left by an
+    /// earlier run.
     private final Instant startedAt;
 
     public VolumeRecovery(
@@ -114,7 +115,8 @@ public final class VolumeRecovery {
                         || createdAt.plus(LONGEST_COMMISSION).isBefore(time.instant()));
     }
 
-    /// Reloads the volume first, since the database may have changed since it was listed.
+    /// Recovers one locked volume, and only logs a failure. Reloads it first, since the database
+    /// may have changed since it was listed.
     private void recover(Held held, Inventory pools) throws InterruptedException {
         try {
             for (var volume : database.readLatest(Volumes::all)) {

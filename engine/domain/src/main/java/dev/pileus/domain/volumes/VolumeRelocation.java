@@ -76,8 +76,8 @@ public final class VolumeRelocation {
                 BackgroundTask.of(
                                 "Moving storage volume",
                                 progress ->
-                                        // lock both, or recovery could take the placeholder for
-                                        // abandoned
+                                        // Locks the placeholder too, or recovery could delete it as
+                                        // abandoned.
                                         work.alone(
                                                 reserved.id(),
                                                 _ ->
@@ -141,7 +141,8 @@ public final class VolumeRelocation {
         var moved = volume.at(reserved.pool(), reserved.project(), reserved.name());
         var from = places.of(volume);
         var to = places.of(moved);
-        // set aside first, so that no instance can write data that the copy would miss
+        // Gives the volume its temporary name first, so that no instance can write data that the
+        // copy would miss.
         moves.setAside(held, from);
         if (!moved.pool().equals(volume.pool())) {
             moves.copy(

@@ -69,7 +69,7 @@ public final class VolumeSender {
         handlers.on(
                 Read.class,
                 (wanted, stream) -> {
-                    // refuses what is not there before anything is sent
+                    // Fails with 404 for a missing volume or snapshot before the response begins.
                     known(wanted);
                     return output -> send(wanted, output);
                 });
@@ -92,15 +92,17 @@ public final class VolumeSender {
         }
     }
 
-    /// Asks for the files of a volume.
+    /// The message that asks a member for the files of one of its custom volumes or snapshots.
     ///
-    /// @param volume its id
+    /// @param volume the volume's id
     /// @param snapshot the snapshot's id, or [#NONE] for the volume as it is now
     record Read(long volume, long snapshot) implements Message<Message.Content> {
         static final long NONE = 0;
 
+        /// Returns the request for a volume or for one of its snapshots.
+        ///
         /// @param snapshot the snapshot's name; empty for the volume itself
-        /// @throws ApiException 404
+        /// @throws ApiException 404 if there is no such snapshot
         static Read of(StoredVolume volume, String snapshot) {
             return new Read(
                     volume.id(),
@@ -131,6 +133,8 @@ public final class VolumeSender {
 
         private boolean writing;
 
+        /// Wraps a stream with a write timeout for the current thread.
+        ///
         /// @param patience a blocked write is interrupted after one to two times this duration
         WatchedOutput(OutputStream output, Duration patience) {
             super(output);

@@ -122,7 +122,8 @@ public final class VolumeSnapshotsService {
         return end.orElse(null);
     }
 
-    /// Drops times up to the epoch, which clients send for snapshots that never expire.
+    /// Returns an expiry time, or empty if it is null or not after the epoch, as clients send it
+    /// for snapshots that never expire.
     private static Optional<Instant> set(@Nullable Instant end) {
         return Optional.ofNullable(end).filter(Instant.EPOCH::isBefore);
     }
@@ -183,7 +184,7 @@ public final class VolumeSnapshotsService {
                         .orElse(Batch.empty()));
     }
 
-    /// Changes description and expiry.
+    /// Changes a snapshot's description and expiry time.
     ///
     /// @param edit may throw to refuse; called again after a concurrent change
     public void update(StoredVolume which, String name, UnaryOperator<VolumeSnapshotUpdate> edit) {
@@ -258,7 +259,7 @@ public final class VolumeSnapshotsService {
         demandNoInstance(volume);
         var incoming = places.incoming(volume);
         incoming.createFrom(places.of(volume), snapshot.name(), VolumeSettings.DEFAULT);
-        // check again, since the copy may have taken long
+        // Checks again that no instance uses the volume, since the copy may have taken long.
         demandNoInstance(volume);
         incoming.moveTo(places.restored(volume));
         places.of(volume).replaceWith(places.restored(volume));

@@ -40,7 +40,7 @@ final class VolumeUses {
                 .toList();
     }
 
-    /// URLs of instances that have it as a disk.
+    /// Returns the URLs of the instances that have the volume as a disk.
     static List<String> instances(Reader reader, StoredVolume volume) {
         var near = volume.shared() ? Instances.all(reader) : Instances.on(reader, volume.member());
         return near.stream()

@@ -45,7 +45,7 @@ public final class Volumes {
         return volume;
     }
 
-    /// The project that owns the volumes seen in a project.
+    /// Returns the project that owns the volumes visible in a project: itself, or the default one.
     static String owner(Reader reader, String project) {
         return Projects.owner(reader, project, Feature.STORAGE_VOLUMES).name();
     }

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The volumes' SQL.
+/// Holds the SQL that reads and writes custom volumes and their snapshots.
 final class VolumesRepository {
     private static final String VOLUMES =
             """
@@ -41,7 +41,8 @@ final class VolumesRepository {
 
     /// Returns all custom volumes, sorted by pool, project, name and member id.
     static List<StoredVolume> all(Reader reader) {
-        // read first, so that the revision detects any change during the later selects
+        // Reads the volume rows first, so that their revisions reveal any change during the later
+        // selects.
         var volumes = reader.select(VOLUMES);
         var configs =
                 configs(

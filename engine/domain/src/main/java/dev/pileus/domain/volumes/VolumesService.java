@@ -91,7 +91,7 @@ public final class VolumesService {
         return database.read(reader -> known(reader, pool, project, name, target));
     }
 
-    /// Returns the complete custom volumes that this member looks after.
+    /// Returns the complete custom volumes that this member stores or, on shared pools, holds.
     public List<StoredVolume> local() {
         return database.read(Volumes::all).stream()
                 .filter(StoredVolume::whole)
@@ -142,7 +142,8 @@ public final class VolumesService {
         return database.read(reader -> volume.shown(VolumeUses.urls(reader, volume)));
     }
 
-    /// Changes description and keys. A new `size` must be set on the volume's member.
+    /// Changes a custom volume's description and config. A new `size` must be set on the volume's
+    /// member.
     ///
     /// @param edit may throw to refuse; called again after a concurrent change
     public void update(StoredVolume which, UnaryOperator<ConfigUpdate> edit) {
@@ -160,7 +161,8 @@ public final class VolumesService {
         return database.read(reader -> PoolDefaults.of(reader, volume.pool())).hasQuotas();
     }
 
-    /// Resizes before the write, so that the database never promises a size that was refused.
+    /// Resizes the volume before storing its config, so that the database never has a size that the
+    /// driver refused.
     private void resize(StoredVolume which, UnaryOperator<ConfigUpdate> edit) {
         var change = database.readLatest(reader -> change(reader, which, edit));
         places.of(which).resize(places.settings(change.after()).size());
@@ -286,7 +288,9 @@ public final class VolumesService {
         return Volumes.heldBy(which.member(), latest(reader, which.id()));
     }
 
-    /// @throws ApiException 404
+    /// Returns the custom volume with this row ID.
+    ///
+    /// @throws ApiException 404 if there is none
     static StoredVolume latest(Reader reader, long id) {
         return Volumes.all(reader).stream()
                 .filter(found -> found.id() == id)

@@ -21,7 +21,7 @@ public enum WarningType {
         this.severity = severity;
     }
 
-    /// The `type` of the API; also what is kept in the database.
+    /// Returns the warning's `type` as the API shows it and the database stores it.
     public String title() {
         return title;
     }

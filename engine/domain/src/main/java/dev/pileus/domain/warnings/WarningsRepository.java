@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The warnings' SQL.
+/// Holds the SQL that reads and writes warnings.
 final class WarningsRepository {
     private static final String SELECT =
             """

@@ -25,7 +25,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Warnings (contract 18). Refusals are [ApiException]s. Safe for use by many threads.
+/// Raises, lists, acknowledges and resolves the warnings of `/1.0/warnings` (contract 18). Refusals
+/// are [ApiException]s. Safe for use by many threads.
 public final class WarningsService {
     /// How long a resolved warning is retained.
     private static final Duration MEMORY = Duration.ofDays(1);

@@ -23,7 +23,8 @@ import java.util.List;
 public final class ArchiveFolder implements Archives {
     private static final String INCOMING = "incoming-";
 
-    /// The bytes left free, since the database is usually on the same file system.
+    /// The bytes that backups must leave free, since the database is usually on the same file
+    /// system.
     private static final long RESERVE = 256L << 20;
 
     private final Path folder;
@@ -94,7 +95,7 @@ public final class ArchiveFolder implements Archives {
         try {
             body.transferTo(OutputStream.nullOutputStream());
         } catch (IOException gone) {
-            // there is no client left to tell
+            // Ignores the failure: the client has disconnected and cannot receive the error.
         }
     }
 
@@ -144,9 +145,9 @@ public final class ArchiveFolder implements Archives {
         }
     }
 
-    /// Writes a file, and fails before it takes the reserve of its file system.
+    /// Writes a file, and fails once the free space of its file system falls below the reserve.
     private final class SparingOutput extends FileOutputStream {
-        /// The bytes between two checks.
+        /// The bytes written between two checks of the free disk space.
         private static final int STEP = 4 << 20;
 
         private final FileStore disk = Files.getFileStore(folder);

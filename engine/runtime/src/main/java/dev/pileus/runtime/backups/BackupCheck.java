@@ -28,21 +28,25 @@ import org.apache.commons.compress.archivers.tar.TarConstants;
 final class BackupCheck implements TarCheck.Visitor {
     private static final Duration LEAST_TIME = Duration.ofMinutes(10);
 
-    /// The compressed bytes that are checked in a second at least.
+    /// The slowest expected rate of the check, in compressed bytes per second; it determines the
+    /// timeout.
     private static final int SLOWEST = 1 << 20;
 
-    /// Stock servers write one span for a snapshot, or two around `backup.yaml`.
+    /// The maximum number of contiguous runs of entries (spans) in a backup. LXD and Incus write
+    /// one per snapshot, or two around `backup.yaml`.
     private static final int MOST_SPANS = 20_000;
 
     private static final int LARGEST_YAML = YamlReader.LIMIT_MIB << 20;
 
-    /// What is unpacked of an instance's directory; the rest is the other server's own.
+    /// The entries of an instance's directory that are unpacked; the rest are specific to the
+    /// exporting server.
     private static final Set<String> OF_INSTANCE = Set.of("rootfs", "metadata.yaml", "templates");
 
     private final Path archive;
     private final List<Span> spans = new ArrayList<>();
 
-    /// The directory of the previous entry; empty if that is not unpacked.
+    /// The volume or snapshot directory of the previous tar entry; empty if that entry is not
+    /// unpacked.
     private String directory = "";
 
     private long start;
@@ -159,10 +163,10 @@ final class BackupCheck implements TarCheck.Visitor {
                 || entry.getLinkFlag() == TarConstants.LF_OLDNORM;
     }
 
-    /// Removes a leading `./` and a trailing slash.
+    /// Removes a leading `./` and a trailing slash from a tar entry's path.
     ///
-    /// @throws ApiException 400 for any other redundant part, with which the entry would be taken
-    ///   for one of another directory
+    /// @throws ApiException 400 for an absolute path or any other redundant component, with which
+    ///     the entry would be assigned to the wrong directory
     private static String plain(String path) {
         var name = path.substring(path.startsWith("./") ? 2 : 0);
         name = name.endsWith("/") ? name.substring(0, name.length() - 1) : name;
@@ -178,7 +182,8 @@ final class BackupCheck implements TarCheck.Visitor {
         return name;
     }
 
-    /// Returns the directory with which an entry is unpacked; empty if it is not unpacked.
+    /// Returns the volume or snapshot directory that a tar entry belongs to; empty if the entry is
+    /// not unpacked.
     private static String directory(String name) {
         var parts = List.of(name.split("/", 5));
         var top = String.join("/", parts.subList(0, Math.min(2, parts.size())));

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// Gives shifted files the IDs that their container sees: owners, ACL entries, and the root user of
-/// file capabilities. Follows no symbolic link.
+/// Undoes the UID/GID shift of a container's files, so that they have the IDs that the container
+/// sees: owners, ACL entries, and the root user of file capabilities. Follows no symbolic link.
 final class OwnerShift {
     static final List<String> ACLS = List.of("system.posix_acl_access", "system.posix_acl_default");
 
@@ -70,7 +70,8 @@ final class OwnerShift {
             file.setOwner(ids.user(status.uid()), ids.group(status.gid()));
             return;
         }
-        // read first, since a change of owner clears the capability
+        // Reads the ACLs and the file capability first, since a change of owner clears the
+        // capability.
         var attributes = new TreeMap<String, String>();
         for (var name : file.attributes().names()) {
             if (name.equals(CAPABILITY) || ACLS.contains(name)) {

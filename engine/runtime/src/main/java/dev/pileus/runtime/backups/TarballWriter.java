@@ -26,16 +26,19 @@ final class TarballWriter implements ArchiveWriter {
 
     private static final int BUFFER = 1 << 16;
 
-    /// Accepts the exit code of a tar whose files changed or were deleted while it read them.
+    /// A shell wrapper that treats tar's exit code 1 as success: files changed or were deleted
+    /// while it read them.
     private static final List<String> TOLERANT = List.of("sh", "-c", "\"$@\" || [ $? = 1 ]", "sh");
 
     private final OutputStream tarball;
     private final @Nullable Compressor compressor;
 
+    /// Starts a tarball on an output stream.
+    ///
     /// @param command compresses its standard input; empty for no compression
     TarballWriter(OutputStream output, List<String> command) {
         compressor = command.isEmpty() ? null : new Compressor(command, output);
-        // buffered, so that an early failure can still replace the response
+        // Buffers the output, so that an early failure can still be sent as an error response.
         tarball =
                 new BufferedOutputStream(
                         compressor == null ? output : compressor.program.input(), BUFFER);
@@ -71,7 +74,8 @@ final class TarballWriter implements ArchiveWriter {
                         "--directory=" + folder,
                         "--format=posix",
                         "--pax-option=delete=atime,delete=ctime",
-                        // no padding follows the end marker, which can then be cut off
+                        // Keeps tar from padding after the end marker, so that the marker can be
+                        // cut off.
                         "--blocking-factor=1",
                         "--warning=none",
                         "--numeric-owner",
@@ -80,7 +84,8 @@ final class TarballWriter implements ArchiveWriter {
                         "--sparse",
                         "--transform=s,^\\.," + name.replaceAll("[\\\\&,]", "\\\\$0") + ",S"));
         if (BackupCheck.isOfInstance(name)) {
-            // an image may have brought one, and the configuration takes its place
+            // Excludes a backup.yaml that came with the image, since the backup has its own with
+            // the instance's configuration.
             command.addAll(List.of("--anchored", "--exclude=./backup.yaml"));
         }
         command.add(".");
@@ -134,7 +139,7 @@ final class TarballWriter implements ArchiveWriter {
         }
     }
 
-    /// A compression program, and the thread that passes its output on.
+    /// A compression program, and the thread that copies its output to the backup's stream.
     private static final class Compressor {
         private final HostPipe program;
         private final CompletableFuture<Void> passed;
@@ -142,7 +147,8 @@ final class TarballWriter implements ArchiveWriter {
 
         Compressor(List<String> command, OutputStream output) {
             program = HostPipe.through(command);
-            // not virtual: reading from a process blocks the carrier
+            // Uses a platform thread, since reading from a process would block a virtual thread's
+            // carrier.
             passed =
                     CompletableFuture.runAsync(
                             () -> pass(output),
@@ -158,7 +164,8 @@ final class TarballWriter implements ArchiveWriter {
                 failure = e;
             } finally {
                 if (!drained) {
-                    // fails the writer, which would block on the full pipe
+                    // Kills the compressor, so that the thread writing to it fails instead of
+                    // blocking on the full pipe.
                     program.close();
                 }
             }

@@ -38,7 +38,7 @@ final class UploadedTarball implements UploadedArchive {
     private final Path file;
     private List<Span> spans = List.of();
 
-    /// Decompresses the archive; has passed `position` bytes.
+    /// The process that decompresses the archive; `position` bytes of its output have been read.
     private @Nullable HostPipe reader;
 
     private long position;
@@ -103,9 +103,11 @@ final class UploadedTarball implements UploadedArchive {
     @Override
     public void extract(String directory, Path target, DiskIdMap ids) throws InterruptedException {
         var depth = directory.split("/", -1).length;
-        // S: the targets of symbolic links stay as they are
+        // Strips the directory from the entry names; the flag S leaves the targets of symbolic
+        // links unchanged.
         var transform = "s,^\\(\\./\\)\\?[^/]*" + "/[^/]*".repeat(depth - 1) + ",.,S";
-        // on a platform thread, since the system calls would block a carrier
+        // Unpacks on a platform thread, since the system calls would block a virtual thread's
+        // carrier.
         var work =
                 new FutureTask<>(() -> {
                     unpack(directory, transform, target, ids);
@@ -119,7 +121,7 @@ final class UploadedTarball implements UploadedArchive {
                     ? refusal
                     : new IllegalStateException(e.getCause());
         } catch (InterruptedException e) {
-            // the caller deletes the files next
+            // Stops the unpacking thread and waits for it, since the caller deletes the files next.
             worker.interrupt();
             worker.join();
             throw e;

@@ -59,7 +59,7 @@ public final class ContainerFiles implements FileTrees {
             }
             root.close();
         } catch (IOException e) {
-            // the process has just exited
+            // Falls back to the directory on disk: the container's process has just exited.
         }
         return openOnDisk(rootfs, calls);
     }
