@@ -5,12 +5,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// The daemons that a [BareHost] can run, each as a unit with the name and paths of its package.
+/// The daemons that a [BareHost] can run, each as a systemd unit with the name and paths that its
+/// installation package uses.
 enum BareDaemon {
     ENGINE("pileus-engine.service", "pileus/engine"),
     INCUS("incus.service", "incus");
 
-    /// See [Peer#daemonEnvironment] for the variables.
+    /// The systemd unit of Incus 7. [Peer#daemonEnvironment] explains its environment variables.
     private static final String INCUS_UNIT =
             """
             [Service]

@@ -16,8 +16,9 @@ import org.awaitility.core.ConditionFactory;
 import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/// One server of [BareHosts]. It has this machine's programs in an overlay that takes its writes,
-/// systemd as process 1, `eth0` on the LAN, and `eth1`, which is down, on a second one.
+/// One simulated server of [BareHosts]. It runs this machine's programs from an overlay file system
+/// that takes its writes, with systemd as process 1. `eth0` is on the test LAN; `eth1` is on a
+/// second LAN, and is down.
 public final class BareHost {
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
@@ -52,7 +53,8 @@ public final class BareHost {
         return lan.script("enter", Stream.concat(target, Stream.of(words)).toList());
     }
 
-    /// Runs a command; see [Command#output()].
+    /// Runs a command as root on this host, and returns its standard output; see
+    /// [Command#output()].
     public String run(String... words) {
         return command(words).output();
     }
@@ -113,8 +115,8 @@ public final class BareHost {
         chosen.start(this);
     }
 
-    /// Waits until the daemon answers. After a boot, a member of a cluster may need its quorum
-    /// first.
+    /// Waits until the daemon answers. After a boot, a cluster member may not answer until its
+    /// cluster has a quorum.
     public void awaitDaemon() {
         var ready = incus("query", "/internal/ready").within(TIMEOUT);
         try {
@@ -130,7 +132,7 @@ public final class BareHost {
         return home.resolve(daemon().stateDir()).resolve("unix.socket");
     }
 
-    /// Returns a command of the client of Incus 7 on this host, for its daemon.
+    /// Returns a command that runs the Incus 7 client on this host against the host's daemon.
     public Command incus(String... arguments) {
         var client = Stream.of("INCUS_DIR=/var/lib/" + daemon().stateDir(), Peer.INCUS.client());
         return command(Stream.concat(client, Stream.of(arguments)).toArray(String[]::new));
@@ -154,7 +156,8 @@ public final class BareHost {
         return running != null && running.isAlive();
     }
 
-    /// Kills all processes at once. Files and disks stay, including writes that were not synced.
+    /// Simulates a power failure by killing all processes of the host at once. Files and disks
+    /// stay, including writes that were not synced.
     public void powerOff() {
         var running = namespaces;
         if (running != null) {
@@ -174,9 +177,9 @@ public final class BareHost {
         }
     }
 
-    /// Stops all units in order, and boots again.
+    /// Shuts the host down cleanly through systemd, and boots it again.
     public void reboot() {
-        // the shutdown may kill the command before it returns
+        // Ignores the exit code: the shutdown may kill `systemctl` before it returns.
         command("systemctl", "--no-block", "start", "poweroff.target").run();
         waiting("the shutdown").until(() -> !isOn());
         powerOn();

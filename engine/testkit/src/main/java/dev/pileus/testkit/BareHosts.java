@@ -8,9 +8,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Freshly installed servers on one LAN that passes multicast and has no route out. Each has its
-/// own namespaces, files and systemd; see [BareHost]. A test that runs [InIsolatedNetwork] is on
-/// the LAN itself. Mark the test with [RealHosts]. Thread-safe.
+/// Simulates freshly installed servers on one LAN that passes multicast and has no route out. Each
+/// has its own namespaces, files and systemd; see [BareHost]. The JVM of a test marked
+/// [InIsolatedNetwork] is connected to the LAN too. Mark the test with [RealHosts]. Thread-safe.
 public final class BareHosts implements AutoCloseable {
     /// The subnet of the LAN. Servers get the addresses from 10.232.0.11 on.
     public static final String SUBNET = BareLan.address(0) + "/24";
@@ -55,8 +55,8 @@ public final class BareHosts implements AutoCloseable {
         return host;
     }
 
-    /// Returns the admin's machine at 10.232.0.10, and boots it at the first call. It is none of
-    /// the [#servers()].
+    /// Returns the host that simulates the administrator's workstation, at 10.232.0.10, and boots
+    /// it at the first call. It is not among the [#servers()].
     public synchronized BareHost admin() {
         if (hosts.stream().noneMatch(host -> host.name().equals(ADMIN))) {
             create(ADMIN, ADMIN_NUMBER).powerOn();

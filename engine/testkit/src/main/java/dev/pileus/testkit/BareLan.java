@@ -14,9 +14,9 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What [BareHosts] share: a directory with the scripts, and the keeper, a process that holds the
-/// switch in a network namespace of its own and removes the hosts when this JVM closes its input or
-/// dies. Thread-safe.
+/// The infrastructure that [BareHosts] share: a directory with shell scripts, and a keeper process.
+/// The keeper holds the LAN's virtual switch in a network namespace of its own, and removes the
+/// hosts when this JVM closes the keeper's standard input or dies. Thread-safe.
 final class BareLan {
     static final Map<String, String> ENVIRONMENT =
             Map.of("PATH", ProgramPaths.PATH, "LANG", "C.UTF-8", "HOME", "/root");
@@ -41,8 +41,9 @@ final class BareLan {
         this.keeper = keeper;
     }
 
-    /// Creates the directory directly in `/tmp`, since the path of a Unix socket is limited to 108
-    /// bytes, and starts the keeper.
+    /// Creates the LAN's directory and starts the keeper process, which holds the virtual switch.
+    /// The directory is directly in `/tmp`, since the path of a Unix socket is limited to 108
+    /// bytes.
     static BareLan create() {
         try {
             var root = Files.createTempDirectory(Path.of("/tmp"), "pileus-bare-");
@@ -51,7 +52,8 @@ final class BareLan {
                     Files.copy(Objects.requireNonNull(script), root.resolve(name + ".sh"));
                 }
             }
-            // a session of its own spares it the signals to the process group of the JVM
+            // Uses `setsid`, so that signals to the JVM's process group do not reach the keeper
+            // process.
             var keeper = start(List.of("setsid", "unshare", "--net", "bash", root + "/keeper.sh"));
             var line = keeper.inputReader(UTF_8).readLine();
             if (!"ready".equals(line)) {
@@ -64,7 +66,7 @@ final class BareLan {
         }
     }
 
-    /// Starts a process whose errors are part of its output.
+    /// Starts a process with its standard error merged into its standard output.
     static Process start(List<String> words) {
         var builder = new ProcessBuilder(words).redirectErrorStream(true);
         builder.environment().clear();
@@ -94,7 +96,7 @@ final class BareLan {
         return Command.of(words.toList()).in(ENVIRONMENT).within(Duration.ofMinutes(5));
     }
 
-    /// Runs commands of `ip` on the switch, one per line.
+    /// Runs `ip` commands, one per line, in the network namespace of the virtual switch.
     void configureSwitch(String commands) {
         Command.of("nsenter", "--net=" + switchNamespace(), "ip", "-batch", "-")
                 .in(ENVIRONMENT)
@@ -102,7 +104,8 @@ final class BareLan {
                 .output();
     }
 
-    /// Tells the keeper to remove something at the end.
+    /// Registers a host or a loop device with the keeper process, which removes it when the LAN is
+    /// erased.
     ///
     /// @param kind `host` or `loop`
     synchronized void register(String kind, String name) {

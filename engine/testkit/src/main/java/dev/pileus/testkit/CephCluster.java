@@ -48,8 +48,9 @@ public final class CephCluster implements AutoCloseable {
         return reserve().startOn("127.0.0.1");
     }
 
-    /// Returns a cluster that is not started, but has its [#environment]. Members in namespaces
-    /// need that before the address on which they reach the host exists.
+    /// Returns a cluster that is not started yet, but whose [#environment] is known. Members in
+    /// network namespaces need those variables before the host address on which Ceph will listen
+    /// exists.
     public static CephCluster reserve() {
         HostTraces.eraseAbandoned();
         return new CephCluster();
@@ -91,7 +92,8 @@ public final class CephCluster implements AutoCloseable {
         return Map.of("CEPH_CONF", root.resolve("ceph.conf").toString());
     }
 
-    /// Returns [#environment] and the mark by which [#close] finds and ends a client's process.
+    /// Returns the environment for a Ceph client: [#environment], plus the marker variable by which
+    /// [#close] finds and kills the client's process.
     public Map<String, String> clientEnvironment() {
         return Map.of(
                 "CEPH_CONF",

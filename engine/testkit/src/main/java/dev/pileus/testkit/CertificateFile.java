@@ -24,7 +24,7 @@ record CertificateFile(Path file) {
         }
     }
 
-    /// SHA-256 in hex.
+    /// Returns the certificate's SHA-256 fingerprint in hexadecimal.
     String fingerprint() {
         try {
             var digest = MessageDigest.getInstance("SHA-256");

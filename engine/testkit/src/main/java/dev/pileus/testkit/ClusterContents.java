@@ -64,7 +64,8 @@ record ClusterContents(Map<String, Map<String, Object>> objects) {
         baseline.objects.forEach((url, before) -> {
             var now = objects.get(url);
             if (now == null) {
-                // the baseline of LXD can still list a used token
+                // Ignores a token operation that is gone: on LXD the baseline can still list a used
+                // token.
                 if (!url.startsWith(OPERATIONS)) {
                     differences.add(url + " was removed");
                 }
@@ -84,7 +85,8 @@ record ClusterContents(Map<String, Map<String, Object>> objects) {
         return object -> object.path(field).asString().equals(value);
     }
 
-    /// Lists become sets, since servers return them in any order.
+    /// Returns an API object's fields without those that change by themselves. Arrays become sets,
+    /// since servers return them in any order.
     private static Map<String, Object> stableFields(JsonNode object) {
         var fields = new LinkedHashMap<String, Object>();
         for (var field : object.properties()) {
@@ -119,7 +121,8 @@ record ClusterContents(Map<String, Map<String, Object>> objects) {
             }
         }
 
-        /// Join tokens and trust tokens are operations that run until they are used.
+        /// Records the unused join tokens and trust tokens, which the API lists as running
+        /// operations.
         void addTokens() {
             for (var operation : list("/1.0/operations").path("running")) {
                 if (is("class", "token").test(operation)) {
@@ -128,7 +131,8 @@ record ClusterContents(Map<String, Map<String, Object>> objects) {
             }
         }
 
-        /// Some server keys are stored per member.
+        /// Records the server configuration and certificate fingerprint of one member, since some
+        /// server keys are stored per member.
         void addServer(String member) {
             var server = cluster.query(member, "/1.0");
             objects.put(

@@ -76,24 +76,26 @@ final class DaemonProcess {
         return process != null && process.isAlive();
     }
 
-    /// Moves the following starts into a namespace.
+    /// Runs the daemon in the member's network and mount namespaces from its next start on.
     synchronized void runIn(MemberNamespace own) {
         namespace = Optional.of(own);
     }
 
-    /// Selects the program of the next start of a Pileus daemon.
+    /// Selects whether a Pileus daemon runs the previous release or this build from its next start
+    /// on.
     ///
     /// @param previous whether to run the previous release instead of this build
     synchronized void usePreviousRelease(boolean previous) {
         otherLauncher = previous ? Optional.of(PreviousRelease.launcher()) : Optional.empty();
     }
 
-    /// Selects the program of the following starts of an Incus or LXD daemon.
+    /// Sets the executable that an Incus or LXD daemon runs from its next start on.
     synchronized void useProgram(Path program) {
         otherProgram = Optional.of(program);
     }
 
-    /// Starts the daemon in a time namespace from now on, in which the host has just booted.
+    /// Simulates a reboot of the host: from its next start on, the daemon runs in a time namespace
+    /// whose uptime counts from this call.
     synchronized void resetUptime() {
         try {
             var uptime = Files.readString(Path.of("/proc/uptime")).replaceFirst("(?s)\\..*", "");
@@ -205,7 +207,7 @@ final class DaemonProcess {
         return Optional.ofNullable(restartedAt);
     }
 
-    /// Replaces an object.
+    /// Sends a PUT request to the daemon over its Unix socket.
     ///
     /// @param body JSON in ASCII
     /// @throws IOException when the daemon does not answer, or refuses
@@ -240,6 +242,8 @@ final class DaemonProcess {
         }
     }
 
+    /// The daemon's HTTP response to a request over its Unix socket.
+    ///
     /// @param status the status line, of HTTP 1.0 or 1.1
     record Answer(String status, String body) {
         boolean isOk() {

@@ -10,7 +10,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 /// The image of Debian 12 with systemd that `.ci/install-debian-image` builds. As an extension, it
 /// skips a test if the image or LXCFS is missing; with `CI=true` the test fails.
 public final class DebianImage implements ExecutionCondition {
-    /// The unified tarball. Its guest requests an IPv4 address on eth0 and has Perl.
+    /// The path of the Debian image as a unified tarball. Its containers request an IPv4 address on
+    /// eth0 and have Perl.
     public static final Path TARBALL = DebianTarball.PATH;
 
     @Override

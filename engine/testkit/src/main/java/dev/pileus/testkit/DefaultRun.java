@@ -6,9 +6,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
-/// Adds an integration test to `./pileus test`, which every submission waits for. It is for the
-/// client contract on Incus 7 and our engine, and for one window journey per job. Unit tests, and
-/// window tests that need no cluster, are in that run without it.
+/// Adds an integration test to the default test run, `./pileus test`, which every submitted change
+/// waits for. Use it for the client's contract tests on Incus 7 and the Pileus engine, and for one
+/// end-to-end UI test per user task. Unit tests, and UI tests that need no cluster, are in that run
+/// without this annotation.
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @Tag(Tiers.DEFAULT)

@@ -48,7 +48,8 @@ record Formation(RealCluster cluster, ClusterOptions options) {
         for (var group : options.groups().keySet()) {
             send("POST", "/1.0/cluster/groups", Map.of("name", group, "members", List.of()));
         }
-        // retried: the PUT repeats the roles, which the cluster may be changing concurrently
+        // Retries the update of the members: the PUT includes their roles, which the cluster may be
+        // changing concurrently.
         await("members described")
                 .ignoreExceptionsInstanceOf(CommandFailedException.class)
                 .pollDelay(Duration.ZERO)

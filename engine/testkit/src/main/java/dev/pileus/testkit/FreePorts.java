@@ -19,7 +19,8 @@ public final class FreePorts {
     private static final int HIGHEST = 32_000;
     private static final int RANGE = 1_000;
 
-    /// The first port of this JVM's range. It stays open, so that no other JVM takes the range.
+    /// The socket bound to the first port of this JVM's port range. It stays open, so that no other
+    /// JVM takes the range.
     private static final ServerSocket CLAIM = claim();
 
     private static final AtomicInteger NEXT =

@@ -33,8 +33,9 @@ public final class GuestImage {
                     "tmp",
                     "root");
 
-    /// The applets that get a symlink, so that they can be executed directly. The shell runs all
-    /// applets without one, and each link adds a millisecond or two to every launch.
+    /// The busybox applets that get a symlink, so that they can be executed directly. The busybox
+    /// shell runs all applets without a symlink, and each link adds a millisecond or two to every
+    /// launch.
     private static final List<String> LINKS =
             List.of(
                     "sh",

@@ -20,7 +20,7 @@ record HostLinks(Path root) {
     private static final Path LINKS = Path.of("/sys/class/net");
     private static final String OTHERS = "links";
 
-    /// Firewall tables of the two products; other daemons of the host may use them as well.
+    /// The nftables tables of Incus and LXD; other daemons of the host may use them as well.
     private static final List<String> TABLES = List.of("incus", "lxd");
 
     /// Records the host's existing links. Call it before the first daemon starts.
@@ -45,7 +45,8 @@ record HostLinks(Path root) {
     private Set<String> ours() throws IOException {
         var others = root.resolve(OTHERS);
         if (Files.notExists(others)) {
-            // the files are deleted after the links, so the links are already gone
+            // Without the list of the host's own links, no bridge is left to delete: the cluster's
+            // files are deleted only after its bridges.
             return Set.of();
         }
         var names = new TreeSet<String>();
@@ -65,7 +66,8 @@ record HostLinks(Path root) {
         if (ProgramPaths.find("nft").isEmpty()) {
             return;
         }
-        // our engine gives each network a table of its own
+        // Deletes the network's own nftables table, which the Pileus engine creates for each
+        // network.
         nft("delete", "table", "inet", "pileus_" + link);
         for (var table : TABLES) {
             var chains = chainsOf(table);

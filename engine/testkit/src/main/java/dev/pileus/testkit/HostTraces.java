@@ -20,13 +20,14 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Everything that a cluster leaves on the host besides its daemons: the processes of containers,
-/// mounts and files. What is not proven to belong to the directory is not touched.
+/// Finds and removes what a test cluster leaves on the host besides its daemons: the processes of
+/// containers, mounts and files. Touches only what provably belongs to the cluster's directory.
 ///
 /// @param root the directory that the whole cluster lives in; its name is unique
 record HostTraces(Path root) {
-    /// Daemons are started with this variable set to their cluster's directory, and pass it on to
-    /// all that they start, except what runs inside of containers.
+    /// The environment variable that marks a cluster's processes. Daemons are started with it set
+    /// to their cluster's directory, and all their child processes inherit it, except those inside
+    /// containers.
     static final String MARK = "PILEUS_TESTKIT";
 
     private static final Path PARENT = Path.of("/tmp");
@@ -128,7 +129,8 @@ record HostTraces(Path root) {
             if (!(sparingMonitors && isMonitor(process))) {
                 process.destroyForcibly();
             } else {
-                // a guest on a pool with a file system of its own is known only by its monitor
+                // Kills the children of the LXC monitor: a container on a pool with its own file
+                // system can be found only through its monitor.
                 process.children().forEach(ProcessHandle::destroyForcibly);
             }
         }

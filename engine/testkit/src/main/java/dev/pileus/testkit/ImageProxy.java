@@ -29,14 +29,14 @@ public final class ImageProxy implements AutoCloseable {
     private final List<String> requests = new CopyOnWriteArrayList<>();
     private volatile boolean corrupt;
 
-    /// Starts to listen.
+    /// Starts the proxy on a free loopback port.
     public ImageProxy(ImageServer server, String user, String password) throws IOException {
         this.server = server;
         this.credentials = user + ":" + password;
         Thread.ofVirtual().start(this::accept);
     }
 
-    /// Returns `127.0.0.1:PORT`.
+    /// Returns the proxy's address as `127.0.0.1:PORT`.
     public String address() {
         return "127.0.0.1:" + listener.getLocalPort();
     }
@@ -59,7 +59,7 @@ public final class ImageProxy implements AutoCloseable {
                 Thread.ofVirtual().start(() -> serve(client));
             }
         } catch (IOException closed) {
-            // the test has ended
+            // Stops accepting connections: the listener is closed at the end of the test.
         }
     }
 
@@ -76,11 +76,12 @@ public final class ImageProxy implements AutoCloseable {
                 }
             }
         } catch (IOException ended) {
-            // the client reports the failure
+            // Ignores a broken connection: the proxy's client reports the failure.
         }
     }
 
-    /// Returns whether a tunnel follows.
+    /// Authenticates and answers an HTTP proxy request. Returns true for an accepted `CONNECT`,
+    /// after which the connection is tunnelled.
     private boolean http(char first, DataInputStream in, OutputStream out) throws IOException {
         var head = new StringBuilder().append(first);
         while (head.indexOf("\r\n\r\n") < 0) {
@@ -110,7 +111,8 @@ public final class ImageProxy implements AutoCloseable {
         out.write(body);
     }
 
-    /// Returns whether a tunnel follows. Accepts only host names as targets.
+    /// Performs the SOCKS 5 handshake, and returns whether the connection is to be tunnelled.
+    /// Accepts only host names as targets.
     private boolean socks(DataInputStream in, OutputStream out) throws IOException {
         in.skipNBytes(in.readUnsignedByte());
         out.write(new byte[] {SOCKS, SOCKS_PASSWORD});
@@ -133,7 +135,7 @@ public final class ImageProxy implements AutoCloseable {
         try (to) {
             from.getInputStream().transferTo(to.getOutputStream());
         } catch (IOException ended) {
-            // the other direction has closed the tunnel
+            // Stops copying: the thread for the opposite direction has closed the tunnel's socket.
         }
     }
 

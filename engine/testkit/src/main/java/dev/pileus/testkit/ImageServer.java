@@ -117,7 +117,7 @@ public final class ImageServer implements AutoCloseable {
         return List.copyOf(requests);
     }
 
-    /// Answers every request with 503 until the result is closed.
+    /// Answers every request with 503 until the returned handle is closed.
     public Closeable outage() {
         available = false;
         return () -> available = true;
@@ -134,15 +134,15 @@ public final class ImageServer implements AutoCloseable {
         home.lxc(add).output();
     }
 
-    /// Publishes products in the layout of the public servers, in place of the previous images.
-    /// Needs `mksquashfs` and `xz`.
+    /// Publishes a catalog of test images in the simplestreams layout of the public image servers,
+    /// in place of the previous images. Needs `mksquashfs` and `xz`.
     public PublicCatalog publishCatalog() throws IOException {
         var catalog = new PublicCatalog(tree);
         catalog.rebuild();
         return catalog;
     }
 
-    /// Returns its certificate as PEM.
+    /// Returns the server's TLS certificate as PEM.
     public String certificate() {
         return PemCertificates.text(identity.chain());
     }
@@ -197,7 +197,7 @@ public final class ImageServer implements AutoCloseable {
         return fingerprint;
     }
 
-    /// Sends only the first 200 kB of an image until the result is closed.
+    /// Stalls image downloads after their first 200 kB, until the returned handle is closed.
     public Closeable stall() {
         var stalled = new CompletableFuture<Boolean>();
         open = stalled;

@@ -15,18 +15,19 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 
-/// Runs each test, with its set-up and clean-up methods, in a JVM of its own whose network has only
-/// the loopback interface. [BareHosts] connects that JVM to its LAN.
+/// Runs each test, with its set-up and clean-up methods, in a child JVM whose network has only the
+/// loopback interface. [BareHosts] connects that JVM to its LAN.
 ///
-/// Constructors, field initializers and other extensions run in both JVMs, as does `@BeforeAll` if
-/// only a method is annotated. They must not use the network.
+/// Constructors, field initializers and other extensions run in both the parent and the child JVM,
+/// as does `@BeforeAll` if only a method is annotated. They must not use the network.
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @Inherited
 @ExtendWith(InIsolatedNetwork.IsolationExtension.class)
 public @interface InIsolatedNetwork {
 
-    /// Skips the methods in the first JVM, and starts the second; see [InIsolatedNetwork].
+    /// Skips the test and its lifecycle methods in the parent JVM, and runs them in a child JVM
+    /// with an isolated network; see [InIsolatedNetwork].
     final class IsolationExtension implements ExecutionCondition, InvocationInterceptor {
         @Override
         public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {

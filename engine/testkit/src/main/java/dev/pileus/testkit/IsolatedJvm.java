@@ -24,7 +24,7 @@ import org.opentest4j.TestAbortedException;
 /// Runs one test in a child JVM with a network namespace of its own; see [InIsolatedNetwork]. The
 /// two JVMs share a folder, in which the child leaves a file named after each result's status.
 final class IsolatedJvm {
-    /// The system property that names the parent's network namespace in the child.
+    /// The system property that tells the child JVM the network namespace of its parent.
     private static final String PARENT_NETWORK = "pileus.parent.network";
 
     private static final String PROPERTIES = "properties";
@@ -32,14 +32,14 @@ final class IsolatedJvm {
 
     private IsolatedJvm() {}
 
-    /// Returns whether this JVM is such a child.
+    /// Returns whether this JVM is a child JVM that runs a test in its own network namespace.
     static boolean isCurrent() {
         var parent = System.getProperty(PARENT_NETWORK);
         return parent != null && !parent.equals(network());
     }
 
-    /// Runs a test with this JVM's options, class path and system properties, and copies its
-    /// output.
+    /// Runs a test in a child JVM with this JVM's options, class path and system properties, and
+    /// copies the child's output to standard output.
     ///
     /// @throws AssertionError with the child's stack trace if the test fails or the child dies
     /// @throws TestAbortedException if an assumption of the test fails
@@ -99,9 +99,9 @@ final class IsolatedJvm {
         }
     }
 
-    /// Runs the test in the child.
+    /// Runs the test; this is the entry point of the child JVM.
     ///
-    /// @param arguments the shared folder and the test's unique ID
+    /// @param arguments the folder shared with the parent JVM, and the test's unique ID
     static void main(String[] arguments) throws IOException {
         if (!isCurrent()) {
             throw new IllegalStateException("This JVM shares the network of its parent");

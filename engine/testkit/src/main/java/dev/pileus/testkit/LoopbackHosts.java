@@ -19,11 +19,12 @@ import org.awaitility.Awaitility;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The hosts of a real cluster's members, for tests of rolling maintenance. The commands run over a
-/// real sshd and leave an order in a file, on which this class restarts that member's daemon.
-/// Containers keep running, and this machine is never rebooted or updated.
+/// Simulates the hosts of a real cluster's members, for tests of rolling maintenance. The reboot
+/// and update commands run over a real sshd and only create a marker file, upon which this class
+/// restarts that member's daemon. Containers keep running, and this machine is never rebooted or
+/// updated.
 ///
-/// In the templates, `{member}` stands for a member's name.
+/// In the command templates, `{member}` stands for a member's name.
 public final class LoopbackHosts implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LoopbackHosts.class);
     private static final long POLL_MILLIS = 100;
@@ -34,7 +35,8 @@ public final class LoopbackHosts implements AutoCloseable {
     private final Set<String> keptAway = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService hosts;
 
-    /// Starts the sshd and the hosts. Close them before the cluster.
+    /// Starts the sshd and the polling for each member's reboot and update commands. Close this
+    /// object before the cluster.
     public LoopbackHosts(RealCluster cluster) throws IOException {
         this.cluster = cluster;
         directory = Files.createTempDirectory(cluster.root(), "hosts");
@@ -48,7 +50,7 @@ public final class LoopbackHosts implements AutoCloseable {
         }
     }
 
-    /// Returns what `ssh` is called with, for every member.
+    /// Returns the `ssh` options and destination, which are the same for every member.
     public String destination() {
         return ssh.host();
     }
@@ -82,16 +84,16 @@ public final class LoopbackHosts implements AutoCloseable {
         return "echo downloaded for {member}";
     }
 
-    /// Returns the command that restarts the daemon, as Incus 7 if it was Incus 6. Like the real
-    /// package, it ends only when the daemon is ready.
+    /// Returns the shell command that simulates a package update: it restarts the daemon, as Incus
+    /// 7 if it was Incus 6. Like a real package update, it ends only when the daemon is ready.
     public String update() {
         return order("update")
                 + "; while [ -e %1$s/{member}.update ] && [ -d %1$s ]; do sleep 0.3; done"
                         .formatted(directory);
     }
 
-    /// Returns the command that stops and starts the daemon. It exits as `ssh` does when its
-    /// connection is cut.
+    /// Returns the shell command that simulates a reboot by stopping and starting the daemon. It
+    /// exits with 255, as `ssh` does when its connection is cut.
     public String reboot() {
         return order("reboot") + "; exit 255";
     }
@@ -105,12 +107,12 @@ public final class LoopbackHosts implements AutoCloseable {
         return "echo {member} >> %1$s/%2$ss; touch %1$s/{member}.%2$s".formatted(directory, kind);
     }
 
-    /// Returns the members in the order of their reboot commands, once for each.
+    /// Returns the member's name for each reboot command run so far, in order.
     public List<String> reboots() {
         return lines("reboots");
     }
 
-    /// Returns the members in the order of their update commands, once for each.
+    /// Returns the member's name for each update command run so far, in order.
     public List<String> updates() {
         return lines("updates");
     }
@@ -162,8 +164,9 @@ public final class LoopbackHosts implements AutoCloseable {
         supervise(member);
     }
 
-    /// Starts a daemon until it is ready, as systemd does after a failure. Incus 7 can exit at its
-    /// first start after the migration, when no other member names the leader in time.
+    /// Starts a daemon, and restarts it whenever it exits until it is ready, as systemd does. Incus
+    /// 7 can exit at its first start after the migration from Incus 6, when no other member names
+    /// the leader in time.
     private void supervise(String member) {
         Awaitility.await("daemon of " + member + " ready")
                 .atMost(Duration.ofMinutes(5))

@@ -21,11 +21,12 @@ public final class LoopbackSsh implements AutoCloseable {
     private final Path directory;
     private final Process daemon;
 
-    /// Starts the daemon, and waits until it listens.
+    /// Starts sshd, and waits until it listens.
     ///
-    /// @param directory empty, and for its owner only
-    /// @param members each is the computer `127.0.0.1`, `127.0.0.2` and so on: what is typed there
-    ///   for the first one happens to that one, by the names of its files
+    /// @param directory an empty directory that only its owner can access
+    /// @param members the members whose hosts are simulated at `127.0.0.1`, `127.0.0.2` and so on.
+    ///     In a command sent to one of these addresses, the first member's name after a `/` or `-`
+    ///     is replaced with the name of that address's member.
     public LoopbackSsh(Path directory, String... members) throws IOException {
         assumeTrue(
                 Files.isExecutable(PROGRAM) || "true".equals(System.getenv("CI")),
@@ -86,7 +87,7 @@ public final class LoopbackSsh implements AutoCloseable {
                 .collect(Collectors.joining());
     }
 
-    /// What `ssh` is to be called with.
+    /// Returns the `ssh` options and destination that log in to this sshd as root.
     public String host() {
         return "-F " + file("ssh_config") + " root@127.0.0.1";
     }

@@ -5,7 +5,7 @@ import java.util.Map;
 
 /// A cluster of real LXD daemons.
 public final class LxdCluster extends RealCluster {
-    /// `core.trust_password` unless the options set another one.
+    /// The value of `core.trust_password`, unless the cluster options set another one.
     public static final String TRUST_PASSWORD = "pileus-testkit";
 
     private LxdCluster(ClusterOptions options) {

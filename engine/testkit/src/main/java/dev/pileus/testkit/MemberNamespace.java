@@ -12,9 +12,10 @@ import java.util.stream.Stream;
 /// [PrivateSubnet]. An idle process holds them, so they outlast the member's daemon and end with
 /// the cluster's processes.
 final class MemberNamespace {
-    /// Mounts a sysfs that shows this namespace's links, and keeps the control groups in it. Then
-    /// detaches this namespace's copies of other tests' mounts, which would keep their devices
-    /// busy; making them private first keeps the originals mounted.
+    /// The shell script of the idle process that holds the namespaces. It mounts a sysfs that shows
+    /// this namespace's links, and keeps the control groups in it. Then it detaches this
+    /// namespace's copies of other tests' mounts, which would keep their devices busy; making them
+    /// private first keeps the originals mounted.
     private static final String HOLDER =
             """
             mount --make-rslave /sys
@@ -43,7 +44,8 @@ final class MemberNamespace {
         this.address = address;
     }
 
-    /// Creates the namespaces and connects them.
+    /// Creates a member's network and mount namespaces, and connects its `eth0` to the subnet's
+    /// bridge with a veth pair.
     ///
     /// @param port the name of the link on the host's side
     static MemberNamespace create(Path root, PrivateSubnet subnet, String port, String address) {
@@ -101,7 +103,8 @@ final class MemberNamespace {
         return address;
     }
 
-    /// Returns the words that run the words after them in the namespaces, with the same PID.
+    /// Returns the `nsenter` prefix that runs a command in the member's namespaces without forking,
+    /// so that the command keeps the PID.
     List<String> prefix() {
         return List.of("nsenter", "--target", Long.toString(holder.pid()), "--net", "--mount");
     }
@@ -129,7 +132,7 @@ final class MemberNamespace {
         command("nft", "-f", "-").reading(rules).output();
     }
 
-    /// Disables the port of the bridge; the member's own link stays up.
+    /// Drops all traffic of the member by disabling its bridge port; its own link stays up.
     void unplug() {
         Command.of("bridge", "link", "set", "dev", port, "state", "0").output();
     }

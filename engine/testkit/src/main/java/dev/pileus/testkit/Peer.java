@@ -71,7 +71,7 @@ enum Peer {
         return client;
     }
 
-    /// The command that reads a preseed from standard input.
+    /// Returns the `init` command, which reads a preseed from standard input.
     List<String> init() {
         return List.of(init.split(" ", -1));
     }
@@ -107,16 +107,17 @@ enum Peer {
         return Optional.empty();
     }
 
-    /// Returns whether its clusters run containers; Pileus runs without them if their prerequisites
-    /// are missing.
+    /// Returns whether this product's test clusters run containers. A Pileus cluster runs without
+    /// containers if the host lacks their prerequisites.
     boolean runsInstances() {
         return this != PILEUS || ContainerTools.missing().isEmpty();
     }
 
-    /// Returns whether a cluster has heard from a member since its daemon was started.
+    /// Returns whether the cluster has received a heartbeat or a start announcement from a member
+    /// since its daemon was started.
     boolean hasHeard(RealCluster cluster, String member, Instant start) {
         try {
-            if (this == PILEUS) { // which does not store heartbeats
+            if (this == PILEUS) { // Reads the log: Pileus does not store heartbeats.
                 return Files.readString(cluster.root().resolve(member + ".out"))
                         .contains("Announced its start");
             }
@@ -145,8 +146,8 @@ enum Peer {
         return List.of(binary.toString(), "--logfile", logFile.toString(), "--group", "root");
     }
 
-    /// Returns the client's environment, which inherits no proxy, remote or project from the
-    /// developer's.
+    /// Returns the environment of the command-line client, which inherits no proxy, remote or
+    /// project from the developer's environment.
     Map<String, String> clientEnvironment(Path root, Path stateDir) {
         return Map.of(
                 "PATH",

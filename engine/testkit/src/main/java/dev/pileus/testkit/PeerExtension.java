@@ -12,7 +12,8 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
-/// Injects clusters of one product into tests; see [RealIncus].
+/// A JUnit extension that injects clusters of one server product (Incus, LXD or Pileus) into test
+/// parameters; see [RealIncus].
 abstract class PeerExtension<C extends RealCluster>
         implements ExecutionCondition, ParameterResolver, AfterEachCallback {
     private final Peer peer;
@@ -27,6 +28,8 @@ abstract class PeerExtension<C extends RealCluster>
         this.start = start;
     }
 
+    /// Skips the test if the server product cannot run on this machine.
+    ///
     /// @throws IllegalStateException instead of skipping the test if `CI=true` is set
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {

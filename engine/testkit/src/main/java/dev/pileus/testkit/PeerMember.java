@@ -11,7 +11,8 @@ import java.nio.file.Path;
 /// @param pid of the daemon; of the last one while it is down
 public record PeerMember(
         String name, URI address, Path socket, Path stateDir, long pid, Path logFile) {
-    /// Returns `127.0.0.1:port`, the form used in tokens and in `core.https_address`.
+    /// Returns the member's address as `host:port`, the form used in tokens and in
+    /// `core.https_address`.
     public String hostAndPort() {
         return address.getAuthority();
     }

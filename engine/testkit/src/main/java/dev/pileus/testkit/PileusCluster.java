@@ -51,9 +51,9 @@ public final class PileusCluster extends RealCluster {
         launchDaemon(member);
     }
 
-    /// Returns the host's address in the members' subnet, the only one outside of the cluster that
-    /// they reach. Servers of a test listen there. This method and the following ones need
-    /// [ClusterOptions#inNamespaces].
+    /// Returns the host's address in the members' subnet, the only address outside of the cluster
+    /// that they can reach. Servers that a test starts listen there. Like all methods for the
+    /// members' network, it needs [ClusterOptions#inNamespaces].
     public String hostAddress() {
         return privateSubnet().hostAddress();
     }

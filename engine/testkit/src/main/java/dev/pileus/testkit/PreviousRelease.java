@@ -13,7 +13,8 @@ import java.util.Optional;
 /// The daemon of the previous release, built once from the git history and kept in the user's cache
 /// folder, which `mvn clean` does not touch.
 final class PreviousRelease {
-    /// The build directory of each module in the profile `unchecked`.
+    /// The build directory of each module under the Maven profile `unchecked`, with which the
+    /// previous release is built.
     static final String BUILD = "target/unchecked/target";
 
     private static final String COMMIT = "88053788";

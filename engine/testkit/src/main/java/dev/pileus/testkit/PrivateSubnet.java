@@ -26,9 +26,9 @@ final class PrivateSubnet {
         this.number = number;
     }
 
-    /// Creates the bridge. Its name holds the subnet's number, so the kernel gives each subnet to
-    /// one cluster. The cluster's directory becomes a shared mount: the host then sees what the
-    /// members mount below it.
+    /// Creates the bridge of the first free subnet. The bridge's name contains the subnet's number,
+    /// and link names are unique, so no two clusters get the same subnet. The cluster's directory
+    /// becomes a shared mount: the host then sees what the members mount below it.
     static PrivateSubnet create(Path root) {
         var errors = "";
         for (int number = 1; number <= SUBNETS; number++) {
@@ -89,8 +89,8 @@ final class PrivateSubnet {
                 member, _ -> MemberNamespace.create(root, this, port, address(host)));
     }
 
-    /// Removes what [#create] made for a cluster, if anything. Call it after the cluster's
-    /// processes have ended, which ends their namespaces.
+    /// Removes a cluster's bridge and the shared mount of its directory, if [#create] made them.
+    /// Call it after the cluster's processes have ended, which ends their namespaces.
     static void erase(Path root) {
         try (var bridges = Files.newDirectoryStream(LINKS, BRIDGE + "*")) {
             for (var bridge : bridges) {
@@ -112,8 +112,8 @@ final class PrivateSubnet {
         }
     }
 
-    /// Deletes the ports first: the kernel would do so only some time after a namespace has ended,
-    /// when the next cluster may need their names.
+    /// Deletes a bridge and, before it, its veth ports. The kernel would delete the ports only some
+    /// time after their namespace has ended, when the next cluster may need their names.
     private static void deleteWithPorts(Path bridge) throws IOException {
         try (var ports = Files.newDirectoryStream(bridge.resolve("brif"))) {
             for (var port : ports) {

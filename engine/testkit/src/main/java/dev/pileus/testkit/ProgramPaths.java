@@ -7,8 +7,8 @@ import java.util.Optional;
 
 /// Locates executables independently of the `PATH` that the tests were started with.
 final class ProgramPaths {
-    /// Debian and Zabbly keep the Incus daemon outside of the usual path, and `PATH` of root often
-    /// lacks the `sbin` directories.
+    /// The directories searched for executables. Debian and Zabbly keep the Incus daemon outside of
+    /// the usual path, and `PATH` of root often lacks the `sbin` directories.
     private static final List<String> DIRECTORIES =
             List.of(
                     "/usr/local/sbin",

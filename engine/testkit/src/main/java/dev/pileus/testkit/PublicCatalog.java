@@ -14,9 +14,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/// A simplestreams tree in the layout of the public image servers. A version has a metadata
-/// tarball, a squashfs, a `root.tar.xz` with other content, a delta, and a disk for virtual
-/// machines. The file `/etc/build` tells the root file systems apart: `squashfs cloud 20260101`.
+/// A simplestreams tree in the layout of the public image servers. Each image version has a
+/// metadata tarball, a squashfs, a `root.tar.xz` with other content, a delta, and a disk for
+/// virtual machines. The file `/etc/build` identifies each root file system by format, variant and
+/// date, such as `squashfs cloud 20260101`.
 ///
 /// | alias | architectures | particularity |
 /// |---|---|---|
@@ -61,13 +62,13 @@ public final class PublicCatalog {
         this.tree = tree;
     }
 
-    /// Returns the fingerprint of the newest squashfs image or, without one, of the virtual
-    /// machine.
+    /// Returns the fingerprint of an alias's newest squashfs image or, if it has none, of its
+    /// newest virtual machine image.
     public String fingerprint(String alias, String architecture) {
         return Objects.requireNonNull(fingerprints.get(alias + "/" + architecture), alias);
     }
 
-    /// Adds a newer version to every product.
+    /// Adds a newer image version to every simplestreams product, and rewrites the index files.
     public void rebuild() throws IOException {
         date++;
         var products = new LinkedHashMap<String, Object>();
@@ -107,7 +108,8 @@ public final class PublicCatalog {
                         Map.of("format", "index:1.0", "index", Map.of("images", entry)));
     }
 
-    /// Writes the files of a version, and returns its items.
+    /// Writes the image files of a product's new version, and returns their simplestreams `items`
+    /// entries.
     private Map<String, Object> build(Product product) throws IOException {
         var name = "images/%s/%d".formatted(product.id().replace(':', '/'), date);
         var folder = Files.createDirectories(tree.resolve(name));

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 @ExtendWith(RealBtrfs.RealBtrfsExtension.class)
 public @interface RealBtrfs {
 
-    /// Checks the host; see [RealBtrfs].
+    /// Checks whether this host can mount btrfs on loop devices; see [RealBtrfs].
     final class RealBtrfsExtension implements ExecutionCondition {
         @Override
         public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {

@@ -163,9 +163,9 @@ public abstract sealed class RealCluster implements AutoCloseable
         return firstUp().clusterMembers();
     }
 
-    /// One of [#clusterMembers()].
+    /// Returns the named member as the cluster's API reports it.
     ///
-    /// @throws java.util.NoSuchElementException when the cluster does not know it
+    /// @throws java.util.NoSuchElementException when the cluster has no such member
     public ClusterMember clusterMember(String name) {
         return clusterMembers().stream()
                 .filter(member -> member.serverName().equals(name))
@@ -242,8 +242,8 @@ public abstract sealed class RealCluster implements AutoCloseable
         daemon(member).kill();
     }
 
-    /// Suspends a member's daemon with SIGSTOP until the result is closed. This simulates a hang:
-    /// its connections stay open but carry no data.
+    /// Suspends a member's daemon with SIGSTOP until the returned handle is closed. This simulates
+    /// a hang: its connections stay open but carry no data.
     public Closeable pause(String member) {
         var pid = Long.toString(member(member).pid());
         Command.of("kill", "-STOP", pid).output();

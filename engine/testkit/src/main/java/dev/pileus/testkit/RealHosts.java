@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 @ExtendWith(RealHosts.RealHostsExtension.class)
 public @interface RealHosts {
 
-    /// Checks the machine; see [RealHosts].
+    /// Checks whether this machine can run the simulated servers of [BareHosts]; see [RealHosts].
     final class RealHostsExtension implements ExecutionCondition {
         @Override
         public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {

@@ -8,8 +8,9 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// Marks tests that need a real Incus 6.0, as a parameter of type [Incus6Cluster]; otherwise like
-/// [RealIncus]. It is for the client contract, and for behaviour that differs from Incus 7.0.
+/// Marks tests that need a real Incus 6.0, as a parameter of type [Incus6Cluster]. The cluster is
+/// shared between tests as [RealIncus] describes. Use it for the client's contract tests, and for
+/// behaviour that differs from Incus 7.0.
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @Inherited

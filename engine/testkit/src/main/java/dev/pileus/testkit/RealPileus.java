@@ -8,8 +8,8 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// Marks tests that need a cluster of our own engine, as a parameter of type [PileusCluster]. It is
-/// shared as [RealIncus] describes.
+/// Marks tests that need a cluster of the Pileus engine, as a parameter of type [PileusCluster].
+/// All such tests of a JVM share one cluster, as [RealIncus] describes.
 ///
 /// Where the engine is not built or the `incus` client is missing, the tests are skipped and say
 /// so; with the environment variable `CI=true` they fail.

@@ -10,13 +10,14 @@ import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/// Marks a test class for which a zfs-fuse of its own runs. It is skipped if the host lacks
-/// zfs-fuse or uses ZFS itself, and fails then with `CI=true`.
+/// Marks a test class that needs ZFS, and runs a zfs-fuse daemon for it. The class is skipped if
+/// the host lacks zfs-fuse or uses ZFS itself, and fails then with `CI=true`.
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(RealZfs.RealZfsExtension.class)
 public @interface RealZfs {
-    /// Checks the host, and keeps the daemon in the store of the class, which closes it.
+    /// Checks whether the host can run zfs-fuse, and keeps the daemon in JUnit's store of the test
+    /// class, which stops it after the last test.
     final class RealZfsExtension implements ExecutionCondition, BeforeAllCallback {
         @Override
         public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {

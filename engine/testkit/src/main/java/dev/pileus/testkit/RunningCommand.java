@@ -82,7 +82,8 @@ public final class RunningCommand implements AutoCloseable {
     public void kill() {
         var descendants = process.descendants().toList();
         descendants.forEach(ProcessHandle::destroyForcibly);
-        // nsenter must outlive its child, or the machine's process 1 would have to reap that
+        // Kills `nsenter` itself only if it has no child. Otherwise it must outlive and reap the
+        // child, or this machine's process 1 would have to.
         if (descendants.isEmpty()) {
             process.toHandle().destroyForcibly();
         }

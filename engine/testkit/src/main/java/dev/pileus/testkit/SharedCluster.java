@@ -43,9 +43,9 @@ final class SharedCluster implements AutoCloseable {
         return running.cluster();
     }
 
-    /// Deletes what a test has added. Discards the cluster if it then still differs from its
-    /// baseline, or if the test has failed, since work may still be under way. Does nothing unless
-    /// the cluster was acquired.
+    /// Resets the cluster after a test by deleting the objects that the test added. Discards the
+    /// cluster if it then still differs from its baseline, or if the test has failed, since work
+    /// may still be under way. Does nothing unless the cluster was acquired.
     synchronized void release(String test, boolean failed) {
         if (!acquired || running == null) {
             return;
@@ -58,7 +58,8 @@ final class SharedCluster implements AutoCloseable {
         }
     }
 
-    /// Returns the differences from the baseline that remain.
+    /// Deletes the objects added since the cluster was formed, and returns the remaining
+    /// differences from that baseline, or the error that stopped the reset.
     private static List<String> reset(Running running) {
         var cluster = running.cluster();
         try {
@@ -76,8 +77,8 @@ final class SharedCluster implements AutoCloseable {
         }
     }
 
-    /// Waits for the voters, since roles are assigned in the background after a join or a restart.
-    /// A cluster of fewer than three members has one voter.
+    /// Waits until the cluster has all its database voters, since roles are assigned in the
+    /// background after a join or a restart. A cluster of fewer than three members has one voter.
     private static void awaitVoters(RealCluster cluster) {
         int voters = cluster.members().size() < 3 ? 1 : 3;
         await(voters + " voters")

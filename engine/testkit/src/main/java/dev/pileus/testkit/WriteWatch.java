@@ -11,11 +11,12 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/// Changes a cluster's database once a second, to show that it keeps its quorum. Each write goes to
-/// the running members in turn until one takes it. An election delays a write; only a lost quorum
-/// makes it fail.
+/// Changes a cluster's database once a second, to show that it keeps its quorum. Each write is
+/// tried on the running members in turn until one accepts it. An election delays a write; only a
+/// lost quorum makes it fail.
 public final class WriteWatch implements AutoCloseable {
-    /// Longer than an election on a stalling machine.
+    /// How long a write is retried before it counts as failed; longer than a leader election takes
+    /// on an overloaded machine.
     private static final Duration PATIENCE = Duration.ofSeconds(45);
 
     private final RealCluster cluster;

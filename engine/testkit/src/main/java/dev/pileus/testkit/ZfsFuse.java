@@ -12,16 +12,18 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Optional;
 
-/// A zfs-fuse for tests. Its socket has a fixed path, so test JVMs take turns, and a host whose own
-/// ZFS the tools would reach is refused.
+/// Runs a zfs-fuse daemon for tests. Its socket has a fixed path, so a file lock lets only one test
+/// JVM run it at a time. It does not start on a host that uses ZFS itself, since the ZFS tools
+/// would reach the host's pools.
 final class ZfsFuse implements AutoCloseable {
     private static final Path TURN = Path.of("/run/pileus-tests-zfs.lock");
     private static final Path SOCKET = Path.of("/var/run/zfs/zfs_socket");
 
-    /// Lists the zpools that zfs-fuse opens when it starts.
+    /// The cache file that lists the zpools that zfs-fuse opens when it starts.
     private static final Path CACHE = Path.of("/var/lib/zfs/zpool.cache");
 
-    /// Runs the daemon until the input ends, which it also does when the JVM is killed.
+    /// The shell script that runs zfs-fuse until the script's standard input is closed, which also
+    /// happens when the JVM is killed.
     private static final String SUPERVISOR =
             """
             trap : HUP INT TERM
