@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 /// @param serverName the name that identifies the cluster at any address, since members are usually
 ///   reached by IP addresses that its certificate does not list; empty if only the host counts
 public record Authority(Optional<Path> file, String serverName) {
-    /// The authorities of this machine, for the host that is connected to.
+    /// Trusts this machine's certificate authorities, with no server name other than the host of
+    /// the connection.
     public static final Authority SYSTEM = new Authority(Optional.empty(), "");
 
     /// The key exchange that JSSE reports for TLS 1.3.
@@ -25,8 +26,9 @@ public record Authority(Optional<Path> file, String serverName) {
     private static final int DNS_NAME = 2;
     private static final int IP_ADDRESS = 7;
 
-    /// Returns a copy with the name under which a certificate identifies its server: `host` if the
-    /// certificate covers it, else its first DNS name. A self-signed certificate gives no name.
+    /// Returns a copy whose server name is taken from a certificate: `host` if the certificate
+    /// covers it, else its first DNS name without a wildcard. A self-signed certificate gives no
+    /// name.
     public Authority naming(X509Certificate certificate, String host) {
         if (isSelfSigned(certificate)) {
             return new Authority(file, "");
@@ -48,7 +50,7 @@ public record Authority(Optional<Path> file, String serverName) {
         }
     }
 
-    /// Validates a chain, but not its names.
+    /// Validates a certificate chain against the authorities, without checking host names.
     void check(X509Certificate[] chain, String authType) throws UntrustedCertificateException {
         if (file.isEmpty()) {
             AuthorityTrustManager.ofThisMachine().check(chain, authType);

@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /// The authorities whose client certificates a server trusts, with their revocation lists. Only
 /// certificates that one of them signed directly count. Thread-safe.
 public final class CertificateAuthority {
-    /// Has issued nothing.
+    /// The empty set of authorities, for which every client certificate is unknown.
     public static final CertificateAuthority NONE = new CertificateAuthority(List.of(), List.of());
 
     private static final List<String> CLIENT_USAGES = List.of("1.3.6.1.5.5.7.3.2", "2.5.29.37.0");
@@ -26,7 +26,8 @@ public final class CertificateAuthority {
     private final List<X509CRL> lists;
     private final Optional<String> fault;
 
-    /// Saves checking a signature for each request. Only issued certificates are kept.
+    /// Caches the issuer of each verified client certificate, which saves a signature check for
+    /// each request. Certificates that no authority has signed are not cached.
     private final Map<X509Certificate, X509Certificate> issuerOf = new ConcurrentHashMap<>();
 
     private CertificateAuthority(List<X509Certificate> issuers, List<X509CRL> lists) {
@@ -52,7 +53,8 @@ public final class CertificateAuthority {
             throws IOException {
         var issuers =
                 PemCertificates.read(certificates).stream()
-                        // certificates of version 1 have no extension that could mark them
+                        // Keeps CA certificates, and those before X.509 version 3, which have no
+                        // extension that could mark them as a CA.
                         .filter(one -> one.getVersion() < 3 || one.getBasicConstraints() >= 0)
                         .toList();
         if (issuers.isEmpty()) {
@@ -138,9 +140,9 @@ public final class CertificateAuthority {
         void run() throws GeneralSecurityException;
     }
 
-    /// What the authorities say about a certificate.
+    /// Whether a client certificate is issued by a trusted authority, revoked or unknown.
     public enum Status {
-        /// No current authority has issued it for a client.
+        /// No currently valid authority has issued the certificate for client authentication.
         UNKNOWN,
         ISSUED,
         REVOKED

@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Files with such a pair are read by [IdentityFiles].
 public record ClientIdentity(List<X509Certificate> chain, PrivateKey key) {
-    /// Checks that the parts belong together.
+    /// Checks that the private key belongs to the first certificate of the chain.
     ///
     /// @throws IllegalArgumentException if the chain is empty or the key belongs to another
-    ///   certificate
+    ///     certificate
     public ClientIdentity {
         chain = List.copyOf(chain);
         if (chain.isEmpty()) {

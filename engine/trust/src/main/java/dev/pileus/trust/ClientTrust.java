@@ -13,7 +13,8 @@ import javax.net.ssl.X509TrustManager;
 public final class ClientTrust {
     private ClientTrust() {}
 
-    /// Accepts every client and no server. Thread-safe.
+    /// Returns a thread-safe trust manager that accepts every client certificate and rejects every
+    /// server certificate.
     public static X509TrustManager anybody() {
         return new Anybody();
     }

@@ -43,7 +43,8 @@ public record Fingerprint(String hex) {
         return new Fingerprint(digits.toLowerCase(Locale.ROOT));
     }
 
-    /// The first twelve digits, as the stock clients list certificates.
+    /// Returns the first twelve digits of the fingerprint, which the stock clients show in
+    /// certificate lists.
     public String shortForm() {
         return hex.substring(0, SHORT_LENGTH);
     }

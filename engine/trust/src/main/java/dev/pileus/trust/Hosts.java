@@ -9,12 +9,14 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/// Gives each host name and IP address one spelling, for the console and the engine alike.
+/// Normalizes host names and IP addresses to one canonical spelling, for the console and the engine
+/// alike.
 public final class Hosts {
     private static final int LONGEST_NAME = 254;
     private static final int IPV6_GROUPS = 8;
 
-    /// Allows underscores, which resolvers accept and `java.net.URI` does not.
+    /// Matches a DNS name in lower case. Allows underscores, which resolvers accept and
+    /// `java.net.URI` does not.
     private static final Pattern NAME = Pattern.compile("([a-z0-9_-]{1,63}\\.)*[a-z0-9_-]{0,63}");
 
     private static final Pattern NUMBERS = Pattern.compile("[0-9]*\\.[0-9.]*");
@@ -50,7 +52,8 @@ public final class Hosts {
         if (!NUMBERS.matcher(name).matches()) {
             return name;
         }
-        // resolvers disagree on short forms and on leading zeros
+        // Requires four decimal parts without leading zeros: resolvers interpret other IPv4 forms
+        // differently.
         require(IPV4.matcher(name).matches());
         return Inet4Address.ofLiteral(name).getHostAddress();
     }

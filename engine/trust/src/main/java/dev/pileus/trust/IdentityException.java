@@ -18,7 +18,7 @@ public abstract sealed class IdentityException extends IOException {
         return file;
     }
 
-    /// There is no such file.
+    /// Thrown when the certificate or key file does not exist.
     public static final class Missing extends IdentityException {
         Missing(Path file, Throwable cause) {
             super(file, "no such file", cause);
@@ -32,7 +32,7 @@ public abstract sealed class IdentityException extends IOException {
         }
     }
 
-    /// The key is protected by a passphrase and was not tried.
+    /// Thrown when the private key is protected by a passphrase and none was given.
     public static final class PassphraseProtected extends IdentityException {
         PassphraseProtected(Path file) {
             super(file, "the private key is protected by a passphrase", null);

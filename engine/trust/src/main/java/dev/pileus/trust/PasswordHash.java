@@ -11,7 +11,7 @@ import org.bouncycastle.crypto.generators.SCrypt;
 public final class PasswordHash {
     private static final int SALT_BYTES = 32;
     private static final int HASH_BYTES = 64;
-    // about 50 ms and 16 MiB per hash
+    // The scrypt parameters, which cost about 50 ms and 16 MiB per hash.
     private static final int COST = 1 << 14;
     private static final int BLOCK_SIZE = 8;
 

@@ -97,12 +97,14 @@ public final class PemCertificates {
 
     /// Reads user-supplied text files with a size limit, since a path may name any file.
     static final class SmallFile {
-        /// Bytes; a chain of certificates with keys of 8192 bits needs less than 32 KiB.
+        /// The maximum file size in bytes; a chain of certificates with keys of 8192 bits needs
+        /// less than 32 KiB.
         private static final int LIMIT = 1 << 20;
 
         private SmallFile() {}
 
-        /// The text as Latin-1: PEM is ASCII, and so no byte sequence is an error here.
+        /// Reads a file as Latin-1, in which no byte sequence is a decoding error; PEM itself is
+        /// ASCII.
         static String read(Path file) throws IdentityException {
             try (var input = Files.newInputStream(file)) {
                 var bytes = input.readNBytes(LIMIT + 1);

@@ -4,8 +4,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Undoes what editors, shells and YAML files do to PEM text. Files arrive as Latin-1, so that each
-/// character is one byte.
+/// Normalizes PEM text that an editor, a shell or a YAML file has re-encoded or indented. File
+/// content is passed as Latin-1, so that each character is one byte.
 final class PemText {
     private static final String UTF_8_MARK = "\u00ef\u00bb\u00bf";
     private static final String BYTE_ORDER_MARK = "\ufeff";

@@ -42,7 +42,7 @@ final class PrivateKeyFile {
 
     private PrivateKeyFile() {}
 
-    /// Reads a PEM or DER file.
+    /// Reads the private key from a PEM or DER file.
     ///
     /// @param passphrase null if none was given
     static PrivateKey read(Path file, char @Nullable [] passphrase) throws IdentityException {
@@ -68,7 +68,10 @@ final class PrivateKeyFile {
         }
     }
 
-    /// @throws IllegalArgumentException if it is no PEM private key, or a protected one
+    /// Parses an unencrypted private key from PEM text.
+    ///
+    /// @throws IllegalArgumentException if the text holds no PEM private key, or one protected by a
+    ///     passphrase
     static PrivateKey parse(String pem) {
         var nowhere = Path.of("");
         try {
@@ -93,7 +96,8 @@ final class PrivateKeyFile {
         return text.toString();
     }
 
-    /// Reads PKCS#8, SEC1 or PKCS#1, which differ in their second field.
+    /// Parses a DER private key in PKCS#8, SEC1 or PKCS#1 format, told apart by the type of the
+    /// second ASN.1 field.
     private static PrivateKeyInfo derKey(byte[] der) throws IOException {
         var fields = ASN1Sequence.getInstance(der);
         return switch (fields.getObjectAt(1)) {
@@ -116,8 +120,8 @@ final class PrivateKeyFile {
     private static @Nullable PrivateKeyInfo firstKey(
             Path file, String pem, char @Nullable [] passphrase) throws IOException {
         if (passphrase == null && pem.contains("ENCRYPTED")) {
-            // matches both the "Proc-Type: 4,ENCRYPTED" header and the "ENCRYPTED PRIVATE KEY"
-            // label
+            // Detects an encrypted key: "ENCRYPTED" occurs in both the "Proc-Type: 4,ENCRYPTED"
+            // header and the "ENCRYPTED PRIVATE KEY" label.
             throw new IdentityException.PassphraseProtected(file);
         }
         try (var parser = new PEMParser(new StringReader(pem))) {
@@ -141,7 +145,8 @@ final class PrivateKeyFile {
                         return decrypt(file, () -> key.decryptPrivateKeyInfo(cipher));
                     }
                     default -> {
-                        // OpenSSL writes the curve of an EC key as a block of its own
+                        // Skips other PEM blocks, such as the curve parameters that OpenSSL writes
+                        // for an EC key.
                     }
                 }
             }
@@ -169,7 +174,8 @@ final class PrivateKeyFile {
         }
     }
 
-    /// Blames the passphrase for every failure: a wrong one decrypts to arbitrary bytes.
+    /// Decrypts a private key, and reports every failure as a wrong passphrase, since a wrong one
+    /// decrypts to arbitrary bytes.
     private static PrivateKeyInfo decrypt(Path file, Decryption decryption)
             throws IdentityException {
         try {
@@ -184,7 +190,8 @@ final class PrivateKeyFile {
         PrivateKeyInfo run() throws IOException, PKCSException;
     }
 
-    /// OpenSSH names the cipher in the first field: a length of four bytes and the text.
+    /// Returns the cipher name of an OpenSSH private key, which is its first field: a length of
+    /// four bytes, then the text.
     private static String openSshCipher(byte[] blob) {
         var fields = ByteBuffer.wrap(blob).position(OPENSSH_MAGIC.length);
         var name = new byte[Math.min(fields.getInt(), fields.remaining())];

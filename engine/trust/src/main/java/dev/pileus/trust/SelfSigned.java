@@ -33,7 +33,8 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 record SelfSigned(String commonName, List<KeyPurposeId> usages, List<GeneralName> names) {
     private static final Duration LIFETIME = Duration.ofDays(3652);
 
-    /// Backdates the validity, so that a member whose clock is behind accepts a new certificate.
+    /// How far a new certificate's validity is backdated, so that a member whose clock is behind
+    /// accepts it.
     private static final Duration CLOCK_DIFFERENCE = Duration.ofHours(1);
 
     private static final int SERIAL_BITS = 127;

@@ -30,7 +30,8 @@ public sealed interface ServerTrust {
         }
     }
 
-    /// Accepts any of several certificates, for the time in which a cluster replaces its own.
+    /// Accepts any of several pinned certificates, for use while a cluster replaces its
+    /// certificate.
     record PinnedSet(Set<Fingerprint> fingerprints) implements ServerTrust {
         public PinnedSet {
             fingerprints = Set.copyOf(fingerprints);
@@ -61,7 +62,8 @@ public sealed interface ServerTrust {
             return needsAuthority;
         }
 
-        /// Returns the chain of the latest handshake that passed this policy; empty before it.
+        /// Returns the server's certificate chain from the latest handshake that passed this
+        /// policy; empty before the first.
         public List<X509Certificate> accepted() {
             return accepted;
         }
@@ -177,12 +179,14 @@ public sealed interface ServerTrust {
         return true;
     }
 
-    /// Returns a name that an unpinned certificate may carry instead of the host's.
+    /// Returns the server name that an unpinned certificate may carry instead of the connection's
+    /// host name.
     default Optional<String> serverName() {
         return Optional.empty();
     }
 
-    /// Returns the fingerprint to report as expected when an authority vouches for another name.
+    /// Returns the pinned fingerprint, to report as the expected one when a certificate is signed
+    /// by a trusted CA but issued for another host name.
     default Optional<Fingerprint> pin() {
         return Optional.empty();
     }
@@ -219,8 +223,8 @@ public sealed interface ServerTrust {
         }
     }
 
-    /// Accepts each of several certificates: while a cluster changes its own, members may present
-    /// the old one or the new.
+    /// Accepts any of several pinned certificates: while a cluster replaces its certificate,
+    /// members may present the old or the new one.
     static final class PinnedSetTrustManager extends ServerCertificateCheck {
         private final Set<Fingerprint> pinned;
 
@@ -259,8 +263,9 @@ public sealed interface ServerTrust {
                     Stream.concat(ofJava, SystemAuthorities.ofThisMachine().stream()).toList());
         }
 
-        /// Returns the JDK's own sockets over the authorities of this machine. Unlike those of a
-        /// [ServerTrust], they verify the host name when their parameters ask for it.
+        /// Returns the JDK's standard TLS socket factory, trusting this machine's certificate
+        /// authorities. Unlike those of a [ServerTrust], its sockets verify the host name when
+        /// their parameters ask for it.
         public static SSLSocketFactory namedHosts() {
             try {
                 var context = SSLContext.getInstance("TLS");
@@ -284,6 +289,8 @@ public sealed interface ServerTrust {
             }
         }
 
+        /// Returns a trust manager for the certificate authorities in a key store.
+        ///
         /// @param store null means the authorities that the Java runtime knows
         static AuthorityTrustManager of(@Nullable KeyStore store) {
             try {

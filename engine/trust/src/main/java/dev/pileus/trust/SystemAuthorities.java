@@ -14,10 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Reads the certificate authorities of the operating system from where the stock clients read
-/// them. A bundled Java runtime knows none that an administrator has installed.
+/// Reads the operating system's certificate authorities from the same locations as the stock
+/// clients. A bundled Java runtime does not include those that an administrator has installed.
 final class SystemAuthorities {
-    /// The bundles of Debian, Fedora, openSUSE, RHEL and Alpine.
+    /// The paths of the CA certificate bundles of Debian, Fedora, openSUSE, RHEL and Alpine.
     private static final List<String> BUNDLES =
             List.of(
                     "/etc/ssl/certs/ca-certificates.crt",
@@ -87,7 +87,7 @@ final class SystemAuthorities {
         }
     }
 
-    /// Holder for lazy initialisation.
+    /// Holds the system's CA certificates, so that they are read only at first use.
     private static final class Loaded {
         static final List<X509Certificate> CERTIFICATES =
                 Stream.concat(

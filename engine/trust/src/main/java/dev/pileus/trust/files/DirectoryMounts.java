@@ -51,11 +51,13 @@ public record DirectoryMounts(Path root) {
         }
     }
 
-    /// Detaches all of them. What is still in use ends with its last user.
+    /// Detaches all loop devices and mounts below the directory. Those still in use are released
+    /// when their last user ends.
     ///
     /// @throws IOException if a mount remains
     public void release() throws IOException {
-        // first, since a loop device that an unmount has freed may at once serve another program
+        // Detaches loop devices before unmounting: another program may at once reuse a loop device
+        // that an unmount has freed.
         for (var device : loopDevices()) {
             if (attribute(device, "autoclear").equals("0")) {
                 run("losetup", "--detach", "/dev/" + device);
@@ -63,7 +65,7 @@ public record DirectoryMounts(Path root) {
         }
         var complaints = new ArrayList<String>();
         for (var mountPoint : mountPoints().reversed()) {
-            // the path is not resolved, which would wait for a file server that is gone
+            // Unmounts without resolving the path, which would block on an unreachable file server.
             complaints.add(run("umount", "--lazy", "--no-canonicalize", mountPoint));
         }
         var left = mountPoints();
@@ -86,11 +88,12 @@ public record DirectoryMounts(Path root) {
         }
     }
 
-    /// Returns what the program printed.
+    /// Runs a program, and returns its standard output and standard error.
     private static String run(String... command) throws IOException {
         var builder =
                 new ProcessBuilder(new ArrayList<>(List.of(command))).redirectErrorStream(true);
-        // the caller's PATH may lack the sbin directories
+        // Looks for the program in the sbin directories first, since the caller's PATH may lack
+        // them.
         Stream.of("/usr/sbin", "/sbin")
                 .map(folder -> Path.of(folder, command[0]))
                 .filter(Files::isExecutable)

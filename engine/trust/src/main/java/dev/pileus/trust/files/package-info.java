@@ -1,5 +1,5 @@
-/// Atomic file writes and recursive deletion. Shared by the other modules, as this is the lowest
-/// one that accesses the disk.
+/// Atomic file writes and recursive deletion. The other modules share them from here, as this is
+/// the lowest module that accesses the disk.
 @NullMarked
 package dev.pileus.trust.files;
 
