@@ -2,9 +2,10 @@ package dev.pileus.starlark.value;
 
 import dev.pileus.starlark.source.Utf8;
 
-/// A string or a bytes value. Both are immutable sequences of bytes, and neither is iterable.
+/// A Starlark string or bytes value. Both are immutable sequences of bytes, and neither is
+/// iterable.
 public sealed interface OctetsValue extends IndexableValue permits StringValue, BytesValue {
-    /// Returns the bytes as an octet string (see `Utf8`).
+    /// Returns the bytes as an octet string: a Java string with one `char` per byte (see `Utf8`).
     String octets();
 
     /// Returns a value of the same type with other content.
@@ -16,7 +17,8 @@ public sealed interface OctetsValue extends IndexableValue permits StringValue, 
         return Utf8.decode(octets());
     }
 
-    /// Returns the first index of a part that lies within `from` and `to`, or -1.
+    /// Returns the index of the first occurrence of a substring that lies within `from` and `to`,
+    /// or -1.
     default int find(String part, int from, int to) {
         for (int i = from; i <= to - part.length(); i++) {
             if (hasAt(part, i)) {
@@ -26,7 +28,8 @@ public sealed interface OctetsValue extends IndexableValue permits StringValue, 
         return -1;
     }
 
-    /// Returns the last index of a part that lies within `from` and `to`, or -1.
+    /// Returns the index of the last occurrence of a substring that lies within `from` and `to`, or
+    /// -1.
     default int findLast(String part, int from, int to) {
         for (int i = to - part.length(); i >= from; i--) {
             if (hasAt(part, i)) {
@@ -36,7 +39,8 @@ public sealed interface OctetsValue extends IndexableValue permits StringValue, 
         return -1;
     }
 
-    /// Returns whether a part starts at an index. Searches use it to be charged for each try.
+    /// Returns whether a substring starts at an index, and charges the comparison to the run's step
+    /// budget. Searches call it so that each position tried is charged.
     default boolean hasAt(String part, int index) {
         RunBudget.scan(part.length());
         return octets().startsWith(part, index);

@@ -13,6 +13,8 @@ public final class RangeValue implements IndexableValue, IterableValue {
     private final long step;
     private final long size;
 
+    /// Creates the range from `start` up to, but excluding, `stop`.
+    ///
     /// @param step not zero
     /// @throws StarlarkException if the number of elements does not fit a `long`
     public RangeValue(long start, long stop, long step) {

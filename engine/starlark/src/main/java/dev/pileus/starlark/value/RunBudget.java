@@ -9,7 +9,8 @@ import java.util.function.Supplier;
 /// too. Outside of a run nothing is charged. An operation whose result can be much larger than its
 /// operands calls [#reserve] before it allocates.
 public final class RunBudget {
-    /// The estimated bytes of a small object, and of an element of a list with its number.
+    /// The estimated size in bytes of a small object, and of a list element including the number
+    /// that it holds.
     public static final int OBJECT = 32;
 
     private static final int BYTES_PER_STEP = 16;
@@ -24,7 +25,8 @@ public final class RunBudget {
         this.limits = limits;
     }
 
-    /// Runs an action at the expense of this budget. Successive actions share it.
+    /// Runs an action, and charges its steps and memory to this budget. Successive actions share
+    /// the budget.
     public <T> T run(Supplier<T> action) {
         return ScopedValue.where(CURRENT, this).call(action::get);
     }
@@ -34,9 +36,9 @@ public final class RunBudget {
         return steps;
     }
 
-    /// Charges steps.
+    /// Charges execution steps to the budget of the current Starlark run.
     ///
-    /// @throws StarlarkException if they are used up, or if the thread is interrupted
+    /// @throws StarlarkException if the step limit is exceeded, or if the thread is interrupted
     public static void step(long count) {
         if (!CURRENT.isBound()) {
             return;
@@ -53,19 +55,19 @@ public final class RunBudget {
         }
     }
 
-    /// Charges the steps for reading or copying that many bytes.
+    /// Charges the current run the steps for reading or copying `length` bytes.
     public static void scan(long length) {
         step(1 + length / BYTES_PER_STEP);
     }
 
-    /// Fails unless that many bytes are left. Charges nothing.
+    /// Fails unless `size` bytes are left in the current run's memory budget. Charges nothing.
     public static void reserve(long size) {
         if (CURRENT.isBound() && size > CURRENT.get().limits.bytes() - CURRENT.get().bytes) {
             throw exceeded("too much memory");
         }
     }
 
-    /// Charges memory.
+    /// Charges `size` bytes to the current run's memory budget, and fails if fewer are left.
     public static void allocate(long size) {
         reserve(size);
         if (CURRENT.isBound()) {

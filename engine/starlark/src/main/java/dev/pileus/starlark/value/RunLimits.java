@@ -7,7 +7,8 @@ package dev.pileus.starlark.value;
 /// @param depth nested expressions, blocks and calls, plus the nesting of a value being printed or
 ///   hashed
 public record RunLimits(long steps, long bytes, int depth) {
-    /// A few seconds of computation, 32 MiB, and a depth that fits the default stack.
+    /// The default limits: steps for a few seconds of computation, 32 MiB, and a nesting depth that
+    /// fits the default thread stack.
     public static final RunLimits DEFAULT = new RunLimits(50_000_000, 32L << 20, 400);
 
     public RunLimits {

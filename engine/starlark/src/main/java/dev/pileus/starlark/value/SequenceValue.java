@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// A list or a tuple.
+/// A Starlark list or tuple.
 public abstract sealed class SequenceValue implements IndexableValue, IterableValue
         permits ListValue, TupleValue {
     final List<Value> elements;

@@ -1,6 +1,6 @@
 package dev.pileus.starlark.value;
 
-/// A set.
+/// A Starlark set.
 public final class SetValue extends HashedValue {
     /// Returns a new set of the elements.
     public static SetValue copyOf(IterableValue elements) {
@@ -19,7 +19,7 @@ public final class SetValue extends HashedValue {
         return result;
     }
 
-    /// Returns the common elements in the order of the other operand.
+    /// Returns the intersection of this set and `other`, in the iteration order of `other`.
     public SetValue intersection(IterableValue other) {
         var result = new SetValue();
         other.forEach(element -> {

@@ -2,7 +2,8 @@ package dev.pileus.starlark.value;
 
 import dev.pileus.starlark.source.Utf8;
 
-/// A string. The constructor charges nothing, and is meant for the literals of a program.
+/// A Starlark string. The constructor charges no memory to the run's budget, and is meant for the
+/// literals of a program.
 public record StringValue(String octets) implements OctetsValue {
     public static StringValue of(String text) {
         return ofOctets(Utf8.encode(text));

@@ -3,7 +3,8 @@ package dev.pileus.starlark.value;
 import java.util.List;
 import java.util.Optional;
 
-/// A host's value with fields, which `x.name` reads.
+/// A Starlark value with named fields, defined by the host application. A script reads a field as
+/// `x.name`.
 public interface StructuredValue extends Value {
     /// Returns a field, or empty if there is none of that name.
     ///

@@ -2,7 +2,7 @@ package dev.pileus.starlark.value;
 
 import java.util.List;
 
-/// A tuple.
+/// A Starlark tuple.
 public final class TupleValue extends SequenceValue {
     public TupleValue(List<? extends Value> elements) {
         super(elements);

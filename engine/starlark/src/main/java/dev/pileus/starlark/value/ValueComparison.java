@@ -3,9 +3,10 @@ package dev.pileus.starlark.value;
 import dev.pileus.starlark.source.StarlarkException;
 import java.math.BigDecimal;
 
-/// Implements equality and order.
+/// Implements equality and ordering of Starlark values.
 public final class ValueComparison {
-    /// The nesting at which starlark-go gives up, which also ends the comparison of cyclic values.
+    /// The maximum nesting depth of a comparison, as in starlark-go. It also ends the comparison of
+    /// cyclic values.
     private static final int DEEPEST = 10;
 
     private ValueComparison() {}
@@ -14,7 +15,8 @@ public final class ValueComparison {
         return equal(left, right, DEEPEST);
     }
 
-    /// Returns a negative number, zero or a positive number, as a `Comparator` does.
+    /// Compares two Starlark values, and returns a negative number, zero or a positive number, as a
+    /// `Comparator` does.
     ///
     /// @param operator the spelling of the operator, for the error message
     /// @throws StarlarkException if the values have no order
@@ -79,7 +81,8 @@ public final class ValueComparison {
         return index;
     }
 
-    /// Compares exactly. NaN equals itself and is above all other numbers; the zeros are equal.
+    /// Compares two ints or floats without rounding. NaN equals itself and is above all other
+    /// numbers; 0.0 and -0.0 are equal.
     private static int compareNumbers(NumberValue left, NumberValue right) {
         return switch (left) {
             case IntValue x ->

@@ -7,7 +7,8 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 
-/// Builds a string from octets and values, within the run's memory and depth.
+/// Builds a Starlark string from raw bytes and printed values, within the run's limits of memory
+/// and nesting depth.
 public final class ValuePrinter {
     private static final String ESCAPED = "\007\b\f\n\r\t\013\\\"";
     private static final String ESCAPES = "abfnrtv\\\"";
@@ -22,7 +23,7 @@ public final class ValuePrinter {
         return new ValuePrinter().repr(value).toValue().text();
     }
 
-    /// Appends an octet string, which ASCII text is too.
+    /// Appends an octet string, which has one `char` per byte. ASCII text can be passed as it is.
     public ValuePrinter append(String more) {
         RunBudget.reserve((long) octets.length() + more.length());
         RunBudget.scan(more.length());

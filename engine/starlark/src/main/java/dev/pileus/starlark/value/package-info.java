@@ -1,4 +1,5 @@
-/// The values of the language, and the budget that their operations are charged to.
+/// The values of the Starlark language, and the budget of steps and memory that their operations
+/// are charged to.
 @NullMarked
 package dev.pileus.starlark.value;
 
