@@ -20,7 +20,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `pileus apply`: runs a saved plan if it still has the saved consequences.
+/// `pileus apply`: recomputes a saved plan, and runs it if its consequences match the saved ones.
 @Command(
         name = "apply",
         description = {
@@ -28,10 +28,11 @@ import picocli.CommandLine.Parameters;
             "Exits with 0 when done, 1 on failure, 3 if the consequences differ or the plan was applied before, and 4 if it is refused or not confirmed."
         })
 final class ApplyCommand extends ConsoleCommand {
-    /// The exit status when the file no longer fits the cluster.
+    /// The exit status when the plan file does not match the cluster's current state, or was
+    /// applied before.
     static final int OUTDATED = 3;
 
-    /// The exit status when a guard or the user says no.
+    /// The exit status when a safety check refuses the plan or the user does not confirm it.
     static final int REFUSED = 4;
 
     @Parameters(paramLabel = "FILE", description = "a plan from pileus plan, or from the window")
@@ -106,7 +107,8 @@ final class ApplyCommand extends ConsoleCommand {
                         ? Consent.to(plan).onProduction()
                         : Consent.to(plan);
         if (!open.isEmpty()) {
-            // the cluster may have changed while the questions were on the screen
+            // Recomputes the plan: the cluster may have changed while the user answered the
+            // prompts.
             plan = planAgain(application, cluster, invocation);
             refuse(runner.refusals(plan, consent), REFUSED);
         }
@@ -114,7 +116,8 @@ final class ApplyCommand extends ConsoleCommand {
         return outcome.isDone() ? 0 : CommandFailure.FAILED;
     }
 
-    /// Plans on fresh data, and fails unless the file covers the result.
+    /// Recomputes the plan from fresh cluster data, and fails unless the plan file covers its
+    /// consequences.
     private static ReopenedPlan planAgain(
             PlanApplication application, ConnectedCluster cluster, Invocation invocation)
             throws InterruptedException, PlanFileException {

@@ -56,7 +56,7 @@ final class CheckCommand extends ConsoleCommand {
         return print(invocation, timeout == 0 ? check(invocation) : checkInTime(invocation));
     }
 
-    /// Prints a whole report in which every check is unchecked.
+    /// Reports a failure as a complete health report in which every check is marked as not run.
     @Override
     protected int failed(Invocation invocation, CommandFailure failure) {
         if (format != Format.TEXT) {

@@ -12,8 +12,8 @@ import tools.jackson.databind.node.ArrayNode;
 final class CheckJson {
     private static final int VERSION = 1;
 
-    /// The reasons why a kind of server can never run a check. Other checks that do not apply had
-    /// nothing to look at, and count as passed here.
+    /// The skip reasons which mean that the server type can never run a check. Checks skipped for
+    /// other reasons had nothing to inspect, and count as passed in the JSON.
     private static final List<Phrase> BEYOND_SERVER =
             List.of(Phrase.of("health.exempt.noHealing"), Phrase.of("health.exempt.noBackups"));
 
@@ -39,7 +39,8 @@ final class CheckJson {
                 false,
                 unchecked,
                 messages);
-        // JSON permits DEL and the C1 controls in strings; their escapes mean the same
+        // Escapes DEL and the C1 control characters, which JSON permits in strings; the values stay
+        // the same.
         return Printable.line(Json.mapper().writeValueAsString(document)) + "\n";
     }
 

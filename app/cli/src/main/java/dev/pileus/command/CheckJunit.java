@@ -96,7 +96,8 @@ final class CheckJunit {
         return escape(messages.text(phrase));
     }
 
-    /// XML has no form for most control characters, not even as references.
+    /// Escapes text for XML and replaces control characters, most of which XML forbids even as
+    /// character references.
     private static String escape(String text) {
         return Printable.line(text)
                 .replace("&", "&amp;")

@@ -14,7 +14,9 @@ final class CheckMetrics {
     private final StringBuilder text = new StringBuilder();
     private final String cluster;
 
-    /// @param labels each with a leading comma
+    /// One sample of a Prometheus gauge.
+    ///
+    /// @param labels the formatted labels, each with a leading comma
     private record Sample(String labels, long value) {}
 
     private CheckMetrics(String target) {
@@ -33,7 +35,8 @@ final class CheckMetrics {
                 "timestamp_seconds",
                 "When the cluster was checked.",
                 report.checkedAt().getEpochSecond());
-        // a count of 0 would say that all is well
+        // Omits the finding counts if the cluster could not be read: 0 would suggest that it is
+        // healthy.
         if (result.isReached() || !report.findings().isEmpty()) {
             gauge(
                     "findings",
@@ -73,7 +76,8 @@ final class CheckMetrics {
         gauge(name, help, Stream.of(new Sample("", value)));
     }
 
-    /// Leaves out repeated samples, for which a collector would refuse the whole file.
+    /// Appends a gauge without duplicate samples, for which a collector would reject the whole
+    /// file.
     private void gauge(String name, String help, Stream<Sample> samples) {
         text.append("# HELP " + PREFIX + name + " " + help + "\n");
         text.append("# TYPE " + PREFIX + name + " gauge\n");

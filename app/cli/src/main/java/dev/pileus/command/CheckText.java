@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 
-/// Formats a health report for reading. The first line says it all, since monitoring systems show
-/// only that.
+/// Formats a health report as plain text. The first line is a complete summary, since monitoring
+/// systems show only that line.
 final class CheckText {
     private CheckText() {}
 
@@ -52,7 +52,7 @@ final class CheckText {
         return lines;
     }
 
-    /// Returns one entry for all checks with the same reason.
+    /// Formats the skipped checks, with one entry for each distinct reason.
     private static List<String> skipped(
             String key, List<HealthReport.Skipped> checks, Messages messages) {
         var byReason = new LinkedHashMap<String, List<CheckCode>>();

@@ -14,9 +14,10 @@ import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.EnumSet;
 
-/// Reads what a plan is computed from. Blocks.
+/// Reads the cluster state from which a command computes a plan. Its methods block.
 final class ClusterReading {
-    /// Longer than the window waits, which asks again: here one slow answer refuses the plan.
+    /// The timeout for probing a member. Longer than in the GUI, which retries: in a command, one
+    /// slow answer causes the plan to be refused.
     private static final Duration MEMBER_TIMEOUT = Duration.ofSeconds(15);
 
     private ClusterReading() {}
@@ -41,7 +42,8 @@ final class ClusterReading {
         return image;
     }
 
-    /// Fails unless a part of the image was read.
+    /// Fails the command unless the given part of the cluster state, such as the instances, was
+    /// read.
     static void require(ClusterImage image, Part part) {
         Doubt.about(image, part)
                 .ifPresent(doubt -> {

@@ -20,10 +20,11 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// What a command takes from its process. Tests supply their own.
+/// The process environment of a command: configuration, clock, language and standard streams. Tests
+/// supply their own.
 ///
 /// @param directory the console's configuration directory, shared with the window
-/// @param remotes reads the remotes of the stock clients
+/// @param remotes reads the remotes of the `incus` and `lxc` clients
 /// @param language used without `--lang`
 /// @param keyboard the user's answers; empty unless both input and output are a terminal
 public record CommandEnvironment(
@@ -35,7 +36,8 @@ public record CommandEnvironment(
         PrintWriter err,
         Optional<BufferedReader> keyboard) {
 
-    /// Writes UTF-8, unless a terminal has another encoding: cron and monitoring set no locale.
+    /// Returns the environment of this process. Output is UTF-8 unless a terminal has another
+    /// encoding, since cron and monitoring systems set no locale.
     static CommandEnvironment ofThisProcess() {
         var terminal = Optional.ofNullable(System.console()).filter(Console::isTerminal);
         var charset =

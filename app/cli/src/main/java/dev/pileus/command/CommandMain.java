@@ -14,11 +14,12 @@ public final class CommandMain {
 
     public static void main(String[] arguments) {
         if (System.getenv("PILEUS_LOG") == null) {
-            // commands report their failures themselves, and Logback takes 0.1 s to start
+            // Disables logging: commands report their own failures, and Logback takes 0.1 s to
+            // start.
             System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
             System.setProperty("slf4j.internal.verbosity", "ERROR");
         }
-        // initializes Jackson on another processor meanwhile
+        // Initializes Jackson on a background thread to shorten the startup.
         Thread.ofPlatform().name("preload").daemon().start(ClusterImage::nothing);
         System.exit(run(CommandEnvironment.ofThisProcess(), arguments));
     }
@@ -26,7 +27,8 @@ public final class CommandMain {
     /// Runs a command and returns its exit status.
     public static int run(CommandEnvironment environment, String... arguments) {
         var first = arguments.length == 0 ? "" : arguments[0];
-        // picocli inspects every command that it is given, so it gets only the one that is meant
+        // Registers only the requested subcommand, since picocli inspects every one that it is
+        // given.
         var line =
                 commandLine(
                         Subcommands.names().contains(first) ? List.of(first) : Subcommands.names());
@@ -46,7 +48,7 @@ public final class CommandMain {
         root.usageMessage().description("Checks and changes LXD and Incus clusters.");
         var line = new CommandLine(root);
         names.forEach(name -> line.addSubcommand(name, Subcommands.create(name)));
-        // @NAME is a cluster group, not a file of arguments
+        // Disables picocli's argument files: `@NAME` denotes a cluster group.
         return line.setExpandAtFiles(false).setCaseInsensitiveEnumValuesAllowed(true);
     }
 
@@ -58,7 +60,7 @@ public final class CommandMain {
         var last = parsed.asCommandLineList().getLast();
         if (last.getCommandSpec().userObject() instanceof ConsoleCommand command) {
             int status = command.execute(environment);
-            // a report that a full disk has cut off is no success
+            // Fails the command if its output could not be written, for example to a full disk.
             return status == 0 && environment.out().checkError()
                     ? last.getCommandSpec().exitCodeOnExecutionException()
                     : status;

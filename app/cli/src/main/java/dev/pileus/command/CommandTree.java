@@ -7,13 +7,14 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/// Describes the command `pileus` for man pages and completion, and walks such descriptions. The
-/// window does not use picocli, so its options are listed here; `CommandReferenceTest` compares
-/// them with its parser.
+/// Builds and traverses the picocli model of the `pileus` command, for man pages and shell
+/// completion. The GUI does not use picocli, so its options are listed here; `CommandReferenceTest`
+/// compares them with its parser.
 public final class CommandTree {
     private CommandTree() {}
 
-    /// Returns the window's options and this module's commands, without those of the engine.
+    /// Returns the `pileus` command with the GUI's options and the console's subcommands, but not
+    /// the engine's.
     public static CommandSpec console() {
         var console = command("pileus", "A desktop console for LXD and Incus clusters.");
         Stream.of(

@@ -48,12 +48,12 @@ public final class ConnectOptions {
             description = "read the passphrase of the client key from this file")
     private @Nullable Path passphraseFile;
 
-    /// Returns what `--connect` names; empty if it is not given.
+    /// Returns the cluster that `--connect` names; empty if the option is not given.
     public Optional<Target> target() {
         return Optional.ofNullable(target);
     }
 
-    /// Returns the settings of the cluster without contacting it.
+    /// Returns the connection settings of the cluster without contacting it.
     public SavedConnection resolve(Invocation invocation) {
         return found(invocation, connector(invocation, book(invocation)), required()).connection();
     }
@@ -64,7 +64,8 @@ public final class ConnectOptions {
         return open(invocation, required());
     }
 
-    /// Like [#open(Invocation)], with a target for when `--connect` is not given.
+    /// Opens the cluster for a command that may change it, using `otherwise` if `--connect` is not
+    /// given. The caller closes it.
     public ConnectedCluster open(Invocation invocation, Target otherwise) {
         var cluster = connect(invocation, target().orElse(otherwise));
         var connection = cluster.connection();
@@ -72,7 +73,8 @@ public final class ConnectOptions {
         return cluster;
     }
 
-    /// Opens the cluster read-only, which spares the search for its marks. The caller closes it.
+    /// Opens the cluster read-only, without looking up the production and read-only marks of other
+    /// saved connections to it. The caller closes it.
     public ConnectedCluster openToRead(Invocation invocation) {
         var cluster = connect(invocation, required());
         var connection = cluster.connection();

@@ -7,7 +7,7 @@ import dev.pileus.model.connections.Connector;
 
 /// The cluster that a command has opened.
 ///
-/// @param remote the cluster's name in the stock client; may be empty
+/// @param remote the cluster's remote name in the `incus` or `lxc` client; may be empty
 /// @param connector opens other clusters
 public record ConnectedCluster(
         ClusterConnection connection, String remote, Connector connector, ConnectionBook book)

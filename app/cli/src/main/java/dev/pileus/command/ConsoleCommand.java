@@ -37,12 +37,13 @@ public abstract class ConsoleCommand {
 
     protected ConsoleCommand() {}
 
-    /// Does the work and returns the exit status.
+    /// Runs the command and returns its exit status.
     ///
     /// @throws CommandFailure to end with a message
     protected abstract int run(Invocation invocation) throws IOException, InterruptedException;
 
-    /// Reports a failure and returns the exit status; by default, on standard error and 1.
+    /// Reports a failure and returns the exit status. By default, prints it on standard error and
+    /// returns the failure's status.
     protected int failed(Invocation invocation, CommandFailure failure) {
         invocation.warn(failure.words());
         return failure.status();

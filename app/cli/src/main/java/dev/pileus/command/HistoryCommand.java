@@ -22,7 +22,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `pileus history`: prints what the window has recorded of a cluster, without contacting it.
+/// `pileus history`: prints the history that the console has recorded of a cluster, without
+/// contacting the cluster.
 @Command(name = "history", description = "Prints what the console has recorded of a cluster.")
 final class HistoryCommand extends ConsoleCommand {
     enum Format {

@@ -16,8 +16,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/// The options that say how hosts are reached and what they run, as a picocli mixin. Each replaces
-/// one value of a given access or set of commands.
+/// The command-line options for how member hosts are reached (SSH, locally or by hand) and which
+/// maintenance commands run on them, as a picocli mixin. Each option overrides one value of a
+/// `HostAccess` or `HostCommands`.
 final class HostOptions {
     @Option(
             names = "--ssh",
@@ -98,13 +99,15 @@ final class HostOptions {
             description = "prints a text that changes with each boot, and only then")
     private @Nullable String bootId;
 
-    /// Returns the members that the options name.
+    /// Returns the members named by `--ssh-for`, `--local-for` and `--by-hand-for`.
     List<String> members() {
         return Stream.of(sshFor.keySet(), localFor, byHandFor)
                 .flatMap(names -> names.stream())
                 .toList();
     }
 
+    /// Returns the given host access settings, overridden by the command-line options.
+    ///
     /// @throws CommandFailure if the options contradict each other
     HostAccess access(HostAccess otherwise) {
         var ways =

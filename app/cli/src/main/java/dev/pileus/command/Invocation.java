@@ -69,7 +69,8 @@ public final class Invocation {
         return environment.keyboard().isPresent();
     }
 
-    /// Asks for a line and blocks; empty without a terminal, and at the end of the input.
+    /// Prompts for a line of input and blocks. Returns empty without a terminal, and at the end of
+    /// the input.
     public Optional<String> ask(Phrase question) {
         return environment
                 .keyboard()
@@ -87,7 +88,7 @@ public final class Invocation {
     /// Asks a yes-or-no question. Anything but yes, and the lack of a terminal, means no.
     public boolean confirm(Phrase question) {
         return ask(Phrase.of("command.yesOrNo", question))
-                // a Japanese input method types full-width letters
+                // Normalizes the full-width letters that a Japanese input method types.
                 .map(answer -> Normalizer.normalize(answer, Normalizer.Form.NFKC))
                 .filter(answer -> YES.contains(answer.toLowerCase(Locale.ROOT)))
                 .isPresent();

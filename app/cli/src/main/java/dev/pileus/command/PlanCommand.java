@@ -133,7 +133,8 @@ final class PlanCommand {
         }
     }
 
-    /// Refuses a mistyped name, which a plan would take for a member that has left.
+    /// Returns the member name, or fails if it is unknown: the planner would treat a mistyped name
+    /// as a member that has left.
     private static String known(String member, ClusterImage image) {
         if (image.members().isEmpty()) {
             throw new CommandFailure(Phrase.of("command.plan.standalone"));
@@ -146,7 +147,7 @@ final class PlanCommand {
         return member;
     }
 
-    /// The evacuation modes, spelled as for the stock clients.
+    /// Parses and lists the evacuation modes, spelled as in the `incus` and `lxc` clients.
     static final class Modes implements ITypeConverter<EvacuationMode>, Iterable<String> {
         @Override
         public EvacuationMode convert(String typed) {

@@ -36,7 +36,8 @@ final class PlanText {
         return lines;
     }
 
-    /// Says in a word what the window says with a colour.
+    /// Formats a plan's remarks, labeling dangers and cautions with a word where the GUI uses a
+    /// colour.
     static List<String> remarks(List<Remark> remarks, Messages messages) {
         return remarks.stream()
                 .map(remark -> {

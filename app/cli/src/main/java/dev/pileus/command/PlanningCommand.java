@@ -23,9 +23,9 @@ abstract class PlanningCommand extends ConsoleCommand {
             description = "save the plan in this file; - prints the file instead of the plan")
     @Nullable Path output;
 
-    /// Returns what the arguments ask for.
+    /// Returns the change request that the command-line arguments describe.
     ///
-    /// @throws CommandFailure if they name something that the cluster lacks
+    /// @throws CommandFailure if they name a member or instance that does not exist
     abstract ChangeRequest request(ConnectedCluster cluster, ClusterImage image);
 
     @Override

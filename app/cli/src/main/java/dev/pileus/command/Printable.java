@@ -5,9 +5,10 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Prepares text from a server or a file for a terminal, which would obey its escape sequences.
+/// Escapes text from a server or a file before it is printed, so that the terminal does not execute
+/// its escape sequences.
 public final class Printable {
-    /// Matches control characters, line separators and the marks that reorder text.
+    /// Matches control characters, line separators and Unicode bidirectional formatting characters.
     private static final Pattern CONTROL =
             Pattern.compile(
                     "[\\p{Cc}\\p{Cs}\\u061c\\u200e\\u200f\\u2028-\\u202e\\u2066-\\u2069\\ufffe\\uffff]");
@@ -22,8 +23,8 @@ public final class Printable {
                                 "\\u%04x".formatted((int) found.group().charAt(0))));
     }
 
-    /// Like [#line], but keeps line breaks and indents what follows them, so that no text can pose
-    /// as a line of the command's own.
+    /// Escapes control characters but keeps line breaks. Continuation lines are indented, so that
+    /// untrusted text cannot be mistaken for the command's own output.
     public static String lines(String text) {
         return String.join(
                 System.lineSeparator() + "    ",
@@ -53,7 +54,7 @@ public final class Printable {
         return lines;
     }
 
-    /// Returns the number of terminal cells; Japanese characters take two.
+    /// Returns the width of a text in terminal cells; Japanese characters take two.
     private static int width(String text) {
         return text.codePoints().map(point -> isWide(point) ? 2 : 1).sum();
     }

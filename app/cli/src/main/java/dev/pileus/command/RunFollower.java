@@ -16,8 +16,8 @@ import java.util.OptionalInt;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/// Prints the progress of a run as plain lines until it ends, and has its pauses answered at the
-/// terminal. Without a terminal, a pause ends the command and leaves the run saved.
+/// Prints the progress of a rolling maintenance run as plain lines until it ends, and prompts the
+/// user at each pause. Without a terminal, a pause ends the command and leaves the run saved.
 final class RunFollower {
     static final String WAIT_HELP =
             "without a terminal, keep waiting for a member that is overdue or for a step by hand";
@@ -31,25 +31,31 @@ final class RunFollower {
     private final boolean waits;
     private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
 
-    /// The hold that was printed last, while it lasts.
+    /// The pause that was printed last; empty once the run continues.
     private Optional<Hold> shown = Optional.empty();
 
     private Optional<Answer> prepared = Optional.empty();
     private boolean reading;
     private volatile boolean exiting;
 
-    /// An answer that was given in advance; it applies once, and only to this hold.
+    /// An answer to a pause that was given in advance on the command line; it applies once, and
+    /// only to that pause.
     record Answer(Hold hold, Hold.Choice choice) {}
 
     private sealed interface Event {}
 
     private record Changed(RunState run) implements Event {}
 
-    /// @param asked the hold that was on the screen when the reading began
+    /// A line that the user typed in answer to a pause.
+    ///
+    /// @param asked the pause that was shown when the prompt began
     /// @param line empty at the end of the input
     private record Typed(Hold asked, Optional<String> line) implements Event {}
 
-    /// @param waits whether to sit out the pauses that can end by themselves, without a terminal
+    /// Creates a follower that prints the progress of the runner's maintenance run.
+    ///
+    /// @param waits whether, without a terminal, to wait through pauses that can end without an
+    ///     answer
     RunFollower(RollingControl runner, Invocation invocation, boolean waits) {
         this.runner = runner;
         this.invocation = invocation;
@@ -57,13 +63,13 @@ final class RunFollower {
         this.waits = waits;
     }
 
-    /// Returns the exit status for a run that has ended.
+    /// Returns the exit status for a maintenance run that has ended.
     static int status(RunState run) {
         return new RunSummary(run).isComplete() ? 0 : RunnerCommand.INCOMPLETE;
     }
 
-    /// Follows a run, and returns the exit status. A signal that ends the process leaves the run
-    /// saved.
+    /// Prints the progress of a maintenance run, and returns the exit status. If a signal ends the
+    /// process, the run stays saved.
     ///
     /// @param begin starts or resumes the run
     int follow(Runnable begin, Optional<Answer> answer) throws InterruptedException {
@@ -89,7 +95,7 @@ final class RunFollower {
             try {
                 Runtime.getRuntime().removeShutdownHook(hook);
             } catch (IllegalStateException shuttingDown) {
-                // the hook is running
+                // The JVM is shutting down, so the shutdown hook is running and cannot be removed.
             }
         }
     }
@@ -153,7 +159,8 @@ final class RunFollower {
         return OptionalInt.of(RunnerCommand.PAUSED);
     }
 
-    /// Reads on another thread, since the run may go on by itself meanwhile.
+    /// Prints the choices of a pause and reads the answer on another thread, since the run may
+    /// continue without an answer.
     private void ask(Hold hold) {
         var messages = invocation.messages();
         var rows = new ArrayList<List<String>>();
@@ -187,7 +194,7 @@ final class RunFollower {
             return OptionalInt.empty();
         }
         var hold = shown.get();
-        // a Japanese input method types full-width letters
+        // Normalizes the full-width letters that a Japanese input method types.
         var word =
                 line.map(typed ->
                                 Normalizer.normalize(typed, Normalizer.Form.NFKC)

@@ -21,7 +21,10 @@ import java.util.Optional;
 /// Prints the plan and the state of a rolling maintenance.
 record RunText(Invocation invocation) {
 
-    /// @param unreached what is wrong with the hosts
+    /// Prints a rolling maintenance plan: the order of steps, the host commands, the checks and the
+    /// remarks.
+    ///
+    /// @param unreached the problems found when testing access to the hosts
     void printPlan(RollingPlan plan, List<Remark> unreached) {
         invocation.println(RunWords.title(plan.request()));
         heading("rolling.order");
@@ -70,7 +73,7 @@ record RunText(Invocation invocation) {
         invocation.println("");
     }
 
-    /// Prints the members of a run, its notes, and where it stands.
+    /// Prints the members, notes and current status of a maintenance run.
     void printState(RunState run) {
         printMembers(run);
         print(run.notes());
@@ -115,7 +118,7 @@ record RunText(Invocation invocation) {
         return member.step(step).map(state -> text(RunWords.status(state.status()))).orElse("-");
     }
 
-    /// Prints why a run is paused, and the commands to run by hand.
+    /// Prints why a maintenance run is paused, and the commands that the user must run by hand.
     void printHold(Hold hold) {
         print(hold.remarks());
         for (var step : ManualStep.of(hold)) {
@@ -124,7 +127,7 @@ record RunText(Invocation invocation) {
         }
     }
 
-    /// Prints the commands with which a saved run goes on or ends.
+    /// Prints the commands that resume or stop a saved maintenance run.
     void printHowToResume(Optional<Hold> hold) {
         invocation.println(Phrase.of("rolling.cli.saved"));
         var resume = "  pileus maintain resume";

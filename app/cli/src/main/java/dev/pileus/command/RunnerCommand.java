@@ -7,16 +7,16 @@ import dev.pileus.model.text.Remark;
 import java.util.List;
 import picocli.CommandLine.Mixin;
 
-/// The base of the commands of `pileus maintain`: opens the cluster and its runner, and turns the
-/// runner's refusals into an exit status.
+/// The base class of the `pileus maintain` subcommands: opens the cluster and its rolling
+/// maintenance runner, and turns the runner's refusals into an exit status.
 abstract class RunnerCommand extends ConsoleCommand {
-    /// The exit status when a run has not ended, and can be resumed.
+    /// The exit status when a maintenance run has not ended, and can be resumed.
     static final int PAUSED = 3;
 
-    /// The exit status when a guard or the user says no.
+    /// The exit status when a safety check refuses the command or the user does not confirm it.
     static final int REFUSED = 4;
 
-    /// The exit status when a run has ended without doing everything.
+    /// The exit status when a maintenance run has ended without completing every step.
     static final int INCOMPLETE = 5;
 
     @Mixin private final ConnectOptions connect = new ConnectOptions();
@@ -50,7 +50,8 @@ abstract class RunnerCommand extends ConsoleCommand {
         }
     }
 
-    /// Returns the statement for a production cluster; it counts as given for any other.
+    /// Returns the confirmation that a production cluster requires; it counts as given if the
+    /// cluster is not marked as production.
     static Statement production(ConnectedCluster cluster, boolean given) {
         return new Statement(
                 Phrase.of("plan.production", cluster.name()),
@@ -58,7 +59,7 @@ abstract class RunnerCommand extends ConsoleCommand {
                 given || !cluster.connection().mark().isProduction());
     }
 
-    /// Asks for the statements that no option has confirmed.
+    /// Prompts the user for each confirmation that no command-line option has given.
     ///
     /// @throws CommandFailure if one is declined, or there is no terminal to ask at
     static void confirm(Invocation invocation, List<Statement> statements) {

@@ -13,14 +13,16 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// The commands of `pileus maintain` for a run that was started before.
+/// The `pileus maintain` subcommands for a maintenance run that was started earlier: `status`,
+/// `resume`, `stop` and `release`.
 final class SavedRunCommands {
-    /// The exit status of `status` while a console drives a run.
+    /// The exit status of `pileus maintain status` while a console is executing a maintenance run.
     static final int UNDER_WAY = 6;
 
     private SavedRunCommands() {}
 
-    /// Returns the saved run if it has not ended, and no other console drives it.
+    /// Returns the saved, unfinished maintenance run; fails if there is none or another console is
+    /// executing it.
     private static RunState interrupted(RollingControl runner) {
         var run =
                 runner.load()
@@ -108,7 +110,8 @@ final class SavedRunCommands {
             var commands = command == null ? changed : changed.withCommand(command);
             boolean amends =
                     !access.equals(request.access()) || !commands.equals(request.commands());
-            // any other run would go on with the old commands before they are replaced
+            // Accepts new host settings only while the run waits for an answer; otherwise it would
+            // continue with the old commands before they are replaced.
             if (amends && hold.filter(one -> !one.isWatching()).isEmpty()) {
                 throw new CommandFailure(Phrase.of("rolling.cli.notPaused"), REFUSED);
             }
@@ -124,7 +127,8 @@ final class SavedRunCommands {
                             given);
         }
 
-        /// Returns the given answer, or else `RESUME` if the hold offers it.
+        /// Returns the `--answer` choice for the saved pause; without that option, `RESUME` if the
+        /// pause offers it.
         private Optional<RunFollower.Answer> answer(Optional<Hold> hold) {
             var choice = answer == null ? Hold.Choice.RESUME : answer;
             var offered = hold.filter(one -> one.choices().contains(choice));

@@ -136,7 +136,8 @@ public final class ShellCompletion {
                 .collect(joining(" | "));
     }
 
-    /// Returns the allowed values: those of a label such as `global|local`, or of an enum.
+    /// Returns the allowed values of an argument, taken from a label such as `global|local` or from
+    /// its completion candidates.
     private static List<String> choices(ArgSpec argument) {
         var choices = new ArrayList<String>();
         if (argument.paramLabel().contains("|")) {

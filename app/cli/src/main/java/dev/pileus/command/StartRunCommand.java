@@ -20,7 +20,8 @@ import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// The base of the commands that start a run: prints its plan, has it confirmed, and follows it.
+/// The base class of the commands that start a rolling maintenance run: prints the plan, asks for
+/// confirmation, and prints the progress.
 abstract class StartRunCommand extends RunnerCommand {
     @Mixin private final HostOptions hosts = new HostOptions();
 
@@ -108,7 +109,7 @@ abstract class StartRunCommand extends RunnerCommand {
 
     abstract List<String> members(ClusterImage image);
 
-    /// Adds the commands that only this job has.
+    /// Adds the host commands that are specific to this subcommand; by default, none.
     HostCommands complete(HostCommands commands) {
         return commands;
     }

@@ -3,12 +3,14 @@ package dev.pileus.command;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// The registry of the commands. The launchers list their names too.
+/// The registry of the `pileus` subcommands. Their names are also listed in the launchers.
 final class Subcommands {
-    /// @param factory creates a [ConsoleCommand], or a picocli command whose subcommands are such
+    /// A subcommand's name and factory.
+    ///
+    /// @param factory creates a [ConsoleCommand], or a picocli command that groups several of them
     private record Entry(String name, Supplier<Object> factory) {}
 
-    /// In the order of the help text.
+    /// All subcommands, in the order of the help text.
     private static final List<Entry> ALL =
             List.of(
                     new Entry("check", CheckCommand::new),

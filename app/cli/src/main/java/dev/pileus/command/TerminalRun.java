@@ -28,7 +28,8 @@ final class TerminalRun implements PlannedChange.Progress {
     private final Map<Object, PlanSheet.State> printed = new HashMap<>();
     private final ObservedStates observed = new ObservedStates();
 
-    /// The rows whose state the plan reports itself, which is newer than that in any image.
+    /// The plan rows whose state the running plan reports directly. That state is newer than any
+    /// derived from the cluster's data.
     private final Set<Object> reported = new HashSet<>();
 
     private final CountDownLatch finished = new CountDownLatch(1);
@@ -47,7 +48,8 @@ final class TerminalRun implements PlannedChange.Progress {
         var connection = cluster.connection();
         var hook = new Thread(this::stop, "stop the plan");
         Runtime.getRuntime().addShutdownHook(hook);
-        // the server reports no progress of an evacuation but the instances' places
+        // Watches the cluster, since the instances' locations are the only progress of an
+        // evacuation that the server reports.
         try (var live = connection.live(Intervals.standard(), invocation.clock());
                 var _ =
                         live.subscribe(update -> {
@@ -62,7 +64,7 @@ final class TerminalRun implements PlannedChange.Progress {
             try {
                 Runtime.getRuntime().removeShutdownHook(hook);
             } catch (IllegalStateException shuttingDown) {
-                // the hook waits for end()
+                // The JVM is shutting down; the shutdown hook is running and waits for end().
             }
         }
     }
@@ -96,7 +98,7 @@ final class TerminalRun implements PlannedChange.Progress {
 
     @Override
     public void tell(Phrase what, double share) {
-        // the rows' states say the same
+        // Ignores the overall progress: the printed row states carry the same information.
     }
 
     @Override

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 
-/// `pileus maintain versions`: prints the version board.
+/// `pileus maintain versions`: prints a table of the members' daemon versions and update status.
 @Command(
         name = "versions",
         description = {

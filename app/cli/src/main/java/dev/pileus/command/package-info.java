@@ -1,4 +1,4 @@
-/// The console without a window. The commands only present what `app/model` computes.
+/// The console's command-line interface. The commands only present what `app/model` computes.
 @NullMarked
 package dev.pileus.command;
 

@@ -28,7 +28,8 @@ final class CaptureRun {
     /// The longest wait for the members' load figures, which arrive shortly after the other data.
     private static final Duration LOADS = Duration.ofSeconds(4);
 
-    /// Frames until styles are applied and sizes are known.
+    /// The number of frames to wait before a capture, so that styles are applied and sizes are
+    /// known.
     private static final int FRAMES = 6;
 
     private final CommandLineOptions options;
@@ -49,7 +50,8 @@ final class CaptureRun {
         if (options.driver().isPresent()) {
             options.driver().get().opened(session());
         } else {
-            // JavaFX then paints the snapshot only, and not the frames before it
+            // Minimizes the window, so that JavaFX paints only the screenshot and not the frames
+            // before it.
             stage.setIconified(true);
         }
         tasks.start(
@@ -84,7 +86,7 @@ final class CaptureRun {
         }.start();
     }
 
-    /// Exits on any exception, since the run is unattended.
+    /// Captures the window, and exits on any exception, since the run is unattended.
     private void captureOrFail() {
         try {
             capture();

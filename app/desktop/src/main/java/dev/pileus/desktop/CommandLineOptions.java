@@ -79,8 +79,9 @@ final class CommandLineOptions {
         }
     }
 
-    /// Returns whether the arguments need the engine. A launcher that has one handles these words
-    /// itself, so they arrive here only from the portable archives and the native installers.
+    /// Returns whether the arguments request the engine or the sandbox. A launcher that includes
+    /// the engine handles these arguments itself, so they reach the console only in the portable
+    /// archives and the native installers.
     private static boolean asksForEngine(List<String> arguments) {
         return arguments.contains("--sandbox")
                 || (!arguments.isEmpty()
@@ -107,7 +108,7 @@ final class CommandLineOptions {
                     !line.hasOption(name) || line.getOptionValues(name).length == 1,
                     "--" + name + " is given twice");
         }
-        // each of them throws if its value is invalid
+        // Calls the getters to validate their options: each throws if its value is invalid.
         List.<Runnable>of(this::target, this::language, this::theme, this::size)
                 .forEach(Runnable::run);
     }
@@ -157,7 +158,7 @@ final class CommandLineOptions {
         return value("passphrase-file").map(Path::of);
     }
 
-    /// Whether the console writes files or figures and then exits.
+    /// Returns whether the console runs unattended: for `--shot`, `--dump` or a `ConsoleDriver`.
     boolean captures() {
         return shot().isPresent() || dump().isPresent() || driver.isPresent();
     }

@@ -50,7 +50,9 @@ final class Console {
     private final CloudActions nearby;
     private Optional<OpenCluster> current = Optional.empty();
 
-    /// @param lookups searches for servers nearby
+    /// Creates the console's shell and features, without opening a window.
+    ///
+    /// @param lookups searches for servers on the local network
     Console(
             CommandLineOptions options,
             Settings settings,
@@ -92,9 +94,9 @@ final class Console {
         return activity;
     }
 
-    /// Shows a connected cluster in the window, instead of the one that was shown.
+    /// Shows a connected cluster in the window, replacing the current one.
     ///
-    /// @param remote name of the cluster in the stock client; may be empty
+    /// @param remote the cluster's remote name in the `incus` or `lxc` client; may be empty
     OpenCluster show(ClusterConnection connection, ClusterEntry entry, String remote) {
         leave();
         shell.clusters().open().set(Optional.of(entry));
@@ -106,7 +108,8 @@ final class Console {
         if (options.shot().isEmpty() && options.dump().isEmpty()) {
             opened.record();
         }
-        // Saved at once, so that a console that is killed can find a live member on its next start.
+        // Saves changed member addresses at once, so that a console that is killed can find a live
+        // member on its next start.
         opened.onAddresses(() -> connections.remember(connection, entry));
         return opened;
     }
@@ -139,14 +142,14 @@ final class Console {
     /// Opens the window with the cluster named on the command line, if any, and starts the
     /// requested capture.
     void open(ShellWindow window, Optional<Startup.Start> first) {
-        // before the window opens, so that the cluster loads while the window is drawn
+        // Attaches the cluster before the window opens, so that it loads while the window is drawn.
         first.ifPresent(start -> {
             if (start instanceof Startup.Start.Connected(var connection, var remote)) {
                 show(connection, connections.entryOf(connection), remote);
             }
         });
         if (options.captures()) {
-            // The last session may have ended on another view.
+            // Switches to the map for the capture: the last session may have ended on another view.
             shell.views().show(View.Place.MAP);
         }
         options.size().ifPresentOrElse(window::open, window::open);
@@ -191,7 +194,8 @@ final class Console {
                 .ifPresent(SandboxStart::offer);
     }
 
-    /// Theme and language as the user chose them; empty: never chosen, follow the system.
+    /// The theme and language that the user chose. An empty value means that none was chosen, so
+    /// the system's setting applies.
     record RememberedLook(String theme, String language) {
         private static final String SECTION = "look";
 
@@ -207,8 +211,8 @@ final class Console {
             return Language.of(language);
         }
 
-        /// Remembers what the user changes from now on. What came from the system or from the
-        /// command line was not chosen, and is not remembered.
+        /// Saves each later change of the theme or language. Initial values from the system or the
+        /// command line are not saved.
         static void keep(Shell shell, Settings settings, Lifetime lifetime) {
             var look = shell.look();
             var theme =

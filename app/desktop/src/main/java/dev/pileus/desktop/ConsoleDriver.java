@@ -23,7 +23,7 @@ public interface ConsoleDriver {
     /// the driver calls the session's `finished` or `failed`.
     void loaded(Session session);
 
-    /// The parts of a running console that a driver may use, on the FX thread only.
+    /// The handles to a running console that a driver may use, on the FX thread only.
     ///
     /// @param refresh reloads the whole cluster
     /// @param finished exits with status 0

@@ -45,7 +45,7 @@ public final class ConsoleMain {
     }
 
     private static void run(String[] arguments, Optional<ConsoleDriver> driver) {
-        // initializes Jackson on another processor while JavaFX starts
+        // Initializes Jackson on a background thread while JavaFX starts.
         Thread.ofPlatform().name("preload").daemon().start(ClusterImage::nothing);
         CommandLineOptions options;
         try {
@@ -88,7 +88,8 @@ public final class ConsoleMain {
             System.err.println("pileus: " + new Messages(options.spoken(), clock).text(notice));
         }
         var settings = Settings.in(directory);
-        // JavaFX takes about as long to start as a cluster to answer
+        // Builds the window on the FX thread while this thread connects: both take about equally
+        // long.
         var console =
                 new FutureTask<>(() ->
                         new Console(options, settings, services, LookupSource.onLan(), clock));
@@ -116,7 +117,8 @@ public final class ConsoleMain {
         }
     }
 
-    /// Opens what the command line names, if it names anything.
+    /// Connects to the cluster named on the command line, or to the sandbox socket read from
+    /// standard input; empty if there is neither.
     private static Optional<Startup.Start> connect(
             CommandLineOptions options, ConnectServices services, Clock clock)
             throws StartException {
@@ -172,7 +174,7 @@ public final class ConsoleMain {
             FxThread.run(this::tell);
         }
 
-        /// Shows the notice unless it is already shown.
+        /// Shows the notice about an unexpected error, unless it is already shown.
         private void tell() {
             if (!shell.notices().contains(NOTICE)) {
                 shell.notices().add(NOTICE);

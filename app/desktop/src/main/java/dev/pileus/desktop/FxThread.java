@@ -13,7 +13,7 @@ import javafx.application.Platform;
 /// The only access to the JavaFX application thread (the FX thread). All work for that thread is
 /// submitted here, so that thread confinement can be checked in one place.
 public final class FxThread {
-    /// A strong reference, because `java.util.logging` holds its loggers weakly.
+    /// The JavaFX logger, held strongly because `java.util.logging` holds its loggers weakly.
     private static final Logger JAVAFX = Logger.getLogger("javafx");
 
     private FxThread() {}

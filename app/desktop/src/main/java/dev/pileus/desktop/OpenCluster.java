@@ -52,14 +52,14 @@ import dev.pileus.model.store.LiveCluster;
 import java.time.Duration;
 import java.util.HashSet;
 
-/// A connected cluster in the window: wires its live cluster image to the views and actions. Use
-/// and close on the FX thread only.
+/// A connected cluster in the window: wires its live state to the views and actions. Use and close
+/// on the FX thread only.
 final class OpenCluster implements AutoCloseable {
     /// The number of history entries that are kept.
     private static final int REMEMBERED = 500;
 
-    /// The longest time for which only the members are read; the rest is read as soon as they are
-    /// shown.
+    /// The longest time after connecting for which only the cluster members are loaded. The other
+    /// data is loaded as soon as the members are shown.
     private static final Duration HEAD_START = Duration.ofSeconds(10);
 
     private final Shell shell;
@@ -75,10 +75,12 @@ final class OpenCluster implements AutoCloseable {
     private final ClusterRecording recording;
     private final Lifetime lifetime = new Lifetime();
 
-    /// Takes ownership of the connection, which is closed with this object.
+    /// Wires a connected cluster to the window. Takes ownership of the connection, which is closed
+    /// with this object.
     ///
     /// @param services used to connect to other servers, e.g. those that are to join
-    /// @param remote name of the cluster in the stock client, for commands; may be empty
+    /// @param remote the cluster's remote name in the `incus` or `lxc` client, for commands; may be
+    ///     empty
     OpenCluster(
             Shell shell,
             ShownCluster shown,
@@ -179,12 +181,12 @@ final class OpenCluster implements AutoCloseable {
                 });
     }
 
-    /// Records the cluster's history from the time that all of it has been read.
+    /// Starts recording the cluster's history once the cluster has been loaded completely.
     void record() {
         recorded.startWhenRead(recording, shown.image());
     }
 
-    /// Returns the recording, which [#close] ends in the background.
+    /// Returns the recording of the cluster's history, which [#close] ends in the background.
     ClusterRecording recording() {
         return recording;
     }
@@ -197,19 +199,19 @@ final class OpenCluster implements AutoCloseable {
         return map;
     }
 
-    /// Reads everything again soon.
+    /// Schedules a reload of all cluster data.
     void refresh() {
         live.refresh();
     }
 
-    /// What the connection is called.
+    /// Returns the connection's name.
     String name() {
         return connection.connection().name();
     }
 
-    /// Blocks until every part of the cluster was read once.
+    /// Blocks until all cluster data has been loaded once.
     ///
-    /// @return false if that takes longer
+    /// @return false if that takes longer than `limit`
     boolean awaitFirst(Duration limit) throws InterruptedException {
         return live.awaitFirst(limit);
     }

@@ -15,6 +15,8 @@ public final class Picture {
     private final int height;
     private final int[] pixels;
 
+    /// Creates a picture from its pixels.
+    ///
     /// @param pixels in ARGB, row by row
     private Picture(int width, int[] pixels) {
         this.width = width;
@@ -45,7 +47,8 @@ public final class Picture {
         Files.createDirectories(file.toAbsolutePath().getParent());
         var png = new ByteArrayOutputStream();
         ImageIO.write(image(), "png", png);
-        // not through ImageIO, which prints file system errors and throws a vague exception instead
+        // Writes the file directly: ImageIO would print file system errors and throw a vague
+        // exception.
         Files.write(file, png.toByteArray());
     }
 }

@@ -65,7 +65,8 @@ public enum Screens {
         }
     }
 
-    /// `SHELL_TOP_BAR` is `/fxml/shell/top-bar.fxml`.
+    /// Returns the resource path of the FXML file, e.g. `/fxml/shell/top-bar.fxml` for
+    /// `SHELL_TOP_BAR`.
     String resource() {
         var words = name().toLowerCase(Locale.ROOT).split("_", 2);
         return "/fxml/" + words[0] + "/" + words[1].replace('_', '-') + ".fxml";

@@ -10,7 +10,7 @@ import dev.pileus.model.connections.Target;
 import dev.pileus.model.text.Messages;
 import java.time.Clock;
 
-/// Opens what the command line names, before there is a window.
+/// Connects to the cluster named on the command line, before the window opens.
 final class Startup {
     private final ConnectServices services;
     private final Clock clock;
@@ -22,9 +22,10 @@ final class Startup {
 
     /// The result of connecting at startup.
     sealed interface Start {
-        /// Connected and trusted.
+        /// The startup result when the console is connected and the server trusts it.
         ///
-        /// @param remote the cluster's remote name in the stock client; empty if it has none
+        /// @param remote the cluster's remote name in the `incus` or `lxc` client; empty if it has
+        ///     none
         record Connected(ClusterConnection connection, String remote) implements Start {}
 
         /// The user must verify a fingerprint or enter a token, password or passphrase in the

@@ -74,7 +74,7 @@ public final class Tasks {
         void run() throws Exception;
     }
 
-    /// A piece of background work under way. Safe for any thread.
+    /// A handle to a background task, through which it can be cancelled. Thread-safe.
     public static final class TaskHandle {
         private enum Stage {
             UNDER_WAY,

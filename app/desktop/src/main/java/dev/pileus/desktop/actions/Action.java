@@ -31,13 +31,13 @@ public record Action(
         Function<Entity, Optional<Phrase>> hindrance,
         Consumer<Entity> run,
         Section section) {
-    /// The parts of a menu, in their order.
+    /// The sections of a menu, in display order.
     public enum Section {
         OPEN,
         POWER,
         CHANGE,
         DESTROY,
-        /// Not in menus; found by the search only.
+        /// Marks an action that appears in no menu and is found only by the search.
         NONE
     }
 
@@ -56,7 +56,7 @@ public record Action(
                 Section.CHANGE);
     }
 
-    /// Returns a copy for another part of the menu.
+    /// Returns a copy that is placed in another menu section.
     public Action in(Section other) {
         return new Action(id, title, icon, danger, keys, offered, hindrance, run, other);
     }
@@ -102,7 +102,7 @@ public record Action(
     }
 
     /// Returns a copy that is disabled while `reason` yields a value. Replaces any earlier
-    /// hindrance.
+    /// condition for disabling it.
     public Action unless(Function<Entity, Optional<Phrase>> reason) {
         return new Action(id, title, icon, danger, keys, offered, reason, run, section);
     }

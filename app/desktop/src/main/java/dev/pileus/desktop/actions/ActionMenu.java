@@ -64,7 +64,8 @@ public final class ActionMenu {
         return item;
     }
 
-    /// An accelerator that never matches: a real one would also fire while typing in a field.
+    /// A menu accelerator that is displayed but never matches: a real one would also fire while the
+    /// user types in a field.
     private static final class ShownKeys extends KeyCombination {
         private final String text;
 

@@ -20,7 +20,7 @@ public final class Actions {
 
     private Consumer<Phrase> hindered = _ -> {};
 
-    /// Sets what shows the reason when a disabled action is asked to run.
+    /// Sets the listener that shows the reason when a disabled action is invoked.
     public void whenHindered(Consumer<Phrase> listener) {
         hindered = listener;
     }
@@ -51,8 +51,8 @@ public final class Actions {
         run(id, new Entity.Console());
     }
 
-    /// Runs an action if it is currently offered for the entity. A disabled one does not run; its
-    /// hindrance is shown.
+    /// Runs an action if it is currently offered for the entity. For a disabled action, shows the
+    /// reason instead.
     public void run(String id, Entity entity) {
         all.stream()
                 .filter(one -> one.id().equals(id) && one.offered().test(entity))

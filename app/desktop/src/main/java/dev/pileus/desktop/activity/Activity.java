@@ -95,7 +95,8 @@ public final class Activity implements Content {
             Optional<Duration> left,
             boolean mayCancel,
             boolean session) {
-        /// Creates work that ends by itself.
+        /// Creates an entry for an operation or plan that completes without the user, unlike a
+        /// terminal session.
         public OngoingWork(
                 String id,
                 Phrase title,

@@ -24,7 +24,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
 /// Renders one line of the activity pane. The list view reuses cells for other lines.
 final class ActivityCell extends ListCell<ActivityLine> {
-    /// Least width in pixels of the kind of event, so that the details form a column.
+    /// The minimum width in pixels of the event type label, so that the details form a column.
     private static final double WHAT_WIDTH = 170;
 
     private final Messages messages;
@@ -137,7 +137,8 @@ final class ActivityCell extends ListCell<ActivityLine> {
             cancel.setVisible(work.mayCancel());
         }
 
-        /// Title and detail above, the bar below, time and cancel at its right end.
+        /// Lays out a running operation: title and detail above the progress bar, and the remaining
+        /// time and cancel button to its right.
         private void arrange() {
             var titles = new ColumnConstraints(208, 208, 280);
             var details = new ColumnConstraints();

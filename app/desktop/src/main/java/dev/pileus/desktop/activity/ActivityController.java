@@ -86,7 +86,7 @@ final class ActivityController {
 
         record Event(PastEvent event) implements ActivityLine {}
 
-        /// The placeholder of an empty pane.
+        /// The placeholder line shown when the activity pane is empty.
         record Quiet(Phrase sentence) implements ActivityLine {}
     }
 }

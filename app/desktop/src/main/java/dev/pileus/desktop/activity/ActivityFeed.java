@@ -60,7 +60,8 @@ public final class ActivityFeed {
         };
     }
 
-    /// Replaces the events of the pane, which thus holds no more than the bounded history.
+    /// Replaces the pane's events with the given history entries, so that the pane is bounded like
+    /// the history.
     void showHistory(List<HistoryEntry> entries) {
         var clients = Clients.of(cluster.image().get().certificates());
         present =
@@ -70,7 +71,8 @@ public final class ActivityFeed {
         showEvents();
     }
 
-    /// Sets the entries from before the connection was opened, which follow its own events.
+    /// Sets the history entries recorded before this connection was opened; they are listed below
+    /// the current events.
     public void showEarlier(List<RecordedEntry> entries) {
         earlier = entries.stream().map(HistoryTexts::row).toList();
         showEvents();

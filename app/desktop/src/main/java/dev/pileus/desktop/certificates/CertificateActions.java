@@ -8,11 +8,11 @@ import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
-/// Offers to replace the certificate of the open cluster.
+/// Registers the action that replaces the certificate of the open cluster.
 public final class CertificateActions {
     private CertificateActions() {}
 
-    /// Registers the action until the connection ends.
+    /// Registers the action that replaces the cluster certificate, until the connection ends.
     public static void offer(ClusterContext context, ConnectServices services) {
         context.offer(
                 Action.of(

@@ -155,7 +155,9 @@ final class CertificatePages {
         return label;
     }
 
-    /// @param clients the number of stock client remotes that pin the current certificate
+    /// Builds the list of checks on the new cluster certificate.
+    ///
+    /// @param clients the number of `incus` and `lxc` remotes that pin the current certificate
     private Node checks(ClientIdentity next, int clients) {
         var checks = new ArrayList<Check>();
         checks.add(new Check(Mark.DONE, Phrase.of("certificate.check.pair")));
@@ -216,7 +218,8 @@ final class CertificatePages {
                 : Phrase.of("certificate.check.online.silent", String.join(", ", check.silent()));
     }
 
-    /// Returns the first obstacle of the plan, if any.
+    /// Returns a box with the first reason why the certificate cannot be replaced; empty if there
+    /// is none.
     private Optional<Node> verdict(Page.Check page) {
         return workflow.obstacles(page).stream()
                 .findFirst()
@@ -270,7 +273,8 @@ final class CertificatePages {
         };
     }
 
-    /// Returns a row whose button pins the new certificate in a stock client's remote.
+    /// Returns a row whose button pins the new certificate in a remote of the `incus` or `lxc`
+    /// client.
     private Node remote(Remote remote, X509Certificate certificate) {
         var name = new Label(remote.client().command() + ": " + remote.name());
         name.setMaxWidth(Double.MAX_VALUE);

@@ -58,8 +58,8 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
     private final StockCommands commands;
     private final PlanningContext planning;
 
-    /// Whether the wizard has a check box for a production cluster, without which it cannot
-    /// advance.
+    /// Whether the wizard has a check box that confirms a change to a production cluster. If so,
+    /// the box must be ticked to continue.
     private final boolean asksAboutProduction;
 
     final ObjectProperty<Way> way = new SimpleObjectProperty<>(Way.NEW);
@@ -74,12 +74,12 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
         /// @param now the certificate that the cluster currently presents
         record Check(X509Certificate now, ClientIdentity next) implements Page {}
 
-        /// Shows the result of the replacement.
+        /// The wizard page that shows the result of replacing the certificate.
         ///
         /// @param presented which certificate each member presents, by member name
-        /// @param remotes the local stock clients' remotes that still pin the old certificate
+        /// @param remotes the local `incus` and `lxc` remotes that still pin the old certificate
         /// @param unsaved the error from updating this console's saved connections; empty on
-        ///   success
+        ///     success
         record Done(
                 ClientIdentity next,
                 Map<String, Presented> presented,
@@ -202,7 +202,7 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
             case Page.Choose() -> prepare();
             case Page.Check check -> replace(check);
             case Page.Done _ -> {
-                // nothing more to do
+                // The last page has no next step.
             }
         }
     }
@@ -230,7 +230,8 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
         return CertificateReplacement.generate(image, services.time(), new SecureRandom());
     }
 
-    /// Runs the plan, whose cautions the page shows as doubtful checks.
+    /// Runs the plan that replaces the certificate. Its cautions count as accepted, since the page
+    /// shows them as doubtful checks.
     private void replace(Page.Check page) {
         var before = Fingerprint.of(page.now());
         var next = page.next();
@@ -260,7 +261,7 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
         }
     }
 
-    /// Returns the remotes of the local stock clients that pin a certificate.
+    /// Returns the remotes of the local `incus` and `lxc` clients that pin the given certificate.
     List<Remote> remotesThatExpect(Fingerprint certificate) {
         return services.remotes().get().remotes().stream()
                 .filter(remote ->

@@ -16,7 +16,7 @@ import javafx.scene.Node;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
-/// The page that shows how far each server is.
+/// The wizard page that shows each server's progress while the cluster is built.
 final class BuildPage {
     private static final double NAME = 150;
     private static final double PHASE = 76;
@@ -31,7 +31,10 @@ final class BuildPage {
         this.shown = shown;
     }
 
-    /// @param session shows the passphrase again after a failure, for a server that was restarted
+    /// Builds the page with the progress of each server.
+    ///
+    /// @param session supplies the passphrase, which is shown again after a failure so that a
+    ///     restarted server can rejoin
     Node draw(
             ObjectProperty<BuildProgress> progress,
             BooleanProperty running,

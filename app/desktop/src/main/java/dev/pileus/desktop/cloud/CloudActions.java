@@ -18,7 +18,8 @@ import dev.pileus.model.text.Phrase;
 import java.util.function.Consumer;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
-/// Offers to build a cluster from servers nearby, and to add such servers to the open cluster.
+/// Registers the actions that build a cluster from servers found on the local network, and that add
+/// such servers to the open cluster.
 public final class CloudActions {
     private final Shell shell;
     private final Tasks tasks;

@@ -30,11 +30,12 @@ import javafx.scene.layout.VBox;
 import javafx.util.StringConverter;
 import org.jspecify.annotations.Nullable;
 
-/// The small nodes that the wizard's pages share.
+/// Factories for the labels, fields and rows shared by the pages of the wizard that builds a
+/// cluster.
 final class CloudNodes {
     private CloudNodes() {}
 
-    /// Returns a page's root, with the feature's style sheet.
+    /// Returns the root node of a wizard page, styled with `cloud.css`.
     static Node page(Form form, String id) {
         var page = form.id(id).node();
         var sheet = Objects.requireNonNull(CloudNodes.class.getResource("/css/cloud.css"));
@@ -43,7 +44,8 @@ final class CloudNodes {
         return page;
     }
 
-    /// Joins names to an id that a CSS selector can hold, such as `cloud-use-srv-a-sdb-ceph`.
+    /// Joins names into a node ID that is valid in a CSS selector, such as
+    /// `cloud-use-srv-a-sdb-ceph`.
     static String id(String... parts) {
         return String.join("-", parts).replace("/dev/", "").replaceAll("[^\\w-]", "-");
     }
@@ -63,7 +65,7 @@ final class CloudNodes {
         return label;
     }
 
-    /// Creates a line of small text in the colour of its tone.
+    /// Creates a small label for a remark, coloured by its severity.
     static Label note(Messages messages, Remark remark) {
         var label = paragraph(messages.text(remark.sentences()), "field-note");
         ToneStyle.paint(label, remark.tone());
@@ -95,7 +97,8 @@ final class CloudNodes {
         return button;
     }
 
-    /// Creates a check box that reports only what the user does.
+    /// Creates a check box whose callback runs only when the user toggles it, not when code sets
+    /// it.
     static CheckBox tick(String id, String text, boolean ticked, Consumer<Boolean> changed) {
         var box = new CheckBox(text);
         box.setId(id);
@@ -170,9 +173,9 @@ final class CloudNodes {
         return scroll;
     }
 
-    /// Keeps a table's head as wide as its rows, which lose room to a scroll bar.
+    /// Keeps a table's header as wide as its rows, which shrink when a scroll bar appears.
     static void alignWith(Region rows, Region head) {
-        // JavaFX ignores sizes that are set during a layout pass
+        // Defers the resize: JavaFX ignores sizes that are set during a layout pass.
         rows.widthProperty()
                 .subscribe(
                         (_, width) -> FxThread.later(() -> head.setMaxWidth(width.doubleValue())));

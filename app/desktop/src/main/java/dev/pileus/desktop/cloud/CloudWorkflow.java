@@ -27,7 +27,8 @@ import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.Node;
 
-/// The wizard that finds servers, takes the choices for them, and builds.
+/// The wizard that finds servers on the local network, collects their disk and network settings,
+/// and builds or extends a cluster with them.
 final class CloudWorkflow extends WizardWorkflow<CloudWorkflow.Page> {
     private final Shell shell;
     private final Tasks tasks;
@@ -38,10 +39,10 @@ final class CloudWorkflow extends WizardWorkflow<CloudWorkflow.Page> {
     private final Lifetime lifetime = new Lifetime();
     private final String setupId = UUID.randomUUID().toString();
 
-    /// Holds null until the first page has been left.
+    /// The user's disk and network choices; holds null until the first page has been left.
     private final ObjectProperty<CloudChoices> choices = new SimpleObjectProperty<>();
 
-    /// Holds null until the first build has begun.
+    /// The progress of the cluster build; holds null until the first build starts.
     private final ObjectProperty<BuildProgress> progress = new SimpleObjectProperty<>();
 
     private final BooleanProperty confirmed = new SimpleBooleanProperty();
@@ -62,7 +63,7 @@ final class CloudWorkflow extends WizardWorkflow<CloudWorkflow.Page> {
         }
     }
 
-    /// Starts the search.
+    /// Creates the wizard and starts the search for servers.
     CloudWorkflow(
             Shell shell,
             Tasks tasks,
@@ -223,14 +224,16 @@ final class CloudWorkflow extends WizardWorkflow<CloudWorkflow.Page> {
         }
     }
 
-    /// @param showPage turns to the page of the build, or refreshes its buttons
+    /// Starts building the cluster in the background with the reviewed choices.
+    ///
+    /// @param showPage switches to the progress page, or refreshes its buttons
     private void build(Runnable showPage) {
         var review = review();
         boolean consent = confirmed.get();
         progress.set(BuildProgress.of(review.plan()));
         running.set(true);
         showPage.run();
-        // the build changes the servers, so their reports no longer hold
+        // Discards the servers' check results, since the build changes the servers.
         session.expire();
         look(
                 "build a cluster",
@@ -260,7 +263,8 @@ final class CloudWorkflow extends WizardWorkflow<CloudWorkflow.Page> {
         await(Phrase.of("cloud.build.saving"), () -> target.finish(outcome), finished);
     }
 
-    /// Surveys the servers again and goes on, unless that would erase a disk without consent.
+    /// Checks the servers again after a failed build and retries it, unless that would erase a disk
+    /// without consent.
     private void checkAgain() {
         var before = choices.get();
         await(

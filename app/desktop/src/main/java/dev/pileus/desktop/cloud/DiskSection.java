@@ -22,7 +22,7 @@ import javafx.scene.Node;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.VBox;
 
-/// One server's disks, loop files and failure domain.
+/// The collapsible form section for one server's disks, loop files and failure domain.
 final class DiskSection {
     private static final double PATH = 150;
     private static final double KIND = 280;
@@ -139,7 +139,8 @@ final class DiskSection {
             button.setSelected(use == disk.use());
             button.setDisable(!disk.offered().contains(use));
             button.setOnAction(_ -> {
-                // a second click must not leave the row without a selected button
+                // Keeps the toggle button selected: a second click must not leave the disk without
+                // a chosen use.
                 button.setSelected(true);
                 choices.set(uses().use(path, use));
             });

@@ -19,7 +19,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/// The page for the pools: the local driver, Ceph, and the use of every disk.
+/// The wizard page for storage pools: the local driver, Ceph, and the use of every disk.
 final class DisksPage {
     private final ObjectProperty<CloudChoices> choices;
     private final Messages messages;

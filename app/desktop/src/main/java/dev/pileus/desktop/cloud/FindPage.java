@@ -32,7 +32,8 @@ final class FindPage {
     private static final double DISKS = 220;
     private static final double CHECKS = 200;
 
-    /// In pixels; more servers scroll, so that the verdict stays in sight.
+    /// The maximum height of the server table in pixels; more servers scroll, so that the check
+    /// results below stay visible.
     private static final double TABLE_HEIGHT = 270;
 
     private final SearchSession session;
@@ -179,7 +180,7 @@ final class FindPage {
                                 .ifPresentOrElse(
                                         why -> refusal.show(List.of(new Remark(Tone.DANGER, why))),
                                         field::clear);
-        // Enter would otherwise also press the wizard's default button
+        // Consumes the Enter key, which would otherwise also press the wizard's default button.
         field.addEventFilter(
                 KeyEvent.KEY_PRESSED,
                 key -> {

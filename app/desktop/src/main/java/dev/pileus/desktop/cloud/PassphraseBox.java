@@ -18,7 +18,8 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 
-/// The command to run on each server, and the passphrase with the time that is left.
+/// Shows the join command to run on each server, and the session passphrase with the time until it
+/// expires.
 final class PassphraseBox extends VBox {
     private final SearchSession session;
     private final Messages messages;

@@ -19,9 +19,10 @@ import javafx.scene.Node;
 import javafx.scene.layout.VBox;
 import javafx.stage.FileChooser;
 
-/// The page that shows what a build will do, and takes the consent to erase disks.
+/// The wizard page that summarizes the cluster to be built, and asks for consent to erase disks.
 final class ReviewPage {
-    /// In pixels; a longer list scrolls, so that the check box stays in sight.
+    /// The maximum height in pixels of the list of disks to erase; a longer list scrolls, so that
+    /// the confirmation check box stays visible.
     private static final double LIST_HEIGHT = 190;
 
     private final CloudReview review;
@@ -36,6 +37,8 @@ final class ReviewPage {
         this.shown = shown;
     }
 
+    /// Builds the review page: members, pools, network, disks to erase and build steps.
+    ///
     /// @param confirmed whether the user agrees that the listed disks are erased
     Node draw(BooleanProperty confirmed) {
         var remarks = RowBox.ofRemarks("cloud-remarks", messages);

@@ -25,14 +25,14 @@ final class RowBox<T> extends VBox {
         Form.show(false, this);
     }
 
-    /// Returns a column of coloured boxes.
+    /// Returns a column that shows each remark in a box coloured by its severity.
     static RowBox<Remark> ofRemarks(String id, Messages messages) {
         var box = new RowBox<Remark>(8, remark -> CloudNodes.box(messages, remark));
         box.setId(id);
         return box;
     }
 
-    /// Shows the values, each of them once.
+    /// Shows one row for each distinct value, reusing the rows that are already drawn.
     void show(List<T> values) {
         var before = drawn;
         var now = new LinkedHashMap<T, Node>();

@@ -19,19 +19,19 @@ import javafx.beans.property.SimpleObjectProperty;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The search for servers as the window sees it: runs its calls in the background, and checks the
-/// servers whenever one arrives or leaves. FX thread only.
+/// The wizard's side of the search for servers: runs the search in the background, and checks the
+/// servers whenever one connects or disconnects. FX thread only.
 final class SearchSession {
     private static final Logger LOG = LoggerFactory.getLogger(SearchSession.class);
 
-    /// Empty until the search has started.
+    /// The status of the search for servers; empty until the search has started.
     final ObjectProperty<Optional<ServerSearch.Status>> status =
             new SimpleObjectProperty<>(Optional.empty());
 
     final ObjectProperty<NearbyServers> servers = new SimpleObjectProperty<>(NearbyServers.none());
     final BooleanProperty checking = new SimpleBooleanProperty();
 
-    /// Why the search did not start, or the last check broke off.
+    /// Why the search for servers did not start, or why their last check failed.
     final ObjectProperty<Optional<Remark>> failure = new SimpleObjectProperty<>(Optional.empty());
 
     private final ServerSearch search;
@@ -41,6 +41,8 @@ final class SearchSession {
     private boolean starting;
     private boolean paused;
 
+    /// Creates a session without starting the search.
+    ///
     /// @param lifetime ends the search, and the connections to its servers
     SearchSession(ServerSearch search, Tasks tasks, Lifetime lifetime) {
         this.search = search;
@@ -76,13 +78,14 @@ final class SearchSession {
                 });
     }
 
-    /// Suspends or resumes the checks. They open ports on the servers, which a build needs.
+    /// Suspends or resumes the server checks, which occupy ports on the servers that a cluster
+    /// build needs.
     void pause(boolean wanted) {
         paused = wanted;
         refresh();
     }
 
-    /// Discards the results of the checks, which then run again as soon as they are resumed.
+    /// Discards the results of the server checks, so that they run again when checking is resumed.
     void expire() {
         checked = List.of();
         servers.set(servers.get().withoutSurvey());
@@ -90,7 +93,7 @@ final class SearchSession {
 
     /// Adds a server by its address.
     ///
-    /// @return why that is no address
+    /// @return why the address was rejected; empty if it was added
     Optional<Phrase> add(String address) {
         var refusal = search.add(address);
         refresh();

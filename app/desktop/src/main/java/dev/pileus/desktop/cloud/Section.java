@@ -14,9 +14,10 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
-/// A title with a summary, and content that is drawn when it is first unfolded.
+/// A collapsible section with a title and a summary. Its content is built when it is first
+/// expanded.
 final class Section extends VBox {
-    /// The most servers whose sections are unfolded from the start.
+    /// The maximum number of servers for which the per-server sections start expanded.
     static final int MOST_UNFOLDED = 5;
 
     private final Label summary = CloudNodes.label("", "field-note");

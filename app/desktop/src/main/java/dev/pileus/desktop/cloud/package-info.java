@@ -1,4 +1,5 @@
-/// The wizard that builds a cluster from servers nearby, or adds such servers to the open cluster.
+/// The wizard that builds a cluster from servers found on the local network, or adds such servers
+/// to the open cluster.
 @NullMarked
 package dev.pileus.desktop.cloud;
 

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Reads the cluster certificate, which all members present, from a cluster image.
+/// Reads the cluster certificate, which all members present, from the loaded cluster state.
 public final class ClusterCertificate {
     /// The type given to the cluster certificate when it is listed with the trusted certificates.
     public static final String TYPE = "cluster";

@@ -44,7 +44,7 @@ public final class ClusterStatus {
         this.expiry = new ExpiryNotice(shell, time);
     }
 
-    /// Updates the status from each new cluster image until `lifetime` ends.
+    /// Updates the window's status whenever the cluster state changes, until `lifetime` ends.
     public void follow(ShownCluster cluster, Lifetime lifetime) {
         lifetime.follow(cluster.image(), this::show);
     }
@@ -83,7 +83,8 @@ public final class ClusterStatus {
         };
     }
 
-    /// Shows a notice for a lost connection or quorum once, however many images report it.
+    /// Shows a notice for a lost connection, a lost quorum or a disputed leader. It appears once,
+    /// however many state updates report it.
     private void tellOf(ClusterImage image) {
         var met =
                 image.link() instanceof Link.Interrupted lost
@@ -101,7 +102,7 @@ public final class ClusterStatus {
         notice.ifPresent(shell.notices()::add);
     }
 
-    /// Returns the first member that names another leader.
+    /// Detects a split cluster: returns the first member that reports a different database leader.
     private static Optional<Doubt> split(ClusterImage image) {
         return Doubt.aboutMemberList(image).stream()
                 .filter(Doubt.OtherLeader.class::isInstance)
@@ -184,7 +185,8 @@ public final class ClusterStatus {
             return ClusterCertificate.expiry(image).map(expiry -> certificate(expiry, now));
         }
 
-        /// Adds why voters are not counted. A pill that rests on a doubt is not green.
+        /// Adds to the quorum badge's tooltip why some voters are not counted. If the quorum is
+        /// uncertain, a green badge becomes a caution.
         private static Pill withReason(Pill pill, ClusterImage image) {
             var doubts = Doubt.aboutQuorum(image);
             return doubts.isEmpty()

@@ -34,14 +34,16 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
 /// Search source that finds entities by name, and actions on them, e.g. `evac node3`.
 public final class EntitySource implements SearchSource {
-    /// Distance added to an action, so that it ranks after the entity itself.
+    /// The match distance added to an action's search hit, so that it ranks after the entity
+    /// itself.
     private static final int FURTHER = 1;
 
-    /// Distance added if the query does not name the entity in full, so that the action ranks after
-    /// those of the selection.
+    /// The match distance added if the query names the entity only in part, so that the action
+    /// ranks after the selected entity's actions.
     private static final int PARTLY_NAMED = 5;
 
-    /// Distance added if the query does not name the entity at all, so that the action ranks last.
+    /// The match distance added if the query does not name the entity at all, so that the action
+    /// ranks last.
     private static final int NAMELESS = 100;
 
     private final Shell shell;
@@ -55,7 +57,8 @@ public final class EntitySource implements SearchSource {
         this.things = things;
     }
 
-    /// Returns a source for the members, instances, groups and definitions in the cluster image.
+    /// Returns a search source for the open cluster's members, instances, groups, pools, networks,
+    /// images, profiles and projects.
     public static EntitySource of(Shell shell, ShownCluster cluster) {
         return new EntitySource(shell, messages -> things(cluster.image().get(), messages));
     }
@@ -211,8 +214,8 @@ public final class EntitySource implements SearchSource {
             }
         }
 
-        /// Adds a hit for an action. Checks the ranking first, since testing whether the action is
-        /// offered reads the cluster image.
+        /// Adds a search hit for an action. Checks the rank first, since testing whether the action
+        /// applies must read the cluster state.
         private void addAction(Thing thing, Match match, int distance) {
             var action = match.action();
             var entity = thing.entity();
@@ -227,8 +230,8 @@ public final class EntitySource implements SearchSource {
             }
         }
 
-        /// Returns the qualified name. A volume's includes pool and member, since its name is
-        /// unique only there.
+        /// Returns the entity's qualified name. For a volume it includes the pool and member, since
+        /// the name is unique only there.
         private String subject(Thing thing) {
             var name = shell.projects().qualify(thing.name(), thing.entity().project());
             return thing.entity() instanceof Entity.Volume ? name + " · " + thing.detail() : name;
@@ -239,7 +242,7 @@ public final class EntitySource implements SearchSource {
             var found = new ArrayList<Match>();
             for (var action : shell.actions().all()) {
                 var title = messages.text(action.title());
-                // ignore the ellipsis that announces a dialog
+                // Matches the action's title without the ellipsis that indicates a dialog.
                 rest.distance(title.replace("…", ""))
                         .ifPresent(distance ->
                                 found.add(new Match(action, title, distance + further)));
@@ -248,8 +251,8 @@ public final class EntitySource implements SearchSource {
         }
     }
 
-    /// Filters only instances by project: other kinds may belong to the default project and be used
-    /// by the chosen one.
+    /// Returns whether an entity passes the project filter. Only instances are filtered: other
+    /// kinds may belong to the default project and be used by the selected one.
     private boolean isInChosenProject(Entity entity) {
         return !(entity instanceof Entity.Instance) || shell.projects().shows(entity.project());
     }
@@ -263,7 +266,7 @@ public final class EntitySource implements SearchSource {
         show(thing.entity(), shell);
     }
 
-    /// Returns whether a view shows things of that kind.
+    /// Returns whether a view shows entities of the given entity's kind.
     public static boolean appearsIn(Entity entity, View view) {
         boolean isOnMap =
                 switch (entity) {
@@ -277,7 +280,8 @@ public final class EntitySource implements SearchSource {
     /// Selects an entity and opens the inspector, first switching project and view if they do not
     /// show it.
     public static void show(Entity entity, Shell shell) {
-        // images, profiles, networks and volumes of the default project may serve the chosen one
+        // Keeps the selected project for images, profiles, networks and volumes of the default
+        // project, which it may share.
         boolean mayBeShared =
                 !(entity instanceof Entity.Instance) && entity.project().equals(Project.DEFAULT);
         if (!mayBeShared && !shell.projects().shows(entity.project())) {
@@ -286,7 +290,7 @@ public final class EntitySource implements SearchSource {
         if (shell.views().shown().get().filter(view -> appearsIn(entity, view)).isEmpty()) {
             shell.views().show(Kind.of(entity).home());
         }
-        // volumes are listed with their pool
+        // Selects the pool for a volume, since volumes are listed with their pool.
         shell.selection()
                 .select(
                         entity instanceof Entity.Volume volume

@@ -3,8 +3,8 @@ package dev.pileus.desktop.cluster;
 import dev.pileus.api.Instance;
 import java.util.List;
 
-/// Lists an instance's global addresses, sorted and without loopback, as the stock client does. The
-/// lists are empty if the instance's state has not been read.
+/// Lists an instance's global addresses, sorted and without loopback, as the `incus` and `lxc`
+/// clients do. The lists are empty if the instance's state has not been read.
 public final class InstanceAddresses {
     private InstanceAddresses() {}
 

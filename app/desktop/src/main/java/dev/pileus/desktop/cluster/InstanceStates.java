@@ -37,8 +37,10 @@ public final class InstanceStates {
     private Consumer<Set<InstanceKey>> favour = _ -> {};
     private UsageLog usage = new UsageLog(InstantSource.fixed(Instant.EPOCH));
 
+    /// Creates a view of the cluster state that includes the polled instance states.
+    ///
     /// @param membersInSight receives the names of the visible members whenever they may have
-    ///   changed
+    ///     changed
     InstanceStates(ObservableValue<ClusterImage> source, Consumer<Set<String>> membersInSight) {
         this.source = source;
         this.membersInSight = membersInSight;
@@ -50,13 +52,13 @@ public final class InstanceStates {
         });
     }
 
-    /// Returns the image of the cluster, with [Instance#state] where that is known. Its instances
+    /// Returns the cluster state, with [Instance#state] filled in for the polled instances. These
     /// change every few seconds.
     public ObservableValue<ClusterImage> image() {
         return image.getReadOnlyProperty();
     }
 
-    /// Reads states from a cluster as long as the connection lasts.
+    /// Polls the states of the visible instances until the connection ends.
     public void readFrom(LiveCluster cluster, InstantSource time, Lifetime connection) {
         var polling =
                 cluster.watchStates(read ->
@@ -77,20 +79,20 @@ public final class InstanceStates {
         });
     }
 
-    /// Returns the usage that was measured for the instances in sight. It is up to date whenever
+    /// Returns the resource usage measured for the visible instances. It is up to date whenever
     /// [#image()] changes.
     public UsageLog usage() {
         return usage;
     }
 
-    /// Reads an instance every few seconds until the end of `owner`, however many others are in
-    /// sight.
+    /// Polls an instance's state every few seconds until `owner` ends, however many other instances
+    /// are visible.
     public void favour(InstanceKey instance, Lifetime owner) {
         favour.accept(Set.of(instance));
         owner.atEnd(() -> favour.accept(Set.of()));
     }
 
-    /// Registers a view until the end of `owner`.
+    /// Registers a view whose visible instances and members are polled, until `owner` ends.
     ///
     /// @param inSight returns the view's visible entities, the most important first
     public void watch(Supplier<Stream<Entity>> inSight, Lifetime owner) {
@@ -118,7 +120,8 @@ public final class InstanceStates {
 
     private void show(Map<InstanceKey, InstanceState> read) {
         if (!read.equals(states)) {
-            // an immutable map is slow to miss, and 20,000 instances are looked up
+            // Copies the states into a HashMap: misses are slow in an immutable map, and 20,000
+            // instances are looked up.
             states = new HashMap<>(read);
             image.set(withStates(source.getValue()));
         }

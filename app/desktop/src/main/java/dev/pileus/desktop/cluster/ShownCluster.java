@@ -7,7 +7,7 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.jspecify.annotations.Nullable;
 
-/// Holds the cluster image that the window shows. If images arrive faster than the FX thread
+/// Holds the cluster state that the window shows. If updates arrive faster than the FX thread
 /// applies them, only the newest is shown.
 public final class ShownCluster {
     private final ReadOnlyObjectWrapper<ClusterImage> image =
@@ -17,8 +17,8 @@ public final class ShownCluster {
     private final InstanceStates states =
             new InstanceStates(image.getReadOnlyProperty(), hosts::want);
 
-    /// Returns the current image, which changes only on the FX thread; [ClusterImage#nothing()]
-    /// until the first one arrives.
+    /// Returns the current cluster state, which changes only on the FX thread;
+    /// [ClusterImage#nothing()] until the first update arrives.
     public ReadOnlyObjectProperty<ClusterImage> image() {
         return image.getReadOnlyProperty();
     }
@@ -31,14 +31,14 @@ public final class ShownCluster {
         return hosts;
     }
 
-    /// Publishes a new image; may be called from any thread.
+    /// Publishes a new cluster state to the window; may be called from any thread.
     public void show(ClusterImage newest) {
         if (next.getAndSet(newest) == null) {
             FxThread.later(this::showNewest);
         }
     }
 
-    /// Resets to the empty image; may be called from any thread.
+    /// Resets the cluster state to empty; may be called from any thread.
     public void clear() {
         show(ClusterImage.nothing());
     }

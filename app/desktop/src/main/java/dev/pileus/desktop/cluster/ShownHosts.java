@@ -14,7 +14,8 @@ import javafx.beans.value.ObservableValue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Holds the software and hardware of the members that are in sight. Confined to the FX thread.
+/// Holds the software and hardware details of the members that are visible in the window. Confined
+/// to the FX thread.
 public final class ShownHosts {
     private static final Logger LOG = LoggerFactory.getLogger(ShownHosts.class);
 
@@ -27,12 +28,12 @@ public final class ShownHosts {
         this.image = image;
     }
 
-    /// Returns the hosts that have been read, by member name.
+    /// Returns the software and hardware details loaded so far, by member name.
     public ObservableValue<Map<String, MemberHost>> known() {
         return known.getReadOnlyProperty();
     }
 
-    /// Reads hosts from a cluster as long as the connection lasts.
+    /// Loads the members' host details on demand, until the connection ends.
     public void readFrom(MemberHosts source, Tasks tasks, Lifetime connection) {
         var task =
                 new LatestTask<Wanted, Map<String, MemberHost>>(
@@ -50,14 +51,15 @@ public final class ShownHosts {
         });
     }
 
-    /// Shows hosts that were read.
+    /// Publishes loaded host details, by member name, if they have changed.
     public void show(Map<String, MemberHost> hosts) {
         if (!hosts.equals(known.get())) {
             known.set(hosts);
         }
     }
 
-    /// Reads these members in the background, unless what is known of them is recent.
+    /// Loads the host details of the given members in the background, unless the cached ones are
+    /// recent.
     void want(Set<String> members) {
         if (!members.isEmpty()) {
             reader.accept(members);

@@ -1,4 +1,4 @@
-/// The open cluster on the FX thread: its newest image, and the status colours and texts that all
+/// The open cluster on the FX thread: its newest state, and the status colours and texts that all
 /// views share.
 @NullMarked
 package dev.pileus.desktop.cluster;

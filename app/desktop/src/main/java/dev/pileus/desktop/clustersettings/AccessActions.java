@@ -22,7 +22,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignK;
 
-/// Offers to issue trust tokens, and to restrict and revoke clients.
+/// The actions that issue and copy trust tokens, and that restrict and revoke trusted clients.
 final class AccessActions {
 
     static final String ISSUE = "access.issue";
@@ -35,7 +35,7 @@ final class AccessActions {
         this.context = context;
     }
 
-    /// Registers the actions until the connection ends.
+    /// Registers the actions on trust tokens and trusted clients, until the connection ends.
     void offer() {
         context.offer(
                 Action.of(
@@ -104,7 +104,8 @@ final class AccessActions {
                                                         () -> copyNamed(request.name()))));
     }
 
-    /// Shows the list of tokens instead if the new one has not been read yet.
+    /// Copies a newly issued trust token to the clipboard, or opens the token list if the token has
+    /// not been loaded yet.
     private void copyNamed(String name) {
         OpenToken.in(context.image()).stream()
                 .filter(token -> token.name().equals(name))

@@ -32,12 +32,15 @@ import javafx.scene.layout.VBox;
 /// Draws the trusted clients and the open tokens, each with its actions.
 final class AccessPage {
 
-    /// The most rows of a list; the Certificates view has all.
+    /// The maximum number of clients or tokens listed; a link leads to the full list in the
+    /// Certificates view.
     private static final int MOST_ROWS = 30;
 
     private final ClusterContext context;
     private final Messages messages;
 
+    /// A list of trusted clients or open tokens.
+    ///
     /// @param doubt why the list may be incomplete
     private record Listing<T>(List<T> items, Optional<Phrase> doubt) {
 

@@ -17,8 +17,8 @@ import javafx.scene.Node;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
-/// Registers the settings of the open cluster with the window. Nothing is built or read until the
-/// view is shown. FX thread only.
+/// Registers the settings view of the open cluster with the window. Nothing is built or loaded
+/// until the view is shown. FX thread only.
 public final class ClusterSettingsView {
 
     private final ClusterContext context;
@@ -42,8 +42,8 @@ public final class ClusterSettingsView {
         return this;
     }
 
-    /// Adds the view, an action for each tab, and the actions on clients, until the connection
-    /// ends.
+    /// Registers the settings view, an action for each tab, and the actions on trusted clients,
+    /// until the connection ends.
     public void offer() {
         new AccessActions(context).offer();
         var views = context.shell().views();

@@ -18,13 +18,13 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 
-/// Reads the server's keys and the configuration of the chosen member, and keeps the search, for as
-/// long as the cluster is open. FX thread only.
+/// Loads the server's configuration keys and the selected member's configuration, and keeps the
+/// search text, for as long as the cluster is open. FX thread only.
 final class KeyBrowser {
 
     final StringProperty search = new SimpleStringProperty("");
 
-    /// The member whose own keys are shown; empty on a standalone server.
+    /// The member whose member-specific configuration keys are shown; empty on a standalone server.
     final StringProperty member = new SimpleStringProperty("");
 
     final ObjectProperty<Optional<SettingCatalog>> catalog =
@@ -50,7 +50,8 @@ final class KeyBrowser {
         this.editor = editor;
     }
 
-    /// Reads what the tab shows, and keeps it current until `page` ends.
+    /// Loads the key catalog and the selected member's configuration, and keeps them current until
+    /// `page` ends.
     void start(Lifetime page) {
         seen.clear();
         readCatalog(page);
@@ -123,7 +124,8 @@ final class KeyBrowser {
         }
     }
 
-    /// Returns the keys of the catalog, and all others that are set, edited or added.
+    /// Returns the configuration keys to list: those of the server's catalog, and any others that
+    /// are set, edited or added.
     List<SettingKey> keys() {
         var state = editor.state().getValue();
         seen.addAll(state.configs().getOrDefault(SettingsEditor.CLUSTER, Map.of()).keySet());
