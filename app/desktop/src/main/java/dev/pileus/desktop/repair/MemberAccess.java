@@ -23,10 +23,11 @@ final class MemberAccess {
     private final Server server;
     private final List<Endpoint> endpoints;
 
-    /// Title of one of [#PRODUCTS].
+    /// The title of the selected server product, one of [#PRODUCTS].
     final StringProperty product = new SimpleStringProperty();
 
-    /// The member that the user wants to inspect; empty to leave it to the member's database.
+    /// The name of the member that the user wants to inspect; empty to detect it from the database
+    /// on the host.
     final StringProperty member = new SimpleStringProperty("");
 
     final ObjectProperty<Way> way = new SimpleObjectProperty<>(Way.HERE);
@@ -36,7 +37,7 @@ final class MemberAccess {
     final StringProperty stop = new SimpleStringProperty();
     final StringProperty start = new SimpleStringProperty();
 
-    /// How a member is reached.
+    /// How commands reach the member's host: run on this computer, over SSH, or by the user.
     enum Way {
         HERE,
         SSH,
@@ -103,7 +104,8 @@ final class MemberAccess {
                 .toList();
     }
 
-    /// Whether the user has to say which product it is.
+    /// Returns whether the server's product (Incus, LXD or Pileus) is unknown, so that the user
+    /// must select it.
     boolean isProductUnknown() {
         return server.product() == Product.UNKNOWN;
     }

@@ -197,7 +197,8 @@ final class RepairPages {
                 .node();
     }
 
-    /// Draws what is wrong with the addresses or, without ssh, the commands that set them.
+    /// Draws the error in the new member addresses or, if they are valid and SSH is not used, the
+    /// commands that set them.
     private Optional<Node> afterMove(Inspection inspected) {
         var wanted = workflow.wanted(inspected);
         var problem = wanted.problem();

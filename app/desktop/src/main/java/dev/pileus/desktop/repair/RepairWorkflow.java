@@ -52,7 +52,8 @@ final class RepairWorkflow extends WizardWorkflow<RepairWorkflow.Page> {
     private final InstantSource time;
     private final Consumer<StepPlan> finished;
 
-    /// All that is known about the database; follows the cluster, the probes and the inspections.
+    /// The current diagnosis of the cluster database; updated by cluster changes, member probes and
+    /// host inspections.
     final ObjectProperty<Diagnosis> diagnosis;
 
     /// The members that the user can choose to inspect.
@@ -79,10 +80,12 @@ final class RepairWorkflow extends WizardWorkflow<RepairWorkflow.Page> {
     /// The values of all address fields, as one observable map.
     final ObjectProperty<Map<String, String>> moved = new SimpleObjectProperty<>(Map.of());
 
-    /// Whether a choice of member names the one that is reached already, so that the SSH
-    /// destination must stay as it is.
+    /// Whether selecting a member only corrects the name of the host that was already reached, so
+    /// that the SSH destination must stay as it is.
     private boolean isCorrecting;
 
+    /// Creates the database repair wizard for a connection.
+    ///
     /// @param finished receives the repair plan
     RepairWorkflow(
             ObservableValue<ClusterImage> cluster,
@@ -205,7 +208,7 @@ final class RepairWorkflow extends WizardWorkflow<RepairWorkflow.Page> {
                                     inspected.commands(),
                                     copy()));
             case Page.ByHand() -> {
-                // the user runs the commands outside the console
+                // Does nothing: the user runs the commands outside the console.
             }
         }
     }
@@ -220,7 +223,7 @@ final class RepairWorkflow extends WizardWorkflow<RepairWorkflow.Page> {
                 show(new Page.Move(inspected));
             }
             case Recipe.Wait() -> {
-                // the page keeps probing the members
+                // Does nothing: the user chose to wait, and the page keeps probing the members.
             }
         }
     }

@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.Optional;
 import javafx.scene.Node;
 
-/// The form that corrects the ways to the hosts and the commands of a paused run.
+/// The form that corrects the host access (SSH, local or manual) and the commands of a paused
+/// rolling maintenance run.
 final class AmendWorkflow extends WizardWorkflow<RollingRequest> {
     private static final Phrase STEP = Phrase.of("rolling.stage.hosts");
 

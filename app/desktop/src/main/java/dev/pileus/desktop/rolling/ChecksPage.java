@@ -23,12 +23,14 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
-/// Draws the wizard's last page: obstacles, cautions and checks, and beside them the order.
+/// Draws the last page of the rolling maintenance wizard: obstacles, cautions and checks, with the
+/// order of the members beside them.
 record ChecksPage(Page.Checks page, Messages messages, Lifetime lifetime) {
     private static final double ROW = 30;
     private static final int MOST_ROWS = 12;
 
-    /// The most remarks that get a box each; more would take seconds to draw.
+    /// The maximum number of obstacles and cautions that get a box each; more would take seconds to
+    /// draw.
     private static final int MOST_BOXES = 12;
 
     Node checks(BooleanProperty acknowledged, Runnable again) {
@@ -68,7 +70,8 @@ record ChecksPage(Page.Checks page, Messages messages, Lifetime lifetime) {
         return RollingNodes.styled(content);
     }
 
-    /// Draws the first remarks as boxes, and the rest as one text, since all must be readable.
+    /// Draws the first obstacles and cautions in a box each, and the rest together in one box,
+    /// since all must be readable.
     private List<Node> boxes(List<Remark> remarks) {
         var nodes = new ArrayList<Node>();
         remarks.stream().limit(MOST_BOXES).forEach(one -> nodes.add(RemarkBox.of(one, messages)));

@@ -14,9 +14,9 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/// A dialog that asks before a decision that cannot be undone.
+/// A dialog that asks for confirmation of a decision that cannot be undone.
 ///
-/// @param statement must be ticked first, if present
+/// @param statement the text of a check box that must be ticked before confirming, if present
 /// @param button the title of the button that confirms
 record Confirmation(
         Phrase title,

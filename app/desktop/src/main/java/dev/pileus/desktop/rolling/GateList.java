@@ -9,17 +9,20 @@ import javafx.scene.Node;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 
-/// Draws gates as lines with marks.
+/// Draws gates, the conditions that a rolling run checks before it proceeds, as lines with a status
+/// icon.
 final class GateList {
     private GateList() {}
 
-    /// Draws the gates of a plan.
+    /// Draws the gates (preconditions) of a rolling maintenance plan, one line each.
     static List<Node> of(Messages messages, List<Gate> gates) {
         return of(messages, gates, StepMark.Look.CLOSED, Optional.empty());
     }
 
-    /// @param awaited the look of the first gate that does not hold
-    /// @param wait shown at the end of that gate's line
+    /// Draws one line with a status icon for each gate (precondition).
+    ///
+    /// @param awaited the icon of the first gate that has not passed
+    /// @param wait the node shown at the end of that gate's line
     static List<Node> of(
             Messages messages, List<Gate> gates, StepMark.Look awaited, Optional<Node> wait) {
         var lines = new ArrayList<Node>();

@@ -14,7 +14,8 @@ import javafx.scene.Node;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 
-/// Shows what the user can do about a paused run: the commands to run by hand, and the answers.
+/// Shows what the user can do about a paused rolling run: the commands to run by hand, and buttons
+/// such as Retry and Skip.
 final class HoldPane {
     private static final int MOST_COMMANDS = 5;
 
@@ -33,10 +34,12 @@ final class HoldPane {
         return slot;
     }
 
-    /// Returns whether a pause has begun, has ended, or asks something else.
+    /// Shows the run's current pause, and returns whether a pause has begun, has ended, or asks a
+    /// different question.
     boolean show(RunState run) {
         var hold = run.hold().filter(_ -> run.status() == RunState.Status.PAUSED);
-        // a newer wording of the same question keeps the buttons, and with them the focus
+        // Keeps the buttons, and with them the focus, if only the wording of the question has
+        // changed.
         var before = shown;
         boolean same =
                 hold.filter(now ->

@@ -20,12 +20,13 @@ import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import javafx.beans.value.ObservableValue;
 
-/// The form values that say how the hosts are reached, and what they run.
+/// The form values that say how the members' hosts are reached (SSH, local or manual) and which
+/// commands run on them.
 final class HostInputs {
     final ObjectProperty<Way> way;
     final StringProperty destination;
 
-    /// The members that are reached in another way than the rest.
+    /// The per-member overrides of the common access method and SSH destination, by member name.
     final ObjectProperty<Map<String, Host>> exceptions;
 
     final StringProperty stateDirectory = new SimpleStringProperty("");
@@ -47,7 +48,7 @@ final class HostInputs {
         template(Step.COMMAND).set(commands.command());
     }
 
-    /// Replaces all commands but the administrator's own.
+    /// Fills the command fields from `commands`, except for the administrator's custom command.
     void fill(HostCommands commands) {
         stateDirectory.set(commands.stateDirectory());
         bootId.set(commands.bootId());
@@ -67,14 +68,14 @@ final class HostInputs {
         return all;
     }
 
-    /// Sets how one member is reached; empty for the way of the rest.
+    /// Overrides how one member's host is reached; an empty `host` restores the common setting.
     void except(String member, Optional<Host> host) {
         var all = new HashMap<>(exceptions.get());
         host.ifPresentOrElse(other -> all.put(member, other), () -> all.remove(member));
         exceptions.set(Map.copyOf(all));
     }
 
-    /// Returns whether the destinations and the commands that a job needs are given.
+    /// Returns whether all SSH destinations and the commands that a job requires are filled in.
     boolean isComplete(Job job) {
         var hosts = new ArrayList<>(exceptions.get().values());
         hosts.add(access().usual());

@@ -22,8 +22,8 @@ import javafx.beans.property.StringProperty;
 import javafx.scene.Node;
 import javafx.scene.layout.VBox;
 
-/// Shows what one member's host will run, and lets the user reach that host in another way than the
-/// rest.
+/// Previews the commands that one member's host will run, and lets the user override that host's
+/// access method and SSH destination.
 final class HostPreview {
     private final HostInputs inputs;
     private final Messages messages;
@@ -31,7 +31,8 @@ final class HostPreview {
     private final ObjectProperty<Optional<Way>> way = new SimpleObjectProperty<>(Optional.empty());
     private final StringProperty destination = new SimpleStringProperty("");
 
-    /// Whether the fields are being filled for another member, which is no edit.
+    /// Whether the fields are being loaded for a newly selected member, so that their changes must
+    /// not be stored as user edits.
     private boolean filling;
 
     HostPreview(HostInputs inputs, Messages messages, Lifetime lifetime) {
@@ -40,7 +41,10 @@ final class HostPreview {
         this.lifetime = lifetime;
     }
 
-    /// @param members at least one
+    /// Builds the panel with a member selector and the commands that the selected member's host
+    /// will run.
+    ///
+    /// @param members the members to choose from; at least one
     Node of(RollingRequest request, List<ClusterMember> members) {
         var member = new SimpleObjectProperty<>(members.getFirst());
         lifetime.follow(member, this::fill);

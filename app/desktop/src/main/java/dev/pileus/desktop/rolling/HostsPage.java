@@ -21,7 +21,8 @@ import javafx.scene.layout.GridPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/// Draws the form with the way to the hosts and the commands that they run.
+/// Draws the form that sets how the members' hosts are reached (SSH, local or manual) and which
+/// commands run on them.
 record HostsPage(HostInputs inputs, Messages messages, Lifetime lifetime) {
 
     Node form(Job job, ClusterImage image) {

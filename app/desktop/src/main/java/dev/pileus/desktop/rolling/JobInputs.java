@@ -21,12 +21,14 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 
-/// The form values that say what is done to which members, and at what pace.
+/// The form values of a rolling run: the job (reboot, update or command), the members, the pace and
+/// the time limits.
 final class JobInputs {
-    /// The members when the wizard was opened, by name.
+    /// The cluster members at the time the wizard was opened, sorted by name.
     final List<MemberImage> members;
 
-    /// Any but `COMMAND_IN_PLACE`, which is `COMMAND` without [#evacuate].
+    /// The selected job. Never `COMMAND_IN_PLACE`, which the form represents as `COMMAND` with
+    /// [#evacuate] off.
     final ObjectProperty<Job> kind = new SimpleObjectProperty<>(Job.REBOOT);
 
     final BooleanProperty evacuate = new SimpleBooleanProperty(true);
@@ -38,8 +40,10 @@ final class JobInputs {
     final StringProperty settleSeconds = new SimpleStringProperty();
     final StringProperty rebootMinutes = new SimpleStringProperty();
 
+    /// Creates the form values with their initial member selection and time limits.
+    ///
     /// @param chosen the members to tick; empty for all
-    /// @param limits the proposed ones
+    /// @param limits the time limits to propose
     JobInputs(ClusterImage image, List<String> chosen, Limits limits) {
         members =
                 image.members().stream()
@@ -62,14 +66,15 @@ final class JobInputs {
         return kind.get() == Job.COMMAND && !evacuate.get() ? Job.COMMAND_IN_PLACE : kind.get();
     }
 
-    /// Returns the members of the run; an update needs all.
+    /// Returns the members that the run covers: the ticked ones, or all members for an update job.
     List<MemberImage> chosen() {
         return members.stream()
                 .filter(member -> job().updates() || ticked.get().contains(member.name()))
                 .toList();
     }
 
-    /// Returns the limits; empty if a number that the job needs is not one.
+    /// Returns the run's time limits; empty if the job needs the settle time or reboot timeout and
+    /// its field holds no valid number.
     Optional<Limits> limits() {
         var usual = Limits.USUAL;
         var reboot =

@@ -32,8 +32,8 @@ record JobPage(JobInputs inputs, Messages messages, Lifetime lifetime) {
     private static final double ROW = 30;
     private static final int MOST_ROWS = 6;
 
-    /// The height in pixels that the members and the pace need; the side panel gets no more than
-    /// the page has.
+    /// The minimum page height in pixels. The side panel with the member list and the pace options
+    /// needs it, and is never taller than the page.
     private static final double HEIGHT = 400;
 
     Node job(ClusterImage image) {
@@ -149,7 +149,7 @@ record JobPage(JobInputs inputs, Messages messages, Lifetime lifetime) {
         inputs.ticked.set(names);
     }
 
-    /// Shows a node only for some jobs.
+    /// Makes a node visible only while the selected job matches `wanted`.
     private Node when(Predicate<Job> wanted, Node node) {
         Runnable update = () -> Form.show(wanted.test(inputs.job()), node);
         lifetime.follow(inputs.kind, _ -> update.run());

@@ -24,7 +24,8 @@ record RollingContext(
         Supplier<Optional<Phrase>> production,
         Lifetime lifetime) {
 
-    /// Returns whether changes must be refused, which a notice then explains.
+    /// Returns whether the connection is read-only, and if so shows a notice that changes are
+    /// refused.
     boolean refuseIfReadOnly() {
         boolean refused = readOnly.getAsBoolean();
         if (refused) {
@@ -33,7 +34,8 @@ record RollingContext(
         return refused;
     }
 
-    /// Returns why this server or this client can have no rolling maintenance; empty if it can.
+    /// Returns why rolling maintenance is unavailable (standalone server, restricted client or
+    /// members not read yet); empty if it is available.
     Optional<Phrase> hindrance() {
         var now = image.getValue();
         if (now.isRead() && !now.cluster().enabled()) {

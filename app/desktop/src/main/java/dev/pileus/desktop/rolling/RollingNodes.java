@@ -63,7 +63,7 @@ final class RollingNodes {
                 "caption");
     }
 
-    /// Creates a button whose title may hold a name with an underscore.
+    /// Creates a button with mnemonic parsing off, so that an underscore in its title is displayed.
     static Button button(String id, String text, Runnable action) {
         var button = new Button(text);
         button.setId(id);
@@ -131,8 +131,8 @@ final class RollingNodes {
         return column;
     }
 
-    /// A place that is drawn again only when its value changes, so that it keeps the focus. Takes
-    /// no room while it is empty.
+    /// A container that rebuilds its children only when the displayed value changes, so that they
+    /// keep the focus. Takes no room while it is empty.
     static final class Slot extends VBox {
         private @Nullable Object shown;
 

@@ -31,7 +31,8 @@ import javafx.util.Duration;
 
 /// The view of the rolling maintenance: the run if there is one, and the version board.
 final class RollingPage {
-    /// The seconds between two looks at a run that another console on this computer drives.
+    /// The interval in seconds at which the saved run is reloaded while another console on this
+    /// computer executes it.
     private static final int RELOAD_SECONDS = 3;
 
     private final RollingContext context;
@@ -199,7 +200,8 @@ final class RollingPage {
         return bar;
     }
 
-    /// Shows refusals, the marker of another console, and why no run can start.
+    /// Shows refused requests, the run marker that another console has left in the cluster, and why
+    /// no run can start.
     private void showRemarks(Optional<RunState> run) {
         var all = new ArrayList<>(session.problems.get());
         var marker = session.foreignMarker();

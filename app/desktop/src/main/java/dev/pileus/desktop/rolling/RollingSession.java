@@ -29,18 +29,20 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 import org.jspecify.annotations.Nullable;
 
-/// Mirrors the cluster's run on the FX thread, and calls its runner in the background. The run is
-/// taken from the runner alone, so it stays visible while the API is away.
+/// Mirrors the state of the cluster's rolling run on the FX thread, and calls its runner in the
+/// background. The state comes from the runner alone, so it stays visible while the API is down.
 final class RollingSession {
     final ObjectProperty<Optional<RunState>> run = new SimpleObjectProperty<>(Optional.empty());
 
-    /// The marker in the cluster, which may be that of the run.
+    /// The marker in the cluster that announces a rolling run in progress; it may belong to this
+    /// console's run or to another.
     final ObjectProperty<Optional<RunMarker>> marker = new SimpleObjectProperty<>(Optional.empty());
 
-    /// Why the saved run could not be read, or the last request was refused.
+    /// The reasons why the saved rolling run could not be read or the user's last request was
+    /// refused.
     final ObjectProperty<List<Remark>> problems = new SimpleObjectProperty<>(List.of());
 
-    /// Whether the saved run has been looked for.
+    /// Whether the first attempt to read the saved run has finished.
     final BooleanProperty loaded = new SimpleBooleanProperty();
 
     /// Whether a request of the user is under way.
@@ -61,8 +63,8 @@ final class RollingSession {
         context.lifetime().follow(context.image(), this::see);
     }
 
-    /// Looks for a saved run once the cluster is read or known to be away, and again whenever the
-    /// marker changes.
+    /// Loads the saved run once the cluster has been read or is known to be unreachable, and again
+    /// whenever the cluster's run marker changes.
     private void see(ClusterImage image) {
         if (!image.pending().isEmpty() && !(image.link() instanceof Link.Interrupted)) {
             return;
@@ -125,7 +127,8 @@ final class RollingSession {
         }
     }
 
-    /// Returns the number of members that are left, while a run has not ended.
+    /// Returns the navigation badge with the number of members still to be processed; no badge once
+    /// the run has ended.
     ObservableValue<CountBadge> badge() {
         return run.map(now ->
                 now.filter(one -> !one.hasEnded())
@@ -139,7 +142,7 @@ final class RollingSession {
                 (long) run.members().size() - run.completed(), goesOn ? Tone.ACCENT : Tone.CAUTION);
     }
 
-    /// Returns whether this console drives a run, be it paused.
+    /// Returns whether this console is executing a rolling run, even a paused one.
     boolean isDriving() {
         return run.get().filter(RollingSession::isDriven).isPresent();
     }
@@ -148,7 +151,8 @@ final class RollingSession {
         return run.status() == Status.RUNNING || run.status() == Status.PAUSED;
     }
 
-    /// Returns the marker of a run that is not saved on this computer.
+    /// Returns the cluster's run marker if it belongs to a rolling run that is not saved on this
+    /// computer.
     Optional<RunMarker> foreignMarker() {
         return marker.get()
                 .filter(_ -> loaded.get())
@@ -209,7 +213,8 @@ final class RollingSession {
         try {
             return work.apply(runner);
         } finally {
-            // the work may have started a run after the cluster was closed
+            // Closes the runner again: the call may have started a run after the cluster was
+            // closed.
             if (closed) {
                 runner.close();
             }
@@ -255,10 +260,11 @@ final class RollingSession {
         }
     }
 
-    /// Tells of a pause or the end while another view is shown.
+    /// Shows a notice when the run pauses or ends while another view is displayed.
     private void announce(RunState earlier, RunState later) {
         if (later.status() == Status.INTERRUPTED) {
-            // the cause, such as a full disk, is not in the file that is read again later
+            // Keeps the cause of the interruption, such as a full disk: the run's file, which is
+            // read again later, does not contain it.
             problems.set(later.notes().stream().skip(earlier.notes().size()).toList());
         }
         boolean otherHold =
@@ -292,7 +298,8 @@ final class RollingSession {
         context.shell().tell(new WindowNotice(tone, text, isShown() ? List.of() : List.of(show)));
     }
 
-    /// Stops driving the run. Blocks; may be called on any thread.
+    /// Closes the runner, so that this console stops executing the run. Blocks; may be called on
+    /// any thread.
     void close() {
         closed = true;
         var runner = control;

@@ -23,6 +23,8 @@ public final class RollingWiring implements AutoCloseable {
     private final RollingContext context;
     private final RollingSession session;
 
+    /// Registers the rolling maintenance view and its start action with the shell.
+    ///
     /// @param control creates the runner; called at most once, and never on the FX thread
     RollingWiring(RollingContext context, Supplier<RollingControl> control) {
         this.context = context;
@@ -51,7 +53,7 @@ public final class RollingWiring implements AutoCloseable {
                 .add(Phrase.of("rolling.unfinished"), session::isDriving, context.lifetime());
     }
 
-    /// Wires the feature until the connection's lifetime ends. FX thread only.
+    /// Adds rolling maintenance to a cluster for the lifetime of its connection. FX thread only.
     ///
     /// @param directory the console's configuration directory, which holds the saved runs
     public static RollingWiring offer(ClusterContext cluster, Path directory, InstantSource time) {
@@ -86,8 +88,8 @@ public final class RollingWiring implements AutoCloseable {
                                 : entity.all().stream().map(Entity::name).toList());
     }
 
-    /// Stops driving the run, which stays saved. Blocks; call it before the connection is closed,
-    /// or the run would record that as a failure.
+    /// Stops executing the rolling run, which stays saved. Blocks; call it before the connection is
+    /// closed, or the run would record the closed connection as a failure.
     @Override
     public void close() {
         session.close();

@@ -20,7 +20,8 @@ import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.scene.Node;
 
-/// The wizard that starts a rolling maintenance. It proposes the ways and commands of the last run.
+/// The wizard that starts a rolling maintenance. It proposes the host access settings and commands
+/// of the last run.
 final class RollingWorkflow extends WizardWorkflow<RollingWorkflow.Page> {
     private final RollingContext context;
     private final RollingSession session;
@@ -34,14 +35,16 @@ final class RollingWorkflow extends WizardWorkflow<RollingWorkflow.Page> {
 
         record Hosts() implements Page {}
 
-        /// The plan to confirm.
+        /// The wizard page that shows the rolling plan for confirmation.
         ///
-        /// @param unreached what is wrong with the hosts, which are tested only if the plan has no
-        ///   obstacles
+        /// @param unreached the problems found by the test of the hosts, which runs only if the
+        ///     plan has no obstacles
         record Checks(RollingPlan plan, List<Remark> unreached) implements Page {}
     }
 
-    /// @param members those to tick; empty for all
+    /// Creates the wizard, prefilled from the last run if there is one.
+    ///
+    /// @param members the members to tick; empty for all
     /// @param started runs when the run is saved and under way
     RollingWorkflow(
             RollingContext context,
@@ -147,7 +150,8 @@ final class RollingWorkflow extends WizardWorkflow<RollingWorkflow.Page> {
         return page instanceof Page.Checks;
     }
 
-    /// A start that was abandoned could still take effect.
+    /// Forbids cancelling the request that starts the run, since an abandoned start could still
+    /// take effect.
     @Override
     protected boolean canStop(Page page) {
         return !changesCluster(page);

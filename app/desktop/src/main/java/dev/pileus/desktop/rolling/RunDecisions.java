@@ -13,12 +13,13 @@ import dev.pileus.model.text.Tone;
 import java.util.List;
 import java.util.Optional;
 
-/// Carries out what the user decides about a run, after a confirmation where it cannot be undone.
+/// Carries out the user's commands for a rolling run (start, resume, retry, skip, stop), and asks
+/// for confirmation if they cannot be undone.
 record RunDecisions(RollingContext context, RollingSession session) {
 
-    /// Opens the wizard, or shows the run that is in its way.
+    /// Opens the rolling maintenance wizard, or shows the unfinished run that prevents a new one.
     ///
-    /// @param members those to tick; empty for all
+    /// @param members the members to tick; empty for all
     void start(List<String> members) {
         var shell = context.shell();
         if (session.run.get().filter(run -> !run.hasEnded()).isPresent()
@@ -47,7 +48,8 @@ record RunDecisions(RollingContext context, RollingSession session) {
         }
     }
 
-    /// Answers a hold. Repeating or omitting a step has to be confirmed.
+    /// Passes the user's choice for a paused run to the runner. Retrying or skipping a step must be
+    /// confirmed first.
     void choose(Hold hold, Hold.Choice choice) {
         if (session.busy.get() || context.refuseIfReadOnly()) {
             return;
@@ -89,7 +91,7 @@ record RunDecisions(RollingContext context, RollingSession session) {
                 });
     }
 
-    /// Opens the form with the ways to the hosts and the commands of a paused run.
+    /// Opens the form that corrects the host access settings and the commands of a paused run.
     void amend(RunState run) {
         if (!context.refuseIfReadOnly()) {
             WizardDialog.open(
@@ -99,8 +101,8 @@ record RunDecisions(RollingContext context, RollingSession session) {
         }
     }
 
-    /// Stops a run after saying what that leaves behind. A read-only mark does not prevent the stop
-    /// of a run that this console drives.
+    /// Stops a run after a confirmation that lists what the stop leaves behind. A run that this
+    /// console executes can be stopped even on a read-only connection.
     void stop(RunState run) {
         if (RollingSession.isDriven(run) || !context.refuseIfReadOnly()) {
             new Confirmation(
@@ -113,7 +115,7 @@ record RunDecisions(RollingContext context, RollingSession session) {
         }
     }
 
-    /// Removes the marker of another console.
+    /// Removes another console's run marker from the cluster, after a confirmation.
     void release(RunMarker marker) {
         if (context.refuseIfReadOnly()) {
             return;

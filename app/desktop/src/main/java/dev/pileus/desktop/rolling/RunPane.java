@@ -22,7 +22,8 @@ import javafx.scene.control.TextArea;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/// Shows a run: what it does or why it waits, its members, and the gates before the next one.
+/// Shows a rolling run: its current activity or reason for waiting, its members, and the gates
+/// (conditions) that must pass before the next member.
 final class RunPane {
     private static final int OUTPUT_ROWS = 6;
 
@@ -68,7 +69,8 @@ final class RunPane {
 
     void show(RunState run) {
         if (hold.show(run)) {
-            // later, since a focus that leaves a removed button scrolls to the table
+            // Scrolls to the top later, because removing a focused button scrolls the pane to the
+            // table.
             FxThread.later(() -> scroll.setVvalue(0));
         }
         table.show(run);
@@ -85,7 +87,7 @@ final class RunPane {
         tick();
     }
 
-    /// Brings the times up to date.
+    /// Refreshes the elapsed and waiting times that the pane displays.
     void tick() {
         session.run
                 .get()

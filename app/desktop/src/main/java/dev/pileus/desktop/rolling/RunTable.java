@@ -41,7 +41,7 @@ final class RunTable extends VBox {
     private static final double STEP = 84;
     private static final double TIME = 56;
 
-    /// The rows that stay visible in a low window, and the most that are shown at once.
+    /// The number of rows that stay visible even in a low window.
     private static final int FEWEST_ROWS = 5;
 
     private static final int MOST_ROWS = 12;
@@ -103,7 +103,8 @@ final class RunTable extends VBox {
         tick();
     }
 
-    /// Scrolls to the members in turn. A list that is not laid out yet cannot scroll.
+    /// Scrolls to the first member that the run is processing. Has no effect until the list is laid
+    /// out.
     private void showTurn() {
         var names = list.getItems();
         var first =
@@ -111,7 +112,7 @@ final class RunTable extends VBox {
                         .filter(index -> turn.contains(names.get(index)))
                         .findFirst();
         double hidden = names.size() * ROW - list.getHeight();
-        // ListView.scrollTo only estimates the position, and cuts rows in half
+        // Sets the position directly: ListView.scrollTo only estimates it, and cuts rows in half.
         if (first.isPresent()
                 && hidden > 0
                 && list.lookup(".virtual-flow") instanceof VirtualFlow<?> flow) {
@@ -119,7 +120,7 @@ final class RunTable extends VBox {
         }
     }
 
-    /// Brings the visible rows up to date with the clock.
+    /// Refreshes the visible rows, including their elapsed times.
     void tick() {
         List.copyOf(rows.keySet()).forEach(Row::update);
     }
@@ -166,7 +167,7 @@ final class RunTable extends VBox {
         private final HBox line = RollingNodes.row(0);
 
         Row() {
-            // takes the list's width instead of widening it
+            // Makes the row take the list's width instead of widening the list.
             setPrefWidth(0);
             role.setMinWidth(USE_PREF_SIZE);
             time.setMinWidth(USE_PREF_SIZE);
@@ -218,7 +219,8 @@ final class RunTable extends VBox {
             setAccessibleText(String.join(", ", spoken));
         }
 
-        /// The outcome of a step that was under way when the run ended is not known.
+        /// Returns the icon for a step's status; `UNKNOWN` for a step that was still running when
+        /// the run ended.
         private StepMark.Look look(StepState.Status status) {
             return ended && status == StepState.Status.RUNNING
                     ? StepMark.Look.UNKNOWN

@@ -15,7 +15,8 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignE;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignM;
 
-/// The round mark of a step or a gate. Each look has its own shape, not only its colour.
+/// The round status icon of a rolling run's step or gate (precondition). Each status has its own
+/// shape, not only its own colour.
 final class StepMark extends StackPane {
     private @Nullable Look shown;
 
@@ -27,7 +28,7 @@ final class StepMark extends StackPane {
         DONE,
         SKIPPED,
         FAILED,
-        /// A gate that holds the run up.
+        /// A gate (precondition) that has not passed and blocks the run.
         CLOSED,
         UNKNOWN;
 
@@ -41,7 +42,9 @@ final class StepMark extends StackPane {
             };
         }
 
-        /// @param open the look of a gate that does not hold
+        /// Returns the status icon for a gate (precondition).
+        ///
+        /// @param open the icon to use if the gate has not passed
         static Look of(Gate gate, Look open) {
             return switch (gate.state()) {
                 case PASSED -> DONE;

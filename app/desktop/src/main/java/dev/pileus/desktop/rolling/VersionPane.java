@@ -22,8 +22,9 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
-/// The version board: which version each member serves, who is behind and who waits. Asking costs
-/// one request per member, so it asks only when it is opened or told to.
+/// The version board: the server version of each member, and which members are outdated or wait for
+/// others to be upgraded. Loading costs one request per member, so it happens only when the pane is
+/// opened or the user refreshes it.
 final class VersionPane extends VBox {
     private static final double ROW = 34;
     private static final double NAME = 170;
@@ -75,9 +76,9 @@ final class VersionPane extends VBox {
                 width, Pos.CENTER_LEFT, RollingNodes.heading(messages, Phrase.of(key)));
     }
 
-    /// Shows the board of an update that is under way, if there is one.
+    /// Shows the member versions that a running update reports, if one is under way.
     ///
-    /// @return whether there is one
+    /// @return whether such versions are shown
     boolean follow(Optional<RunState> run) {
         var board =
                 run.filter(one -> one.status() == RunState.Status.RUNNING)
@@ -90,7 +91,8 @@ final class VersionPane extends VBox {
         return board.isPresent();
     }
 
-    /// Asks every member.
+    /// Requests the server version from every member, unless a running update already reports the
+    /// versions.
     void ask() {
         if (asking || context.hindrance().isPresent() || follow(session.run.get())) {
             return;

@@ -1,4 +1,4 @@
-/// Starts a rolling maintenance with a wizard, and shows and steers its run.
+/// Starts a rolling maintenance with a wizard, and shows and controls its run.
 @NullMarked
 package dev.pileus.desktop.rolling;
 

@@ -27,7 +27,7 @@ public final class SandboxStart {
     private final Consumer<Target> opener;
     private boolean starting;
 
-    /// Creates the feature; [#offer] makes it visible.
+    /// Creates the starter of the sandbox cluster; [#offer] registers its action.
     ///
     /// @param opener opens the sandbox cluster once it is running
     public SandboxStart(

@@ -54,8 +54,8 @@ public record ScheduleActions(
                         entity -> editVolume((Entity.Volume) entity)));
     }
 
-    /// Returns an instance's settings; empty while its member does not answer, since Incus then
-    /// lists it without configuration.
+    /// Returns an instance's snapshot settings; empty while its member does not answer, since Incus
+    /// then lists it without configuration.
     static Optional<SnapshotSettings> settings(Entity instance, ClusterImage image) {
         return image.instance(new InstanceKey(instance.project(), instance.name()))
                 .filter(found -> !States.silent(image).contains(found.location()))

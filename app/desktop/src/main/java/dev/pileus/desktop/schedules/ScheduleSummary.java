@@ -16,7 +16,7 @@ import java.util.Objects;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 
-/// Says an instance's snapshot schedule in words, with a button that edits it.
+/// Describes an instance's snapshot schedule in words, with a button that edits it.
 public record ScheduleSummary(ClusterContext context, Entity.Instance instance) implements Content {
     @Override
     public Node open(Messages messages, Lifetime shown) {

@@ -19,7 +19,8 @@ import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import javafx.collections.FXCollections;
 
-/// Form for the snapshot schedule of an instance or a volume, which says each value in words.
+/// The form for the snapshot schedule of an instance or a volume; explains each entered value in
+/// words.
 final class ScheduleWorkflow extends FormWorkflow {
     private final Entity subject;
     private final SnapshotSettings present;

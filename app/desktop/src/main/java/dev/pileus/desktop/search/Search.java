@@ -10,7 +10,8 @@ import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.property.ReadOnlyIntegerWrapper;
 import org.kordamp.ikonli.Ikon;
 
-/// Queries all search sources and merges their hits by distance from the query. FX thread only.
+/// Queries all search sources and merges their hits, best match (lowest distance) first. FX thread
+/// only.
 public final class Search {
     private static final int MOST = 12;
 
@@ -48,12 +49,13 @@ public final class Search {
     public static final class Ranking {
         private final List<SearchHit> hits = new ArrayList<>();
 
-        /// Whether a hit at this distance would be kept.
+        /// Returns whether a hit with this distance (match score, lower is better) would be among
+        /// the best hits kept.
         public boolean accepts(int distance) {
             return hits.size() < MOST || distance < hits.getLast().distance();
         }
 
-        /// Adds a hit, and drops the farthest one if there are too many.
+        /// Adds a hit, and drops the worst match if there are more than 12.
         public void add(SearchHit hit) {
             hits.add(hit);
             hits.sort(Comparator.comparingInt(SearchHit::distance));
@@ -62,7 +64,7 @@ public final class Search {
             }
         }
 
-        /// The hits, nearest first.
+        /// Returns the collected hits, best match first.
         public Stream<SearchHit> stream() {
             return hits.stream();
         }

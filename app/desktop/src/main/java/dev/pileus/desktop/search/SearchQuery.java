@@ -44,7 +44,7 @@ public record SearchQuery(List<String> words) {
         return OptionalInt.of(distance);
     }
 
-    /// Returns whether a name was typed in full.
+    /// Returns whether one of the query's words equals `name`, ignoring case.
     public boolean hasWord(String name) {
         for (var word : words) {
             if (word.equalsIgnoreCase(name)) {

@@ -45,7 +45,7 @@ public final class Settings {
                 loaded.isPresent() ? Optional.empty() : moveAside(file));
     }
 
-    /// Returns where the file was moved because it could not be read.
+    /// Returns the path to which an unreadable settings file was moved; empty if none was moved.
     public Optional<Path> setAside() {
         return setAside;
     }
@@ -78,13 +78,13 @@ public final class Settings {
         }
     }
 
-    /// Returns empty if the file is damaged.
+    /// Reads the sections of the settings file; returns empty if the file is unreadable or damaged.
     private static Optional<ObjectNode> load(Path file) {
         if (Files.notExists(file)) {
             return Optional.of(json.createObjectNode());
         }
         try {
-            // from bytes, Jackson detects a byte order mark and UTF-16
+            // Parses bytes, not a string, so that Jackson detects a byte order mark and UTF-16.
             return json.readTree(Files.readAllBytes(file)) instanceof ObjectNode sections
                     ? Optional.of(sections)
                     : Optional.empty();

@@ -22,7 +22,7 @@ public record ClusterEntry(
     public enum Origin {
         /// A connection saved in this console.
         SAVED,
-        /// Started by this console.
+        /// A sandbox cluster that this console has started.
         SANDBOX,
         /// A remote of the `incus` or `lxc` client, not opened yet.
         FOUND

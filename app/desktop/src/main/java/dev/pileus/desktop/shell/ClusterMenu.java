@@ -31,7 +31,8 @@ final class ClusterMenu {
         this.messages = messages;
     }
 
-    /// Returns whether an action is about other clusters than the open one.
+    /// Returns whether an action concerns a cluster other than the open one, such as connecting or
+    /// starting the sandbox.
     static boolean leadsElsewhere(Action action) {
         return isListed(action) && !action.id().startsWith("cluster.");
     }
@@ -62,7 +63,8 @@ final class ClusterMenu {
         return menu;
     }
 
-    /// Creates a cluster's item. That of the open cluster shows its live state and is disabled.
+    /// Creates the menu item of a cluster. The open cluster's item shows its live state and is
+    /// disabled.
     private MenuItem item(ClusterEntry offered) {
         var open = shell.clusters().open().get().filter(now -> now.id().equals(offered.id()));
         var entry = open.orElse(offered);

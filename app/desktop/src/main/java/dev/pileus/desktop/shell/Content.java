@@ -20,12 +20,14 @@ public interface Content {
         return Optional.empty();
     }
 
-    /// Returns the steps bar of this wizard as the plan dialog that covers it shows it.
+    /// Returns this wizard's progress bar for display in the plan dialog that covers the wizard;
+    /// empty by default.
     default Optional<Node> stepsAtReview(Messages messages) {
         return Optional.empty();
     }
 
-    /// Returns whether it has ended while it was covered, and must not come back.
+    /// Returns whether this dialog ended while another one covered it, so that it must not be shown
+    /// again.
     default boolean hasEnded() {
         return false;
     }

@@ -26,8 +26,8 @@ final class DialogLayer extends StackPane {
             Scene scene) {
         this.scene = scene;
         getStyleClass().add("scrim");
-        // anchored at the top, so that a dialog whose height changes keeps its title and tabs in
-        // place
+        // Anchors the dialog at the top, so that its title and tabs stay in place when its height
+        // changes.
         setAlignment(Pos.TOP_CENTER);
         lifetime.follow(
                 scene.heightProperty(), height -> setPadding(margins(height.doubleValue())));
@@ -41,7 +41,8 @@ final class DialogLayer extends StackPane {
         lifetime.follow(scene.focusOwnerProperty(), this::keepFocus);
     }
 
-    /// Returns the margins in pixels; the upper one grows in a window that has height to spare.
+    /// Returns the margins around a dialog in pixels; the top margin grows with the window's
+    /// height.
     private static Insets margins(double height) {
         return new Insets(Math.clamp(Math.floor((height - 700) / 4), 24, 120), 24, 24, 24);
     }
@@ -88,7 +89,7 @@ final class DialogLayer extends StackPane {
     private void focusFirst() {
         var owner = scene.getFocusOwner();
         if (isVisible() && (owner == null || !holds(owner))) {
-            // a ScrollPane has no children until CSS has created its skin
+            // Applies CSS first: a ScrollPane has no children until CSS has created its skin.
             applyCss();
             firstFocusable(this).ifPresent(Node::requestFocus);
         }

@@ -48,6 +48,8 @@ final class FrameController {
     private EdgePane right;
     private EdgePane bottom;
 
+    /// Creates the controller of the main window's layout.
+    ///
     /// @param begin the initial sizes of the panes
     FrameController(Shell shell, Messages messages, Lifetime lifetime, PaneSizes begin) {
         this.shell = shell;
@@ -75,8 +77,8 @@ final class FrameController {
         shell.noticeBoard().holdWhile(() -> notices.isHover() || shell.dialog().get().isPresent());
     }
 
-    /// Attaches the parts that have their own controllers, and shows the welcome page while no
-    /// cluster is open.
+    /// Attaches the top bar and the navigation list, and shows the welcome page while no cluster is
+    /// open.
     void furnish(Node topBar, Node navigation) {
         root.setTop(topBar);
         body.getChildren().addFirst(navigation);
@@ -94,7 +96,8 @@ final class FrameController {
                 shell.clusters().open(),
                 open -> {
                     var wanted = open.isPresent() ? body : welcome;
-                    // only on a real change, or each state update would take the focus
+                    // Replaces the centre only if it changes, or each update of the cluster's state
+                    // would take the focus.
                     if (!wanted.equals(root.getCenter())) {
                         root.setCenter(wanted);
                         FxThread.later(this::goHome);
@@ -239,7 +242,8 @@ final class FrameController {
 
         private void place() {
             if (!isAcross() && size == PaneSizes.USUAL.activityHeight()) {
-                // the default height would leave too little of a low window to the view
+                // Limits the activity pane's default height to a quarter, or a low window would
+                // leave too little room for the view.
                 size = Math.min(size, length().get() / 4);
             }
             split.setDividerPosition(0, 1 - (folded ? FOLDED : size) / length().get());

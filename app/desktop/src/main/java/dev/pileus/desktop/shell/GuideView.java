@@ -25,6 +25,8 @@ final class GuideView extends VBox {
     private final Function<String, Optional<String>> files;
     private final Runnable turned;
 
+    /// Creates the view and shows the guide's table of contents.
+    ///
     /// @param files reads a file such as `en/map.md`; empty if there is none
     /// @param turned runs whenever a page was opened
     GuideView(Messages messages, Function<String, Optional<String>> files, Runnable turned) {

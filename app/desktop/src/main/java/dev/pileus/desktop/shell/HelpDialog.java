@@ -17,12 +17,12 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/// The dialogs with the guide and with the list of keys.
+/// The help dialogs: the user guide and the list of keyboard shortcuts.
 final class HelpDialog {
     private static final double WIDTH = 720;
 
-    /// The keys that belong to no action; `shell.keys.ID` names each, `shell.keys.ID.does` its
-    /// effect.
+    /// The IDs of the keyboard shortcuts that belong to no action. The message `shell.keys.ID`
+    /// names the keys, and `shell.keys.ID.does` their effect.
     private static final List<String> WINDOW_KEYS =
             List.of("search", "views", "inspector", "activity", "undo", "arrows", "zoom", "escape");
 
@@ -32,6 +32,8 @@ final class HelpDialog {
         return guide(shell, GuideView::packaged);
     }
 
+    /// Returns the dialog with the user guide, opened at its table of contents.
+    ///
     /// @param files reads a file of the guide
     static Content guide(Shell shell, Function<String, Optional<String>> files) {
         return guide(shell, files, GuideView.CONTENTS);

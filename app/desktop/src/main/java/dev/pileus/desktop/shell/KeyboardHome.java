@@ -10,7 +10,8 @@ final class KeyboardHome {
     /// Focuses the default node. Must not be called while a dialog is open, which manages the focus
     /// itself.
     static void focus(Scene scene) {
-        // the panes of a newly added view have no children until CSS has created their skins
+        // Applies CSS first: the panes of a newly added view have no children until CSS has created
+        // their skins.
         scene.getRoot().applyCss();
         var home = scene.getRoot().lookup(".keyboard-home");
         (home == null ? scene.getRoot() : home).requestFocus();

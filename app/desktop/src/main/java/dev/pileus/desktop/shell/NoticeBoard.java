@@ -9,10 +9,10 @@ import javafx.collections.FXCollections;
 import javafx.collections.ListChangeListener;
 import javafx.collections.ObservableList;
 
-/// Decides which notices are shown. A success is shown until its time is up or a newer one arrives;
-/// it then stays in the list, where Ctrl+Z finds its Undo. FX thread only.
+/// Decides which notices are shown. A success notice is shown until it times out or a newer one
+/// arrives; it then stays in the list, so that Ctrl+Z can still run its Undo. FX thread only.
 final class NoticeBoard {
-    /// The most successes that are remembered.
+    /// The maximum number of success notices that are kept after they have timed out.
     private static final int REMEMBERED = 20;
 
     private final ObservableList<WindowNotice> all = FXCollections.observableArrayList();
@@ -36,19 +36,20 @@ final class NoticeBoard {
         return shown;
     }
 
-    /// Sets how long a success is shown, counted from now for one that is shown already.
+    /// Sets how long a success notice is shown, and restarts the timer of the one that is showing.
     void showSuccessesFor(Duration time) {
         timer.stop();
         timer.setDuration(javafx.util.Duration.millis((double) time.toMillis()));
         timer.playFromStart();
     }
 
-    /// Keeps a success past its time while `held` is true, e.g. while the mouse is over it.
+    /// Keeps a success notice visible past its timeout while `held` is true, e.g. while the mouse
+    /// is over it.
     void holdWhile(BooleanSupplier held) {
         this.held = held;
     }
 
-    /// Hides the success; called when its time is up.
+    /// Hides the success notice when it times out.
     private void expire() {
         if (held.getAsBoolean()) {
             timer.playFromStart();
@@ -61,7 +62,7 @@ final class NoticeBoard {
         update();
     }
 
-    /// Removes a notice together with its repetitions.
+    /// Removes a notice and all notices equal to it.
     void dismiss(WindowNotice notice) {
         all.removeIf(notice::equals);
     }

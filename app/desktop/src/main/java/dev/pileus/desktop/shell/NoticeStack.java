@@ -40,6 +40,8 @@ final class NoticeStack extends Region {
     private List<Region> bars = List.of();
     private boolean expanded;
 
+    /// Creates the overlay that displays the notices of `board`.
+    ///
     /// @param allowed the height in pixels at the lower edge that the notices may take
     NoticeStack(
             NoticeBoard board,
@@ -104,7 +106,8 @@ final class NoticeStack extends Region {
         more.resizeRelocate(LEFT, getHeight() - GAP - LEAST_HEIGHT, MORE_WIDTH, LEAST_HEIGHT);
     }
 
-    /// Returns the newest notice and those that fit beside it, dangers before the others.
+    /// Returns the newest notice and the older ones that also fit into the height `room`,
+    /// preferring error notices.
     private List<Region> fitting(double width, double room) {
         var older = bars.stream().skip(1).sorted(Comparator.comparing(bar -> !isDanger(bar)));
         var placed = new ArrayList<Region>();

@@ -32,6 +32,8 @@ final class SearchField {
     private final ListView<SearchHit> hits = new ListView<>();
     private final Label nothing = new Label();
 
+    /// Attaches the drop-down list of search hits to a text field.
+    ///
     /// @param layer the overlay across the whole window that holds the list
     /// @param shown ends when the window closes or changes its language
     SearchField(TextField field, Search search, Messages messages, Pane layer, Lifetime shown) {

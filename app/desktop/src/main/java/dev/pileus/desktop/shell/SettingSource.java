@@ -17,7 +17,8 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignD;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
-/// Finds the entries of the settings menu; none for an empty query.
+/// The search source for the entries of the settings menu (theme, language, panes, help); finds
+/// none for an empty query.
 final class SettingSource implements SearchSource {
     private final Shell shell;
 

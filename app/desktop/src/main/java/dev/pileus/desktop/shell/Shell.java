@@ -139,17 +139,19 @@ public final class Shell {
         return certificate;
     }
 
-    /// Returns the label with the worst finding of the health checks; empty until they have run.
+    /// Returns the top bar's label with the worst finding of the health checks; empty until they
+    /// have run.
     public ObjectProperty<Optional<Pill>> health() {
         return health;
     }
 
-    /// Returns the names of the members that do not answer, whatever their status.
+    /// Returns the names of the members that do not answer, whatever status the cluster reports for
+    /// them.
     public ObjectProperty<List<String>> silentMembers() {
         return silentMembers;
     }
 
-    /// What the inspector shows; empty: nothing is selected.
+    /// Returns the content of the inspector pane; empty while nothing is selected.
     public ObjectProperty<Optional<Content>> inspector() {
         return inspector;
     }
@@ -163,7 +165,7 @@ public final class Shell {
         return inspectorNeeded;
     }
 
-    /// What the pane at the bottom shows.
+    /// Returns the content of the activity pane at the bottom of the window.
     public ObjectProperty<Optional<Content>> activity() {
         return activity;
     }
@@ -172,7 +174,7 @@ public final class Shell {
         return activityOpen;
     }
 
-    /// What the window shows while no cluster is open.
+    /// Returns the welcome page, which the window shows while no cluster is open.
     public ObjectProperty<Optional<Content>> welcome() {
         return welcome;
     }
@@ -211,8 +213,8 @@ public final class Shell {
         actions.perform(action, entity);
     }
 
-    /// Shows a notice on top. It replaces an equal one, and earlier successes that offer nothing
-    /// beyond their details.
+    /// Shows a notice as the newest one. Removes an equal notice, and earlier success notices that
+    /// have no button other than "Details".
     public void tell(WindowNotice notice) {
         notices.removeIf(old ->
                 old.equals(notice)
@@ -269,7 +271,7 @@ public final class Shell {
             return offered;
         }
 
-        /// The cluster that the window shows; empty: the welcome page.
+        /// Returns the cluster that the window shows; empty while it shows the welcome page.
         public ObjectProperty<Optional<ClusterEntry>> open() {
             return open;
         }
@@ -284,7 +286,7 @@ public final class Shell {
         }
     }
 
-    /// Finds the actions for the console and for the current selection.
+    /// The search source for actions: the global ones, and those offered for the current selection.
     private static final class ActionSource implements SearchSource {
         private final Shell shell;
 
@@ -310,12 +312,14 @@ public final class Shell {
                     target instanceof Entity.Several(var all)
                             ? messages.text("inspector.several", all.size())
                             : shell.projects().qualify(target.name(), target.project());
-            // ignore the selection's name, to rank it like the hit for an unselected object
+            // Drops the selected entity's name from the query, so that the hit ranks like one for
+            // an unselected entity.
             var rest =
                     target.all().size() == 1 && query.hasWord(target.name())
                             ? query.without(target.name())
                             : query;
-            // an open cluster needs the ways to another one least
+            // For an empty query, ranks actions that lead to another cluster last while a cluster
+            // is open.
             int demotion =
                     query.isEmpty()
                                     && shell.clusters().open().get().isPresent()

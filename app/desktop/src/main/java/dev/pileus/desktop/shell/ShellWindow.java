@@ -145,7 +145,7 @@ public final class ShellWindow {
 
     /// The window's position and size, in screen coordinates.
     record WindowPlace(double x, double y, double width, double height, boolean maximized) {
-        /// The default, which has no position and is therefore centred.
+        /// The default window placement: 1440 by 900 pixels, centred because it has no position.
         static final WindowPlace USUAL = new WindowPlace(Double.NaN, Double.NaN, 1440, 900, false);
 
         static WindowPlace of(Stage stage) {
@@ -186,7 +186,8 @@ public final class ShellWindow {
             if (scroll.getContent() instanceof Region content) {
                 content.heightProperty()
                         .subscribe(height ->
-                                // JavaFX ignores sizes that are set during a layout pass
+                                // Sets the height later: JavaFX ignores sizes that are set during a
+                                // layout pass.
                                 FxThread.later(
                                         () -> scroll.setPrefViewportHeight(height.doubleValue())));
             }

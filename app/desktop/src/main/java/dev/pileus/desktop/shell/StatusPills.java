@@ -28,23 +28,24 @@ final class StatusPills {
         this.messages = messages;
     }
 
-    /// Adds a label, or hides it if it has nothing to show. Earlier ones are shortened first.
+    /// Adds a status label, or hides it if `pill` is empty. Labels that are added earlier are
+    /// shortened first.
     void add(Labeled label, Optional<Pill> pill) {
         label.setVisible(pill.isPresent());
         label.setManaged(pill.isPresent());
         pill.ifPresent(present -> pills.put(label, present));
     }
 
-    /// Adds the label that takes the room which the others leave. Only for an error does it claim
-    /// more than its brief text needs. It is never cut, since the start of a sentence can say the
-    /// opposite of the whole.
+    /// Adds the status label that takes the width left by the other labels. It reserves more than
+    /// the width of its brief text only for an error. Its text is never truncated, since the start
+    /// of a sentence can say the opposite of the whole.
     void addElastic(Labeled label, Optional<Pill> pill) {
         add(label, pill);
         pills.remove(label);
         elastic = pill.map(present -> Map.entry(label, present));
     }
 
-    /// Returns the width in pixels that all labels want.
+    /// Returns the width in pixels that the status labels need before any of them is shortened.
     double fullWidth() {
         return pills.values().stream().mapToDouble(pill -> width(pill.text())).sum() + claimed();
     }
@@ -55,6 +56,8 @@ final class StatusPills {
                 .orElse(0.0);
     }
 
+    /// Sets the text of each status label, and uses brief texts where the full ones do not fit.
+    ///
     /// @param room the available width in pixels
     void show(double room) {
         double left = room - fullWidth() + claimed();

@@ -31,7 +31,8 @@ import javafx.stage.PopupWindow.AnchorLocation;
 final class TopBarController {
     private static final double ROOM_FOR_WORDS = 280;
 
-    /// Width in pixels of the parts that are always there, with room to type in the search field.
+    /// Width in pixels of the top bar's permanent controls, including room to type in the search
+    /// field.
     private static final double FIXED_WIDTH = 560;
 
     /// Width in pixels of the product name and the cluster details.
@@ -42,7 +43,7 @@ final class TopBarController {
     private static final double NARROW_PICKER_WIDTH = 170;
     private static final double LEAST_PICKER_WIDTH = 120;
 
-    /// Enough for "All projects" in Japanese.
+    /// Width in pixels of the project picker; enough for "All projects" in Japanese.
     private static final double PROJECT_WIDTH = 150;
 
     private static final double NARROW_PROJECT_WIDTH = 90;
@@ -50,7 +51,7 @@ final class TopBarController {
     /// Width of the bar in pixels below which the pickers may cut their texts.
     private static final double ROOM_FOR_PICKERS = 1000;
 
-    /// The most members that a tooltip names.
+    /// The maximum number of unresponsive members that the tooltip lists by name.
     private static final int NAMED = 8;
 
     private final Shell shell;
@@ -77,6 +78,8 @@ final class TopBarController {
     @FXML private Button language;
     @FXML private Button settings;
 
+    /// Creates the controller of the top bar.
+    ///
     /// @param layer the overlay across the whole window, for the list of search hits
     TopBarController(Shell shell, Messages messages, Lifetime lifetime, Pane layer) {
         this.shell = shell;
@@ -145,7 +148,8 @@ final class TopBarController {
         project.setText(projectName(chosen));
     }
 
-    /// Shows the status labels. As room runs out, hides the details and then shortens the labels.
+    /// Lays out the status labels. As width runs out, first hides the product name and cluster
+    /// details, and then shortens the labels.
     private void makeRoom() {
         var pills = new StatusPills(messages);
         pills.addElastic(health, shell.health().get());
@@ -225,7 +229,8 @@ final class TopBarController {
         clusterDetail.setText(open.map(ClusterEntry::detail).map(messages::text).orElse(""));
     }
 
-    /// Shows the connection's mark, also as a coloured line under the bar so that it is not missed.
+    /// Shows the connection's label, such as "production", and a line in its colour under the top
+    /// bar so that it is not missed.
     private void showMark(Optional<Pill> pill) {
         makeRoom();
         bar.getStyleClass().remove("marked");
@@ -278,7 +283,7 @@ final class TopBarController {
             return chosen;
         }
 
-        /// Adds the project to a name, if the cluster has several.
+        /// Appends the project in parentheses to a name if the cluster has several projects.
         public String qualify(String name, String project) {
             return offered.size() > 1 && !project.isEmpty() ? name + " (" + project + ")" : name;
         }

@@ -33,17 +33,20 @@ public final class UnfinishedWork {
         this.dialog = dialog;
     }
 
-    /// Creates an instance for a window without other dialogs, which must show the [#layer].
+    /// Creates the registry of unfinished work for a window that has no dialog layer of its own;
+    /// that window must show the [#layer].
     public UnfinishedWork() {
         this(new SimpleObjectProperty<>(Optional.empty()));
     }
 
-    /// Returns the overlay that shows the confirmation dialog in such a window.
+    /// Returns the overlay that shows the confirmation dialog in a window that has no dialog layer
+    /// of its own.
     public Node layer(Messages messages, Lifetime lifetime, Scene scene) {
         return new DialogLayer(dialog, messages, lifetime, scene);
     }
 
-    /// Registers work that ends with the connection, until the end of `owner`.
+    /// Registers work that closing the connection would abort. It stays registered until `owner`
+    /// ends.
     ///
     /// @param loss one sentence that says what would be lost
     /// @param active whether there is anything to lose at the moment
@@ -51,7 +54,8 @@ public final class UnfinishedWork {
         add(new Item(loss, false, active), owner);
     }
 
-    /// Registers work that only quitting cuts off, until the end of `owner`.
+    /// Registers work that survives a switch of clusters but is aborted by quitting. It stays
+    /// registered until `owner` ends.
     public void addBackground(Phrase loss, BooleanSupplier active, Lifetime owner) {
         add(new Item(loss, true, active), owner);
     }
@@ -103,6 +107,8 @@ public final class UnfinishedWork {
         }
     }
 
+    /// The confirmation dialog that lists the work that would be lost.
+    ///
     /// @param covered the dialog that is restored when the question is answered
     private record Question(
             ObjectProperty<Optional<Content>> dialog,

@@ -4,9 +4,10 @@ import dev.pileus.model.text.Phrase;
 import javafx.beans.value.ObservableValue;
 import org.kordamp.ikonli.Ikon;
 
-/// A view that the navigation offers.
+/// A view of the main window, such as the map or the instance table, with its entry in the
+/// navigation list.
 ///
-/// @param badge may change at any time
+/// @param badge the count beside the entry; may change at any time
 public record View(
         Place place, Ikon icon, Phrase title, ObservableValue<CountBadge> badge, Content content) {
     /// Identifies a view. The navigation lists views in this order.
@@ -29,8 +30,8 @@ public record View(
         WARNINGS,
         SETTINGS;
 
-        /// Returns whether the view is listed below the separator, among those on cluster
-        /// internals.
+        /// Returns whether the navigation lists the view below the separator, among the views of
+        /// cluster internals.
         boolean belowTheLine() {
             return compareTo(DATABASE) >= 0;
         }

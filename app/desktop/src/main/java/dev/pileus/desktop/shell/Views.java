@@ -22,7 +22,7 @@ public final class Views {
     /// Adds a view until `owner` ends. It is shown at once if it is the first one, or if it was
     /// requested before it was added.
     ///
-    /// @throws IllegalArgumentException when its place is taken
+    /// @throws IllegalArgumentException if a view with the same `Place` is already registered
     public void add(View view, Lifetime owner) {
         if (at(view.place()).isPresent()) {
             throw new IllegalArgumentException("Two views at " + view.place());

@@ -51,7 +51,8 @@ final class WelcomeController {
         boolean hasSaved =
                 shell.clusters().offered().stream()
                         .anyMatch(entry -> entry.origin() == ClusterEntry.Origin.SAVED);
-        // the first way is highlighted, and the sandbox is for users without a cluster
+        // Lists the sandbox last if the user has saved connections: the first button is
+        // highlighted, and the sandbox is for users without a cluster.
         var offered =
                 shell.actions().offeredFor(new Entity.Console()).stream()
                         .sorted(

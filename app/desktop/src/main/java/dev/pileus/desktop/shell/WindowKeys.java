@@ -89,7 +89,7 @@ final class WindowKeys {
             return false;
         }
         shell.views().show(views.get(index).place());
-        // also if the view is already shown: the shortcut must move the focus into it
+        // Moves the focus into the view, even if that view was already shown.
         FxThread.later(() -> KeyboardHome.focus(scene));
         return true;
     }

@@ -38,7 +38,8 @@ public final class Look {
         Application.setUserAgentStylesheet(theme.base());
     }
 
-    /// Loads the list of installed fonts and the icon font, which the first window would wait for.
+    /// Preloads the list of installed fonts and the icon font, so that the first window need not
+    /// wait for them.
     public static void loadFonts() {
         Font.getFamilies();
         Icons.of(MaterialDesignC.CHECK);
@@ -48,7 +49,8 @@ public final class Look {
         return theme.getReadOnlyProperty();
     }
 
-    /// The colours for canvases; repaint when it changes.
+    /// Returns the current theme's colours for code that paints on a canvas; such code must repaint
+    /// when they change.
     public ReadOnlyObjectProperty<Palette> palette() {
         return palette.getReadOnlyProperty();
     }
@@ -94,7 +96,8 @@ public final class Look {
 
     /// Picks the first installed font family of each list, since JavaFX CSS has no fallback lists.
     static final class Fonts {
-        /// Latin fonts only: a CJK font draws "…" at mid height.
+        /// The font families for English text, in order of preference. Latin fonts only: a CJK font
+        /// draws "…" at mid height.
         private static final List<String> TEXT =
                 List.of(
                         "Inter",
@@ -104,8 +107,8 @@ public final class Look {
                         "Liberation Sans",
                         "DejaVu Sans");
 
-        /// Fonts with the Japanese forms of Chinese characters, and one weight for Latin and
-        /// Japanese.
+        /// The font families for Japanese text. They have the Japanese forms of Chinese characters,
+        /// and the same weight for Latin and Japanese glyphs.
         private static final List<String> JAPANESE = List.of("Noto Sans CJK JP", "Noto Sans JP");
 
         private static final List<String> MONO = List.of("JetBrains Mono", "DejaVu Sans Mono");
@@ -148,9 +151,9 @@ public final class Look {
             this.colours = colours;
         }
 
-        /// Reads the colours.
+        /// Parses the colour of every swatch from a theme's style sheet.
         ///
-        /// @throws IllegalStateException when the style sheet lacks one
+        /// @throws IllegalStateException if the style sheet lacks one of the colours
         public static Palette of(Theme theme) {
             var colours = new EnumMap<Swatch, Color>(Swatch.class);
             var values = definitions(theme.sheet());

@@ -7,37 +7,37 @@ import java.util.Locale;
 public enum Swatch {
     /// The window's background.
     CANVAS,
-    /// Bars, panes and cards.
+    /// The background of bars, panes and cards.
     SURFACE,
-    /// Areas that hold cards.
+    /// The background of areas that hold cards.
     LANE,
-    /// Pills, tracks of bars, chips.
+    /// The background of small labels (pills and chips) and of the tracks of bars.
     CHIP,
     BORDER,
-    /// Text.
+    /// The colour of normal text.
     INK,
-    /// Secondary text.
+    /// The colour of secondary text.
     MUTED,
     ACCENT,
     /// The background of selected items.
     ACCENT_SUBTLE,
-    /// Text on the accent colour.
+    /// The colour of text on an accent-coloured background.
     ON_ACCENT,
     OK,
     OK_SUBTLE,
-    /// A running instance's dot.
+    /// The colour of a running instance's status dot.
     RUNNING,
-    /// A stopped instance's dot.
+    /// The colour of a stopped instance's status dot.
     IDLE,
     CAUTION,
     CAUTION_SUBTLE,
     DANGER,
     DANGER_SUBTLE,
-    /// Text on the danger colour.
+    /// The colour of text on a danger-coloured background.
     ON_DANGER,
     LEADER,
     LEADER_SUBTLE,
-    /// Member roles other than database roles, such as `event-hub`.
+    /// The colour of member roles other than database roles, such as `event-hub`.
     HUB,
     /// The overlay that dims the window while a dialog is open.
     SCRIM,

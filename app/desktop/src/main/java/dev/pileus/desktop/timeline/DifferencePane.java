@@ -16,7 +16,8 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/// Takes the inspector's place while a past moment is shown, and lists what has changed since.
+/// Replaces the inspector while the cluster map shows a past moment, and lists what has changed
+/// since then.
 record DifferencePane(SliderState state) implements Content {
     @Override
     public Node open(Messages messages, Lifetime lifetime) {

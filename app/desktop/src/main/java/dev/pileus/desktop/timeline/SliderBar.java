@@ -26,8 +26,8 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/// The bar below the map: the slider with the choice of its range and, while a past moment is
-/// shown, a heading with that moment and its buttons.
+/// The bar below the cluster map: the time slider with the menu for its range and, while a past
+/// moment is shown, a heading with that moment and its buttons.
 final class SliderBar extends VBox {
     /// The share of the slider's length that Page Up and Page Down move.
     private static final double PAGE = 0.1;
@@ -44,7 +44,9 @@ final class SliderBar extends VBox {
     private final ObservableValue<Phrase> idle;
     private boolean dragging;
 
-    /// @param idle why there is no slider while nothing is recorded
+    /// Creates the bar with the time slider and binds it to `state`.
+    ///
+    /// @param idle the text shown in place of the slider while no history is recorded
     SliderBar(
             Messages messages, SliderState state, ObservableValue<Phrase> idle, Lifetime lifetime) {
         this.messages = messages;
@@ -59,7 +61,7 @@ final class SliderBar extends VBox {
         getChildren().addAll(heading, row());
         track.addEventHandler(KeyEvent.KEY_PRESSED, this::keyPressed);
         track.addEventHandler(MouseEvent.MOUSE_PRESSED, event -> pointed(event, true));
-        // a drag goes on beside the track
+        // Listens on the whole bar, so that a drag continues when the pointer leaves the track.
         addEventFilter(MouseEvent.MOUSE_DRAGGED, event -> pointed(event, false));
         addEventFilter(MouseEvent.MOUSE_RELEASED, _ -> released());
         track.addEventHandler(MouseEvent.MOUSE_ENTERED, _ -> state.refreshIfDue());
@@ -115,7 +117,8 @@ final class SliderBar extends VBox {
         return row;
     }
 
-    /// Keeps the scale still during a drag.
+    /// Shows the slider with the latest history overview, or the reason why there is none. Does
+    /// nothing during a drag, so that the time scale stays still.
     private void showOverview() {
         if (dragging) {
             return;

@@ -29,10 +29,11 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 import org.jspecify.annotations.Nullable;
 
-/// The position of the time slider, and what was read for it. Reads run in the background, and
-/// positions that pass during a read are skipped. FX thread only.
+/// The position of the time slider, and the history that was read for it. Reads run in the
+/// background, and positions that the slider passes during a read are skipped. FX thread only.
 final class SliderState {
-    /// The longest time for which the overview may lag behind the file.
+    /// The longest time by which the slider's overview (change marks and gaps) may lag behind the
+    /// history file.
     private static final Duration LAG = Duration.ofSeconds(5);
 
     /// How far the slider reaches back.
@@ -55,9 +56,9 @@ final class SliderState {
         }
     }
 
-    /// A moment as the window shows it.
+    /// A past moment with the cluster map and the text that the window shows for it.
     ///
-    /// @param recorded whether its map is known
+    /// @param recorded whether the history contains the map of that moment
     /// @param words what has changed since, or why that is not known
     record Shown(
             Instant at,
@@ -109,12 +110,13 @@ final class SliderState {
         lifetime.atEnd(this::showLive);
     }
 
-    /// Returns the marks and gaps of the range; empty while nothing is recorded.
+    /// Returns the change marks and recording gaps in the slider's time range; empty while nothing
+    /// is recorded.
     ObservableValue<Optional<Overview>> overview() {
         return overview;
     }
 
-    /// Returns why the overview cannot be read, if so.
+    /// Returns why the history overview could not be read; empty if it was read.
     ObservableValue<Optional<Phrase>> fault() {
         return fault;
     }
@@ -124,7 +126,8 @@ final class SliderState {
         return position;
     }
 
-    /// Returns the moment that was read last, which may lag behind the position.
+    /// Returns the past moment whose history was read last; it may lag behind the slider's
+    /// position.
     ObservableValue<Optional<Shown>> shown() {
         return shown;
     }
@@ -134,8 +137,8 @@ final class SliderState {
         overviews.accept(() -> timeline.overview(length));
     }
 
-    /// Refreshes the overview, unless the time since the last one is both short and less than a
-    /// thousandth of the slider's length.
+    /// Reads the history overview again, unless its age is less than both five seconds and a
+    /// thousandth of the time span that it covers.
     void refreshIfDue() {
         var fresh =
                 overview.get()
@@ -151,7 +154,7 @@ final class SliderState {
         }
     }
 
-    /// Points at a moment, and widens the range if it lies outside.
+    /// Moves the slider to a moment, and widens the time range if the moment lies outside it.
     void show(Instant moment) {
         var age = Duration.between(moment, overview.get().map(Overview::to).orElse(time.instant()));
         if (age.compareTo(range.get().length) > 0) {
@@ -175,7 +178,7 @@ final class SliderState {
         comparing.set(false);
     }
 
-    /// Steps to the previous change; stays where there is none.
+    /// Moves the slider to the previous recorded change; leaves it in place if there is none.
     void previous() {
         var from = position.get().orElse(time.instant().plusSeconds(1));
         visit().steps
@@ -184,7 +187,7 @@ final class SliderState {
                                 .or(() -> Optional.of(from).filter(time.instant()::isAfter)));
     }
 
-    /// Steps to the next change, and after the last to the present.
+    /// Moves the slider to the next recorded change, or to the present after the last one.
     void next() {
         position.get().ifPresent(from -> visit().steps.accept(() -> timeline.next(from)));
     }
@@ -200,7 +203,8 @@ final class SliderState {
         return visit;
     }
 
-    /// The reads between leaving the present and returning to it. None is delivered afterwards.
+    /// The history reads from the time the slider leaves the present until it returns there. No
+    /// result is delivered after the return.
     private final class Visit {
         private final Lifetime stay = lifetime.child();
         private final MomentComparer comparer = new MomentComparer(timeline);
@@ -215,7 +219,8 @@ final class SliderState {
                                         SliderState.this::show, SliderState.this::showLive),
                         this::failed);
 
-        /// The last result with whether it was marked; used by one read at a time.
+        /// The moment that was last shown, and whether its differences were highlighted; used by
+        /// one read at a time.
         private volatile Optional<Marked> last = Optional.empty();
 
         void read(Instant moment) {
@@ -224,7 +229,8 @@ final class SliderState {
             moments.accept(() -> drawn(comparer.compare(moment, image), marked));
         }
 
-        /// Returns the last result again if nothing has changed, which saves drawing it.
+        /// Builds the map and text for a past moment, or returns the previous result if nothing has
+        /// changed, which saves a redraw.
         private Shown drawn(Comparison found, boolean marked) {
             var at = found.moment().at();
             var same = last.filter(old -> old.marked() == marked && old.is(found));

@@ -17,12 +17,13 @@ import javafx.scene.layout.Region;
 import javafx.stage.PopupWindow.AnchorLocation;
 import org.jspecify.annotations.Nullable;
 
-/// Draws the slider: a rail with gaps and marks, the thumb, and a time scale. It is laid out from
-/// its lower edge, so that the rail stays under the pointer when the bar grows.
+/// Draws the time slider: a rail with recording gaps and change marks, the thumb, and a time scale.
+/// It is laid out from its lower edge, so that the rail stays under the pointer when the bar grows.
 final class SliderTrack extends Pane {
     static final double LOW = 34;
 
-    /// The height that also has room for the captions of gaps.
+    /// The track's height in pixels while a past moment is shown, with room for the captions of
+    /// recording gaps.
     static final double HIGH = 52;
 
     private static final double RAIL = 10;
@@ -54,7 +55,8 @@ final class SliderTrack extends Pane {
         setPrefSize(0, LOW);
         thumb.setMouseTransparent(true);
         drawing.setManaged(false);
-        // a drag would end if the node that was pressed were drawn anew
+        // Keeps mouse events off the marks and gaps: a drag would end if the pressed node were
+        // replaced by a redraw.
         drawing.setMouseTransparent(true);
         getChildren().addAll(rail, drawing, thumb);
         widthProperty().subscribe(this::draw);
@@ -71,7 +73,7 @@ final class SliderTrack extends Pane {
         }
     }
 
-    /// Moves the thumb; empty for the present.
+    /// Moves the thumb to a moment, or to the present if `moment` is empty.
     void point(Optional<Instant> moment) {
         position = moment;
         placeThumb();
@@ -79,7 +81,7 @@ final class SliderTrack extends Pane {
 
     /// Returns the moment under the pointer; empty at the right end, which is the present.
     ///
-    /// @param snap whether a mark under the pointer stands for its own moment
+    /// @param snap whether to return the exact time of a change mark under the pointer
     Optional<Instant> momentAt(MouseEvent event, boolean snap) {
         if (snap
                 && partAt(event).map(Node::getUserData).orElse(null)
@@ -90,14 +92,15 @@ final class SliderTrack extends Pane {
         return x >= getWidth() - THUMB_WIDTH / 2 ? Optional.empty() : momentAt(x / getWidth());
     }
 
-    /// Returns the moment at a share of the length; empty at its end.
+    /// Returns the moment at a fraction (0 to 1) of the track's length; empty at the right end,
+    /// which is the present.
     Optional<Instant> momentAt(double share) {
         return Optional.ofNullable(overview)
                 .filter(_ -> share < 1)
                 .map(shown -> shown.from().plusMillis((long) (Math.max(0, share) * length(shown))));
     }
 
-    /// Returns the share of the length at which the thumb stands.
+    /// Returns the thumb's position as a fraction (0 to 1) of the track's length.
     double share() {
         var shown = overview;
         return shown == null ? 1 : position.map(moment -> share(shown, moment)).orElse(1.0);
@@ -169,7 +172,8 @@ final class SliderTrack extends Pane {
         }
     }
 
-    /// Centres each label on its time, and leaves out those that would touch another.
+    /// Draws the labels of the time scale, each centred on its time, and omits those that would
+    /// overlap.
     private void drawScale(Overview shown) {
         double top = getHeight() - LABEL_HEIGHT - 1;
         var now = label(messages.text("timeline.now"), top);
@@ -214,7 +218,8 @@ final class SliderTrack extends Pane {
                 .findFirst();
     }
 
-    /// Shows the text of a mark or a gap in one shared tooltip, since each is a window.
+    /// Shows the text of the change mark or gap under the pointer. All share one tooltip, since
+    /// each tooltip is a native window.
     private void hovered(MouseEvent event) {
         var part = partAt(event);
         if (part.isEmpty()) {
@@ -228,7 +233,8 @@ final class SliderTrack extends Pane {
             hint.setAnchorLocation(AnchorLocation.WINDOW_BOTTOM_LEFT);
         }
         hint.setText(part.get().getAccessibleText());
-        // above the track, so that its window never lies under the pointer and takes a click
+        // Shows the tooltip above the track, so that it never lies under the pointer and intercepts
+        // a click.
         hint.show(this, event.getScreenX(), event.getScreenY() - event.getY() - 2);
     }
 

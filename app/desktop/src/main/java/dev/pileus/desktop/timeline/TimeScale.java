@@ -11,7 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/// Chooses and names the times below the slider, and names a moment.
+/// Chooses and formats the tick labels below the time slider, and formats the title of a past
+/// moment.
 final class TimeScale {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm");
     private static final long DAY = Duration.ofDays(1).toMinutes();
@@ -25,9 +26,10 @@ final class TimeScale {
 
     record Tick(Instant at, String text) {}
 
-    /// Returns `from` and round local times after it. The first time of each day names the day.
+    /// Returns the ticks of the scale: `from`, and round local times after it. The first tick of
+    /// each day includes the day in its label.
     ///
-    /// @param most about how many there is room for
+    /// @param most the approximate number of ticks that there is room for
     List<Tick> ticks(Instant from, Instant to, int most) {
         long least = Math.ceilDiv(Duration.between(from, to).toMinutes(), Math.max(1, most));
         long step =

@@ -33,10 +33,11 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
 /// Wires the time slider to the map and the history of the open cluster. FX thread only.
 ///
-/// A past moment never stands beside something that acts on the present: showing one clears the
-/// selection and replaces the inspector, and a selection, a dialog or another view ends it.
+/// A past moment is never displayed together with controls that act on the live cluster: showing
+/// one clears the selection and replaces the inspector, and a new selection, a dialog or another
+/// view returns to the present.
 public final class TimeSlider {
-    /// The height of the bar while the map is live, and the room above it.
+    /// The height of the slider's bar in pixels while the map shows the present.
     private static final double HEIGHT = 34;
 
     private static final double MARGIN = 6;
@@ -56,8 +57,8 @@ public final class TimeSlider {
         this.history = history;
     }
 
-    /// Adds the slider until `lifetime` ends; call it before the map is opened. Only an empty place
-    /// is built until the history has a store.
+    /// Adds the time slider below the map until `lifetime` ends; call it before the map is opened.
+    /// Only an empty placeholder is built until the history store is available.
     public void offer(InstantSource time, Tasks tasks, Lifetime lifetime) {
         history.addTrack(() -> new TimelineTrack());
         history.showMomentsWith(this::show);
@@ -73,7 +74,8 @@ public final class TimeSlider {
         state.get().ifPresent(slider -> slider.show(moment));
     }
 
-    /// Reserves the bar's height from the start, so that the cards do not move when it appears.
+    /// Creates the container of the slider's bar. It reserves the bar's height from the start, so
+    /// that the map's cards do not move when the bar appears.
     private Node open(Messages messages, Lifetime lifetime) {
         var place = new VBox();
         place.setPadding(new Insets(MARGIN, 0, 0, 0));
@@ -177,6 +179,8 @@ public final class TimeSlider {
                 lifetime);
     }
 
+    /// Creates a global timeline action that is available while `offered` is true.
+    ///
     /// @param key the action's ID, and the key of its title
     private static Action action(String key, Ikon icon, BooleanSupplier offered, Runnable run) {
         return Action.of(

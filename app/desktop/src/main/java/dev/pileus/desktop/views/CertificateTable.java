@@ -37,7 +37,9 @@ final class CertificateTable implements TableDefinition<CertificateTable.Row> {
                     ClusterCertificate.expiry(certificate.certificate()).orElse(Instant.EPOCH));
         }
 
-        /// @param name of the client or member that the token was issued for
+        /// Creates the row of an unused join or trust token.
+        ///
+        /// @param name the name of the client or member that the token was issued for
         static Row ofToken(Entity entity, String name, Instant expiry) {
             return new Row(
                     entity,
@@ -103,8 +105,8 @@ final class CertificateTable implements TableDefinition<CertificateTable.Row> {
         return Stream.concat(certificates(image).stream(), tokens(image)).sorted(ORDER).toList();
     }
 
-    /// Decodes the certificates only when they have changed, since a cluster image arrives every
-    /// second.
+    /// Returns the certificate rows. Decodes the certificates only when they have changed, since a
+    /// new `ClusterImage` arrives every second.
     private List<Row> certificates(ClusterImage image) {
         var all = ClusterCertificate.withTrusted(image);
         if (!read.equals(all)) {
@@ -152,7 +154,7 @@ final class CertificateTable implements TableDefinition<CertificateTable.Row> {
 
     private static String fingerprint(Certificate certificate) {
         var whole = certificate.fingerprint();
-        // the ID of an OIDC user is an e-mail address
+        // Does not shorten an e-mail address, which is the ID of an OIDC user.
         return whole.contains("@") ? whole : whole.substring(0, Math.min(SHORT, whole.length()));
     }
 

@@ -58,7 +58,8 @@ public final class ClusterViews {
                 _ -> keepSelectionIf(one -> shell.projects().shows(one.project())));
     }
 
-    /// Clears the selection if any of it is hidden, so that keys such as Delete cannot act on it.
+    /// Clears the selection if any selected entity is hidden, so that keys such as Delete cannot
+    /// act on it.
     private void keepSelectionIf(Predicate<Entity> visible) {
         if (!shell.selection().entity().get().map(Entity::all).orElse(List.of()).stream()
                 .allMatch(visible)) {
@@ -83,8 +84,8 @@ public final class ClusterViews {
                                         listing, shell, cluster, settings, messages, lifetime)));
     }
 
-    /// Returns no number if the rows are loading or could not be read, since 0 would claim that
-    /// there are none.
+    /// Returns a table's row count for the navigation list. The badge has no number if the rows are
+    /// loading or could not be read, since 0 would claim that there are none.
     private static CountBadge badge(
             TableDefinition<?> listing, ClusterImage image, String project) {
         if (image.pending().contains(listing.part())) {

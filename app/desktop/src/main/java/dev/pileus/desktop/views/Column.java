@@ -60,7 +60,7 @@ record Column<T>(
                 Manner.plain());
     }
 
-    /// A number.
+    /// Creates a column of integers, sorted numerically.
     static <T> Column<T> number(String id, Function<T, Integer> value) {
         return new Column<>(
                 id,
@@ -70,7 +70,7 @@ record Column<T>(
                 Manner.plain());
     }
 
-    /// A number of bytes; 0 stands for "unknown".
+    /// Creates a column of sizes in bytes; 0 stands for "unknown" and is shown blank.
     static <T> Column<T> bytes(String id, Function<T, Long> value) {
         return new Column<>(
                 id,
@@ -83,7 +83,7 @@ record Column<T>(
                 Manner.plain());
     }
 
-    /// A measured figure. An unknown one is blank, and sorted below 0.
+    /// Creates a column for a live metric. An unknown value is blank, and sorted below 0.
     static <T> Column<T> measured(String id, Figure.Unit unit, Function<T, OptionalDouble> value) {
         return new Column<>(
                 id,

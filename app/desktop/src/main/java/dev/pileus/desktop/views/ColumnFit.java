@@ -23,7 +23,7 @@ final class ColumnFit {
     /// Horizontal padding of a cell in pixels, with a small margin.
     private static final double PADDING = 22;
 
-    /// Width of a letter of the style class `mono`, rounded up.
+    /// Width in pixels of one character in the monospaced font (style class `mono`), rounded up.
     private static final double MONOSPACED_LETTER = 8;
 
     private final TableView<?> view;
@@ -67,7 +67,8 @@ final class ColumnFit {
         return ruler.getLayoutBounds().getWidth() + PADDING;
     }
 
-    /// Returns the width in pixels set by the user, or 0. Excludes the last column's stretching.
+    /// Returns the column width in pixels that the user has set, or 0. Excludes the width that the
+    /// last column gains by stretching.
     double chosen(TableColumn<?, ?> column) {
         return chosen.getOrDefault(column, 0.0);
     }
@@ -78,7 +79,8 @@ final class ColumnFit {
         }
     }
 
-    /// Returns the wanted width, rounded up to whole pixels as the table draws it.
+    /// Returns a column's width as set by the user or needed by its texts, rounded up to whole
+    /// pixels as the table draws it.
     private double width(TableColumn<?, ?> column) {
         double wanted = chosen.getOrDefault(column, needed.getOrDefault(column, 0.0));
         return Math.ceil(Math.max(column.getMinWidth(), wanted));

@@ -6,7 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Maps entities to rows, so that an entity keeps its row across cluster images.
+/// Maps entities to table rows, so that an entity keeps its row object across updates of the
+/// cluster state.
 final class EntityRows<T> {
     private final TableDefinition<T> listing;
     private Map<Entity, EntityRow<T>> rows = Map.of();
@@ -18,7 +19,7 @@ final class EntityRows<T> {
     /// What an update has changed.
     enum Change {
         NONE,
-        /// The entities and their order are the same.
+        /// Only values have changed; the entities and their order are the same.
         VALUES,
         ENTITIES
     }
@@ -39,7 +40,8 @@ final class EntityRows<T> {
         return Change.ENTITIES;
     }
 
-    /// Updates the rows without a new index, which would be large.
+    /// Updates the values of the existing rows, which avoids rebuilding the large map from entity
+    /// to row.
     ///
     /// @return false if entities were added, removed or reordered
     private boolean changeInPlace(List<T> values) {

@@ -33,10 +33,11 @@ import org.jspecify.annotations.Nullable;
 /// The rows of a listing in a [TableView]: sorted, filtered, and kept so that an update moves
 /// neither the selection nor the scroll position.
 final class EntityTable<T> {
-    /// How many rows decide how wide a column is.
+    /// The number of rows whose texts are measured to choose a column's width.
     private static final int MEASURED = 100;
 
-    /// Width of a dot with the gap behind it, and of the bolder letters that follow it.
+    /// Extra width in pixels for a cell with a status dot: the dot, the gap after it, and the
+    /// bolder text.
     private static final double DOT = 26;
 
     private final TableView<EntityRow<T>> view;
@@ -50,6 +51,8 @@ final class EntityTable<T> {
     private List<EntityRow<T>> sorted = List.of();
     private boolean arranging;
 
+    /// Sets up a [TableView] with the columns of `listing`, sorting, selection and a context menu.
+    ///
     /// @param columns the saved widths and visibility, by column ID
     EntityTable(
             TableView<EntityRow<T>> view,
@@ -77,14 +80,15 @@ final class EntityTable<T> {
             fit.choose(shown, state.width());
         }
         fit.install();
-        // no sort policy: after it, TableView would compare each selected row with every other
+        // Sorts in the event handler, not in a sort policy, after which TableView would compare
+        // each selected row with every other.
         view.setOnSort(event -> {
             event.consume();
             sort(rows.all());
             arrange();
         });
         view.setContextMenu(new ContextMenu());
-        // A filter: the menu must be filled before the table shows it.
+        // Uses an event filter, because the context menu must be filled before the table shows it.
         view.addEventFilter(ContextMenuEvent.CONTEXT_MENU_REQUESTED, _ -> offerActions());
         view.getSelectionModel().setSelectionMode(SelectionMode.MULTIPLE);
         view.getSelectionModel()
@@ -96,8 +100,8 @@ final class EntityTable<T> {
         var change = rows.update(values);
         if (change != EntityRows.Change.NONE) {
             columns.forEach(this::makeRoom);
-            // figures change every few seconds, and rows that are in order already are sorted in
-            // one pass
+            // Starts from the previous order if only values have changed: metrics change every few
+            // seconds, and rows that are already in order are sorted in one pass.
             sort(change == EntityRows.Change.VALUES ? sorted : rows.all());
             arrange();
         }
@@ -120,7 +124,7 @@ final class EntityTable<T> {
         arrange();
     }
 
-    /// Returns whether the rows are sorted by a measured figure.
+    /// Returns whether the rows are sorted by a column that holds a live metric.
     boolean isSortedByFigure() {
         return columns.entrySet().stream()
                 .anyMatch(column ->
@@ -128,7 +132,7 @@ final class EntityTable<T> {
                                 && view.getSortOrder().contains(column.getValue()));
     }
 
-    /// Returns all rows, shown or not.
+    /// Returns all rows, including those that the filter hides.
     Collection<EntityRow<T>> all() {
         return rows.all();
     }
@@ -170,7 +174,7 @@ final class EntityTable<T> {
         return shown;
     }
 
-    /// Shows the rows that pass the filter; touches the table only where that changes something.
+    /// Shows the rows that pass the filter. Replaces the table's items only if they differ.
     private void arrange() {
         var wanted = sorted.stream().filter(this::isLet).toList();
         var items = view.getItems();
@@ -244,7 +248,7 @@ final class EntityTable<T> {
             this.messages = messages;
         }
 
-        /// The texts of a field, in lower case.
+        /// Returns a row's texts for a filter field, in lower case.
         ///
         /// @param field a lower-case prefix of the field's name; empty for all fields
         String of(EntityRow<T> row, String field) {
@@ -297,7 +301,8 @@ final class EntityTable<T> {
             }
         }
 
-        /// Creates the tooltip lazily, since each is a window with its own scene.
+        /// Returns the tooltip with the cell's full text. It is created lazily, since each tooltip
+        /// is a window with its own scene.
         private Tooltip whole() {
             if (whole == null) {
                 whole = new Tooltip();

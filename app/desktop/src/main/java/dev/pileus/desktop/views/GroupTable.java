@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignG;
 
-/// The cluster groups.
+/// Defines the table of cluster groups.
 final class GroupTable implements TableDefinition<ClusterGroup> {
     @Override
     public View.Place place() {
