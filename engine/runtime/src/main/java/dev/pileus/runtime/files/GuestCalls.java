@@ -111,7 +111,8 @@ final class GuestCalls {
             this.opened = opened;
         }
 
-        /// Runs the work like [GuestCalls#run], but fails once the handle is closed.
+        /// Runs a file system call that uses the resource, through [GuestCalls#run]. Fails once the
+        /// handle is closed.
         <T> T run(Work<T> work) {
             return GuestCalls.this.run(() -> {
                 use.readLock().lock();

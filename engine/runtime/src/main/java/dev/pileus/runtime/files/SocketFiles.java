@@ -27,7 +27,8 @@ public final class SocketFiles {
     private final FileOwners owners;
     private final Check unchanged;
 
-    /// Throws if the root's path may have come to mean another directory.
+    /// A check that throws if the root's path may refer to another directory, for example because
+    /// the container's PID was reused.
     @FunctionalInterface
     public interface Check {
         void run() throws IOException;
@@ -39,12 +40,12 @@ public final class SocketFiles {
         this.unchanged = unchanged;
     }
 
-    /// Returns the sockets below a directory whose owners are the host's.
+    /// Returns access to the Unix sockets below a host directory, without ID mapping.
     public static SocketFiles below(Path root) {
         return new SocketFiles(root, FileOwners.NATURAL, () -> {});
     }
 
-    /// Returns the sockets of a running container.
+    /// Returns access to the Unix sockets of a running container.
     ///
     /// @param alive throws once the PID no longer belongs to the container
     public static SocketFiles of(long process, Check alive) throws IOException {

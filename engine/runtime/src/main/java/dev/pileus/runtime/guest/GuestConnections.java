@@ -19,8 +19,8 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Speaks HTTP with untrusted guests: one `GET` per connection, with limits on the number of
-/// connections, their rate, the size of a request and its time.
+/// Serves HTTP on the guest sockets of untrusted containers: one `GET` per connection, with limits
+/// on the number of connections, their rate, the size of a request and its duration.
 final class GuestConnections {
     private static final Logger LOG = LoggerFactory.getLogger(GuestConnections.class);
     private static final Pattern REQUEST_LINE =
@@ -29,16 +29,19 @@ final class GuestConnections {
     /// The connections served at once for one guest; further ones wait in the kernel's backlog.
     static final int PER_GUEST = 4;
 
-    /// The long responses being written at once for all guests, each of up to 1 MiB.
+    /// The maximum number of long responses, each of up to 1 MiB, that are written at once to all
+    /// guests together.
     static final int RESPONSES = 32;
 
-    /// The maximum length of a reply that does not count as long, in characters.
+    /// The maximum length in characters of a reply that is exempt from the limit on concurrent long
+    /// responses.
     private static final int SHORT_REPLY = 1 << 15;
 
     /// The maximum size of the request line and headers, in bytes.
     static final int LONGEST_HEAD = 8192;
 
-    /// Frees a connection's place 40 ms after its end, which allows a guest 100 requests a second.
+    /// Frees a guest's connection slot 40 ms after the connection ends, which limits a guest to 100
+    /// requests a second.
     private static final Executor LATER =
             CompletableFuture.delayedExecutor(
                     40, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
@@ -95,7 +98,8 @@ final class GuestConnections {
             if (head.isEmpty()) {
                 write(connection, Reply.error(431, "request too large"));
             } else if (!writeIfShort(connection, answer(handle, head.get()))) {
-                // the reply is made again, so that a waiting connection holds none
+                // Builds a long reply again after acquiring the permit, so that a waiting
+                // connection holds no reply in memory.
                 responses.acquire();
                 try {
                     write(connection, answer(handle, head.get()));
@@ -110,7 +114,8 @@ final class GuestConnections {
         }
     }
 
-    /// Writes a short reply without a permit, which guests that do not read can hold for long.
+    /// Writes a reply if it is short, and returns whether it did. It takes no permit for long
+    /// responses, since guests that do not read can hold all of those.
     private static boolean writeIfShort(SocketChannel connection, Reply reply) throws IOException {
         if (reply.body().length() > SHORT_REPLY) {
             return false;
@@ -148,7 +153,7 @@ final class GuestConnections {
         } catch (URISyntaxException e) {
             return Reply.error(400, "bad request");
         } catch (RuntimeException e) {
-            // not logged as an error, since a guest could fill the log
+            // Logs the failure at debug level only, since a guest could otherwise fill the log.
             LOG.debug("Cannot answer {}", handle, e);
             return Reply.error(500, "internal server error");
         }

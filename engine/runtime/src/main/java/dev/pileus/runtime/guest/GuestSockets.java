@@ -109,7 +109,8 @@ public final class GuestSockets implements AutoCloseable {
         }
     }
 
-    /// Stops serving. The files stay for [#resume].
+    /// Stops serving all guest sockets. The socket files stay, so that the next daemon can
+    /// [#resume] them.
     @Override
     public synchronized void close() {
         List.copyOf(listeners.keySet()).forEach(this::stop);

@@ -123,7 +123,8 @@ public final class ImageFolder implements ImageFiles {
                 : List.of(upload.metadata());
     }
 
-    /// Moves the metadata file last, since its presence marks the image as complete.
+    /// Moves an upload's files into the image store. The metadata file goes last, since its
+    /// presence marks the image as complete.
     @Override
     public void keep(ImageUpload upload, String fingerprint) {
         try {
@@ -244,6 +245,8 @@ public final class ImageFolder implements ImageFiles {
             Thread.yield();
         }
 
+        /// Computes the SHA-256 and the total size of an image's files.
+        ///
         /// @param progress receives a message each time the percentage increases
         static Hashing of(List<Path> files, Consumer<String> progress) {
             try {

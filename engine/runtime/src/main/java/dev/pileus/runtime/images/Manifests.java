@@ -30,6 +30,8 @@ final class Manifests {
 
     private Manifests() {}
 
+    /// Parses the architecture, dates and properties in an image's `metadata.yaml`.
+    ///
     /// @throws ApiException 400 if the content is not valid image metadata
     static ImageManifest parse(byte[] text) {
         return read(text, Manifests::manifest);
@@ -65,7 +67,8 @@ final class Manifests {
         return YamlWriter.write(document);
     }
 
-    /// Tolerates bytes that are not UTF-8, since stored images may have them in a description.
+    /// Parses the YAML and applies `part` to it. Tolerates bytes that are not UTF-8, since stored
+    /// images may have them in a description.
     private static <T> T read(byte[] text, Function<YamlNode, T> part) {
         try {
             return part.apply(YamlReader.read(new String(text, StandardCharsets.UTF_8)));
@@ -123,7 +126,7 @@ final class Manifests {
         } catch (NumberFormatException e) {
             throw refusal(key + " is no number of seconds");
         } catch (DateTimeException e) {
-            // refused below
+            // Falls through to the error for a time that is out of range.
         }
         throw refusal(key + " is out of range");
     }

@@ -13,7 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Packs instance directories as images, using GNU tar for the reasons given in [Unpacking].
+/// Packs instance directories as images with GNU tar, which preserves owners, device nodes, hard
+/// links and extended attributes.
 final class Packing {
     private static final String TEMPLATES = "templates";
 

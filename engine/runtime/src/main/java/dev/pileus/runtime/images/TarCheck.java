@@ -39,7 +39,8 @@ public final class TarCheck {
     /// Maximum number of entries; a whole distribution has about 100,000.
     private static final int MOST = 5_000_000;
 
-    /// The bytes that an entry takes at least in a compressed tarball of real files.
+    /// The assumed minimum size of an entry in a compressed tarball, in bytes; it scales a backup's
+    /// entry limit with its size.
     private static final int SMALLEST_ENTRY = 64;
 
     /// Maximum directory depth; paths on the host are limited to 4,096 bytes.
@@ -68,6 +69,8 @@ public final class TarCheck {
     private long count;
     private long size;
 
+    /// Prepares the check of one archive, with at most `most` entries.
+    ///
     /// @param file the archive, whose size determines the limit on the unpacked size
     private TarCheck(Path file, String noun, long most, Visitor visitor) throws IOException {
         this.largest = Math.max(LARGEST, STRETCH * Files.size(file));
@@ -78,7 +81,7 @@ public final class TarCheck {
 
     /// Receives the entries that have passed the check, and may reject them.
     public interface Visitor {
-        /// Does nothing.
+        /// The visitor that accepts and ignores every entry.
         Visitor NONE = new Visitor() {};
 
         /// Receives the next entry.
@@ -221,6 +224,9 @@ public final class TarCheck {
         }
     }
 
+    /// Counts one entry, and fails with 400 if the archive exceeds the limit on entries, unpacked
+    /// size or depth.
+    ///
     /// @param bytes the size of one entry
     /// @param depth its directory depth
     private void count(long bytes, int depth) {
@@ -306,7 +312,8 @@ public final class TarCheck {
         }
         top.add(names.getFirst());
         demand(isOrdinary(entry), entry);
-        // GNU tar takes the name from this header even for entries that are not sparse files
+        // Rejects the header GNU.sparse.name on anything but a regular file: GNU tar would take the
+        // entry's name from it.
         demand(
                 entry.getLinkFlag() == TarConstants.LF_NORMAL
                         || !entry.getExtraPaxHeaders().containsKey(SPARSE_NAME),
@@ -317,18 +324,19 @@ public final class TarCheck {
             demand(!links.contains(below.toString()), entry);
         }
         var path = below.append('/').append(names.getLast()).toString();
-        // a hard link to a symbolic link is a symbolic link too
+        // Records the path as a symbolic link, also if it is a hard link to one.
         if (entry.isSymbolicLink() || (entry.isLink() && links.contains(target(entry)))) {
             links.add(path);
         } else {
-            // a later entry replaces an earlier one with the same path
+            // Forgets an earlier symbolic link at this path, since the later entry replaces it.
             links.remove(path);
         }
     }
 
     /// Checks and returns the target of a hard link.
     private String target(TarArchiveEntry entry) {
-        // only in an archive with absolute names does an absolute target mean one of its entries
+        // Rejects an absolute hard link target unless the entry's name is absolute too; only then
+        // does it refer to an entry of the archive.
         if (entry.getLinkName().startsWith("/") && !entry.getName().startsWith("/")) {
             throw hostile(entry.getLinkName());
         }

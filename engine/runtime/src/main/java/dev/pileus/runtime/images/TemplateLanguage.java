@@ -93,7 +93,8 @@ final class TemplateLanguage {
         } catch (PebbleException e) {
             throw new IOException(e.getMessage(), e);
         } catch (RuntimeException e) {
-            // Pebble does not wrap the failures of all operators, such as a unary plus on text
+            // Reports the operator failures that Pebble does not wrap, such as a unary plus on
+            // text.
             throw new IOException("An expression has a value of the wrong type", e);
         }
     }
@@ -147,7 +148,7 @@ final class TemplateLanguage {
         /// The input of the child JVM, sent as JSON.
         private record Task(String template, Map<String, Object> values) {}
 
-        /// Renders like [TemplateLanguage#render], with limits on time and memory.
+        /// Renders a template in a child JVM, with limits on time and memory.
         static String render(String template, Map<String, Object> values) throws IOException {
             var task = Json.mapper().writeValueAsBytes(new Task(template, values));
             return new String(

@@ -31,7 +31,8 @@ public final class Unpacking {
                             + "|create_inode: failed to create (character|block) device .*, because"
                             + " Operation not permitted");
 
-    /// The exit code of both programs when they have skipped entries and unpacked the rest.
+    /// The exit code of `tar` and `unsquashfs` when they have skipped entries and unpacked the
+    /// rest.
     private static final int INCOMPLETE = 2;
 
     private Unpacking() {}
@@ -84,7 +85,8 @@ public final class Unpacking {
             try (var input = tar.input()) {
                 tarball.writeTo(input);
             } catch (IOException e) {
-                // the reason why tar stopped reading says more than the broken pipe
+                // Throws tar's own error if it has failed, since that says more than the broken
+                // pipe.
                 tar.demandSuccess(500, INCOMPLETE);
                 throw e;
             }

@@ -39,8 +39,9 @@ final class Chroot {
 
     private Chroot() {}
 
-    /// Guards the lazy probe. In a static initializer, waiting virtual threads would pin their
-    /// carriers and starve the threads that read the probe's output.
+    /// Guards the lazy probe of whether the daemon is in a chroot. In a static initializer, waiting
+    /// virtual threads would pin their carriers and starve the threads that read the probe's
+    /// output.
     private static final ReentrantLock ASKING = new ReentrantLock();
 
     private static @Nullable List<String> prefix;
@@ -62,7 +63,8 @@ final class Chroot {
         }
     }
 
-    /// Returns whether [#outside] wraps commands, which then begin in `/`.
+    /// Returns whether the daemon is in a chroot, so that [#outside] wraps commands; their working
+    /// directory is then `/`.
     static boolean isNeeded() {
         return !prefix().isEmpty();
     }

@@ -22,7 +22,8 @@ final class ContainerResources {
     private final GuestSockets sockets;
     private final CpuBalancer balancer = new CpuBalancer();
 
-    /// The CPUs in the cgroups, by handle. Containers without `limits.cpu` are absent.
+    /// The CPUs last written to each container's cpuset, by container handle. Containers without
+    /// `limits.cpu` are absent.
     private final Map<String, List<Integer>> applied = new HashMap<>();
 
     /// The containers whose cgroups liblxc is still setting up.
@@ -33,7 +34,8 @@ final class ContainerResources {
         this.sockets = sockets;
     }
 
-    /// Prepares a start. [#finishStart] must follow, also if this or the start fails.
+    /// Opens the guest socket and assigns the CPUs of a container that is about to start.
+    /// [#finishStart] must follow, also if this or the start fails.
     ///
     /// @param rootId the host's user ID of the container's root
     /// @return the list of the CPUs to start it on; empty for all

@@ -15,6 +15,8 @@ final class ControlGroupLimits {
 
     private final boolean limitsSwap;
 
+    /// Creates the translator of limits for this host's kernel.
+    ///
     /// @param limitsSwap whether the kernel accounts swap
     ControlGroupLimits(boolean limitsSwap) {
         this.limitsSwap = limitsSwap;
@@ -37,7 +39,7 @@ final class ControlGroupLimits {
     /// Applies all limits but the CPU list to a running container.
     void apply(ContainerSpec.Limits limits, String handle, ControlGroups groups) {
         if (limitsSwap && ControlGroups.isV1("memory")) {
-            // cgroup v1 refuses a memory limit above that of memory and swap together
+            // Lifts the memory+swap limit first, since cgroup v1 refuses a memory limit above it.
             var open = new Setting(MEMORY_AND_SWAP, ALL_AT_FIRST);
             groups.write("memory", handle, open, open);
         }
@@ -46,6 +48,8 @@ final class ControlGroupLimits {
                         groups.write(limit.controller(), handle, limit.first(), limit.second()));
     }
 
+    /// Returns the cgroup settings for a container's CPU time, memory, swap and process limits.
+    ///
     /// @param open whether to include unlimited resources too, which resets earlier limits
     List<Limit> settings(ContainerSpec.Limits limits, boolean open) {
         var settings = new ArrayList<Limit>();
@@ -78,14 +82,16 @@ final class ControlGroupLimits {
         }
         if (open || limits.processes().isPresent()) {
             var most = limits.processes().orElse(Integer.MAX_VALUE);
-            // the kernel refuses a limit above the highest PID, which is no limit anyway
+            // Writes "max" for a process limit above the highest PID, which the kernel would
+            // refuse.
             var count = most <= 1 << 22 ? Integer.toString(most) : ALL;
             settings.add(Limit.same("pids", "pids.max", count));
         }
         return settings;
     }
 
-    /// Scales a percentage to the kernel's ranges, whose defaults are 1024 in v1 and 100 in v2.
+    /// Scales a CPU weight in percent to `cpu.shares` of cgroup v1 (default 1024) and `cpu.weight`
+    /// of v2 (default 100).
     private static Limit weight(int percent) {
         return Limit.of(
                 "cpu",

@@ -32,6 +32,8 @@ final class ControlGroups {
     /// Caches the member's directory by controller; a host's hierarchies do not change.
     private final Map<String, Path> folders = new ConcurrentHashMap<>();
 
+    /// Accesses the container cgroups below one parent group.
+    ///
     /// @param base the name of the parent group, unique among the members on this host
     ControlGroups(String base) {
         this.base = base;
@@ -141,7 +143,8 @@ final class ControlGroups {
         var outer = group(controller, handle).resolve(setting.file());
         var inner = group(controller, handle).resolve(INNER).resolve(setting.file());
         if (controller.equals("cpuset") && isV1(controller) && Files.exists(inner)) {
-            // the inner set must stay a subset of the outer, so the outer holds both meanwhile
+            // Widens the outer cpuset to the old and new CPUs first, since the inner cpuset must
+            // stay a subset of it.
             write(outer, read(outer).map(old -> old + ",").orElse("") + setting.value());
             write(inner, setting.value());
         }
@@ -210,7 +213,7 @@ final class ControlGroups {
                 try (var folders = Files.walk(group)) {
                     folders.filter(Files::isDirectory).toList().reversed().forEach(this::remove);
                 } catch (IOException | UncheckedIOException none) {
-                    // no group is left, which is the normal case
+                    // Skips a cgroup that does not exist, which is the normal case.
                 }
             }
         }
@@ -220,7 +223,7 @@ final class ControlGroups {
         try {
             Files.deleteIfExists(group);
         } catch (IOException inUse) {
-            // the group is still in use and stays
+            // Keeps a cgroup that is still in use.
         }
     }
 

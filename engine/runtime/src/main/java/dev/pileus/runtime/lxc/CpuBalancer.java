@@ -18,7 +18,7 @@ final class CpuBalancer {
     /// Above the kernel's largest `NR_CPUS`; bounds the ranges that users may write.
     private static final long MOST_CPUS = 1 << 14;
 
-    /// The `limits.cpu` by handle, oldest first.
+    /// Each container's `limits.cpu` by its handle, in the order in which they were added.
     private final Map<String, String> wanted = new LinkedHashMap<>();
 
     private final Map<String, List<Integer>> assigned = new HashMap<>();
@@ -50,7 +50,8 @@ final class CpuBalancer {
             assigned.put(handle, cpus);
             count(use, cpus, 1);
         });
-        // ends, since after the first pass each move lowers the sum of the squares of the uses
+        // Reassigns CPUs until no container moves. The loop ends: after the first pass, each move
+        // lowers the sum of the squared container counts per CPU.
         var moved = true;
         while (moved) {
             moved = false;

@@ -19,7 +19,8 @@ public final class HostLogs implements LogFolders, RecordedOutput {
     /// Maximum number of files in an instance's [#output] directory.
     static final int LARGEST = 100;
 
-    /// Maximum total size in bytes of the older files that are kept when a command adds its two.
+    /// Maximum total size in bytes of the older exec output files that are kept when a new command
+    /// records its stdout and stderr.
     static final long MOST_BYTES = 64L << 20;
 
     private final LxcFolders folders;

@@ -11,8 +11,9 @@ import java.util.stream.Stream;
 final class KernelMounts {
     private static final List<String> OFFERED_DEVICES = List.of("dev/fuse", "dev/net/tun");
 
-    /// The mount points that get an empty file system. systemd then leaves them alone; otherwise it
-    /// reports a degraded system, or in a privileged container mounts the host's kernel interfaces.
+    /// The mount points that are covered with an empty tmpfs, so that systemd leaves them alone.
+    /// Otherwise it reports a degraded system, or in a privileged container mounts the host's
+    /// kernel interfaces.
     private static final List<String> COVERED =
             List.of(
                     "sys/fs/fuse/connections",
@@ -31,8 +32,9 @@ final class KernelMounts {
         this.host = host;
     }
 
-    /// Returns the value of `lxc.mount.auto`. The host's root gets `/proc/sys` and `/sys`
-    /// read-only, or an ordinary boot would apply the guest's sysctls and udev rules to the host.
+    /// Returns the value of `lxc.mount.auto`. A container whose root is the host's root gets
+    /// `/proc/sys` and `/sys` read-only, or an ordinary boot would apply the guest's sysctls and
+    /// udev rules to the host.
     String automatic(ContainerSpec launch) {
         var inUserNamespace =
                 host.text("proc/self/uid_map").filter(map -> !map.matches(ALL_IDS)).isPresent();
@@ -53,7 +55,8 @@ final class KernelMounts {
                 .forEach(path ->
                         entries.add("none %s tmpfs ro,mode=755,optional 0 0".formatted(path)));
         if (launch.nesting()) {
-            // a user namespace may mount these only if an uncovered mount of them exists
+            // Adds uncovered mounts of proc and sysfs, without which a nested user namespace may
+            // not mount them.
             entries.add("proc dev/.lxc/proc proc create=dir,optional 0 0");
             entries.add("sys dev/.lxc/sys sysfs create=dir,optional 0 0");
         }
@@ -62,7 +65,8 @@ final class KernelMounts {
                         entries.add(
                                 "/%s%s %s none bind,optional 0 0".formatted(LXCFS, file, file)));
         if (launch.guestApi()) {
-            // the directory, since a restarted daemon replaces the socket in it
+            // Mounts the guest socket's directory rather than the socket, which a restarted daemon
+            // replaces.
             var source =
                     guestApi.toString()
                             .replace("\\", "\\134")

@@ -42,7 +42,8 @@ public final class LxcCommands implements Commands, Consoles {
     /// passed as arguments, never interpolated into the script.
     private static final String IN_DIRECTORY = "cd \"$0\" || exit 127; exec \"$@\"";
 
-    /// Like [#IN_DIRECTORY], but stays in `/` if the directory cannot be entered.
+    /// Script for the container's shell that changes to the home directory and runs the command; it
+    /// stays in `/` if the directory cannot be entered.
     private static final String IN_HOME = "cd \"$0\" 2>/dev/null; exec \"$@\"";
 
     /// Escape prefix of `lxc-console`, set to a key that clients do not use: they detach on their
@@ -86,8 +87,9 @@ public final class LxcCommands implements Commands, Consoles {
         return run(Chroot.outside(words), directory, stdio);
     }
 
-    /// Returns whether `lxc-attach` can be started in this directory, which then needs no shell in
-    /// the container. A container that lacks it runs the command in `/`.
+    /// Returns whether `lxc-attach` can be started in the host's directory of the same path as
+    /// `home` (only `/root`), so that no shell in the container has to change to it. A container
+    /// without that directory runs the command in `/`.
     private static boolean carriesOver(String home) {
         return home.equals(ROOTS_HOME.toString())
                 && Files.isDirectory(ROOTS_HOME, LinkOption.NOFOLLOW_LINKS)

@@ -44,6 +44,8 @@ final class LxcConfig {
 
     private LxcConfig() {}
 
+    /// Returns the text of a container's liblxc configuration file.
+    ///
     /// @param idmap the `lxc.idmap` lines; empty for a privileged container
     /// @param limits the lines of its resource limits
     static String of(
@@ -64,7 +66,7 @@ final class LxcConfig {
         mounts.entries(launch, folders.guestApi().resolve(launch.handle()))
                 .forEach(entry -> config.set("lxc.mount.entry", entry));
         config.nics(launch.nics());
-        // quoted, since liblxc trims blanks
+        // Quotes the environment variables, since liblxc trims blanks.
         new TreeMap<>(launch.environment())
                 .forEach((key, value) ->
                         config.set("lxc.environment", "\"" + key + "=" + value + "\""));
@@ -85,7 +87,8 @@ final class LxcConfig {
         set("lxc.tty.max", "0");
         set("lxc.pty.max", "1024");
         if (Files.exists(APPARMOR)) {
-            // a liblxc that was built without AppArmor refuses the key
+            // Sets the profile only if the kernel has AppArmor: a liblxc built without it refuses
+            // the key.
             set("lxc.apparmor.profile", "unconfined");
         }
         if (Files.isReadable(SECCOMP)) {
@@ -106,7 +109,8 @@ final class LxcConfig {
             return;
         }
         lines.addAll(idmap);
-        // nodev: device nodes in an image would give access to the host's devices
+        // Mounts the root with nodev, since device nodes in an image would give access to the
+        // host's devices.
         set("lxc.rootfs.options", "idmap=container,nodev");
     }
 

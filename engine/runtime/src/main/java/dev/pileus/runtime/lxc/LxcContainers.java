@@ -106,7 +106,7 @@ public final class LxcContainers implements Containers, AutoCloseable {
         isolating.lock();
         try (var file =
                 FileChannel.open(ISOLATING, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            // held until the channel is closed
+            // Takes the host-wide lock, which is held until the channel is closed.
             file.lock();
             return startWithIds(launch);
         } catch (IOException e) {
@@ -198,7 +198,8 @@ public final class LxcContainers implements Containers, AutoCloseable {
         if (groups.isFrozen(handle)) {
             unfreeze(handle);
         }
-        // an init that has only just started misses the first request, so it is sent twice
+        // Sends the shutdown request again after a second, since an init that has only just started
+        // misses the first one.
         var rest = timeout.toSeconds() - 1;
         var ended = endsWithin(handle, 1) || (rest > 0 && endsWithin(handle, rest));
         resources.release(handle);
@@ -211,8 +212,9 @@ public final class LxcContainers implements Containers, AutoCloseable {
         return !groups.isPopulated(handle);
     }
 
-    /// Waits for the LXC monitor to exit first. It writes the reboot marker only after the cgroup
-    /// is empty, and the container cannot start again until it is gone.
+    /// Returns whether a stopped container asked to reboot, and clears that marker. Waits for the
+    /// LXC monitor to exit first: it writes the marker only after the cgroup is empty, and the
+    /// container cannot start again until it is gone.
     @Override
     public boolean takeReboot(String handle) {
         if (!awaitCondition(() -> monitors.processes(handle).findAny().isEmpty())) {
@@ -244,7 +246,7 @@ public final class LxcContainers implements Containers, AutoCloseable {
         if (!groups.isPopulated(handle)) {
             return;
         }
-        // the LXC monitor is gone, but the container's processes remain
+        // Kills the container's processes directly: they remain although the LXC monitor is gone.
         groups.processes(handle).stream()
                 .map(ProcessHandle::of)
                 .flatMap(Optional::stream)

@@ -65,7 +65,8 @@ final class LxcMetrics implements InstanceMetrics {
         var swap =
                 KernelCounters.pairs(stat).getOrDefault("total_swap", (double) memory.swapUsage());
         samples.add(Sample.of(Metric.MEMORY_SWAP, swap));
-        // cgroup v1 counts a kill only in the group of the process
+        // Reads OOM kills from the inner group, since cgroup v1 counts them only in the killed
+        // process's own group.
         var events =
                 groups.text(
                         "memory",

@@ -21,7 +21,8 @@ public final class LxcSyntax {
 
     private static final String SYSCTL = "linux.sysctl.";
 
-    /// This sysctl accepts only GIDs mapped in the container; the smallest maps have 65,536 IDs.
+    /// The sysctl for ping sockets, which accepts only GIDs mapped in the container; the smallest
+    /// maps have 65,536 IDs.
     private static final String GROUPS = "net.ipv4.ping_group_range";
 
     private static final Pattern VISIBLE_GROUPS = Pattern.compile("\\s*\\d{1,5}\\s+\\d{1,5}\\s*");

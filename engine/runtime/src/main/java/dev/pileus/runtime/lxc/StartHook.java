@@ -30,7 +30,7 @@ final class StartHook implements AutoCloseable {
 
     private StartHook(Path folder, LongConsumer work) throws IOException {
         this.folder = folder;
-        // opening a named pipe for both reading and writing never blocks
+        // Opens the named pipes for both reading and writing, so that the open does not block.
         started = new RandomAccessFile(folder.resolve("started").toFile(), "rw");
         answer = new RandomAccessFile(folder.resolve("answer").toFile(), "rw");
         this.work = CompletableFuture.runAsync(() -> serve(work), StartHook::run);
@@ -107,7 +107,8 @@ final class StartHook implements AutoCloseable {
     public void close() throws IOException {
         started.close();
         answer.close();
-        // a later run of the hook must not block waiting for this daemon
+        // Deletes the pipes, so that a later run of the hook does not block waiting for this
+        // daemon.
         Files.deleteIfExists(folder.resolve("started"));
         Files.deleteIfExists(folder.resolve("answer"));
     }

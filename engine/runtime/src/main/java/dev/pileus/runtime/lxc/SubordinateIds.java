@@ -23,7 +23,8 @@ record SubordinateIds(Range users, Range groups) {
     /// The IDs below 2^31; some programs read higher ones as negative numbers.
     private static final Range POSITIVE = new Range(0, 1L << 31, false);
 
-    /// `root:1000000:1000000000`; the owner may also be an id.
+    /// Matches a line of `/etc/subuid` or `/etc/subgid`, such as `root:1000000:1000000000`; the
+    /// owner may also be numeric.
     private static final Pattern ENTRY = Pattern.compile("([^:#]+):(\\d{1,10}):(\\d{1,10})\\s*");
 
     /// A range of host IDs that starts at `first`.
@@ -94,7 +95,8 @@ record SubordinateIds(Range users, Range groups) {
 
     /// The ids that this process can use: in a container, only those of that container.
     private static List<Range> existing(HostFiles host, String map) {
-        // columns: first ID inside the namespace, first ID outside, count
+        // Parses the ID map, whose columns are the first ID inside the namespace, the first ID
+        // outside, and the count.
         return host.lines("proc/self/" + map).stream()
                 .map(line -> line.strip().split("\\s+", -1))
                 .map(ids -> new Range(Long.parseLong(ids[0]), Long.parseLong(ids[2]), false))
@@ -162,6 +164,9 @@ record SubordinateIds(Range users, Range groups) {
         return wanted.count() == 0 ? SMALLEST : wanted.count();
     }
 
+    /// Returns the requested ID range, or the lowest unused one, within `all`; empty if it does not
+    /// fit.
+    ///
     /// @param from the lowest ID to allocate, unless a specific base is requested
     private static Optional<Range> free(
             Range all, long from, ContainerSpec.Ids wanted, HostFiles host, String map) {

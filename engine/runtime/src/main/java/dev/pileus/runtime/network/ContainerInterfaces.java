@@ -99,7 +99,8 @@ public final class ContainerInterfaces {
         var host = host(nic);
         switch (nic.kind()) {
             case BRIDGED, POINT_TO_POINT -> {
-                // a bridge may have taken the name since the interface disappeared
+                // Deletes the host end of the veth pair, unless a bridge has taken its name since
+                // it disappeared.
                 if (!Files.exists(Path.of("/sys/class/net", nic.hostName(), "bridge"))) {
                     unlessGone(() -> host.ip("link", "delete", "dev", nic.hostName()));
                 }

@@ -18,6 +18,8 @@ public final class HostCommand {
 
     private final String what;
 
+    /// Creates a command runner for one network or interface.
+    ///
     /// @param what the prefix of error messages, such as `Network "br0"`
     HostCommand(String what) {
         this.what = what;
@@ -38,7 +40,8 @@ public final class HostCommand {
                         .orElseThrow(() -> problem(missing(program, debian) + without));
         var words = new ArrayList<>(List.of(found.toString()));
         words.addAll(List.of(arguments));
-        // not interruptible, since a daemon that stops would leave a half-made bridge behind
+        // Runs the command uninterruptibly, or a daemon that stops would leave a half-made bridge
+        // behind.
         try {
             return CompletableFuture.supplyAsync(
                             () -> run(program, words), Thread::startVirtualThread)

@@ -77,7 +77,8 @@ public final class LinuxInterfaces implements HostInterfaces {
 
     @Override
     public Optional<NetworkState> state(String name) {
-        // the listing excludes names that are paths
+        // Looks the name up in the directory listing, so that a path is not accepted as an
+        // interface name.
         return files.names(NET).contains(name)
                 ? type(name).map(_ -> stateOfExisting(name))
                 : Optional.empty();
@@ -87,7 +88,7 @@ public final class LinuxInterfaces implements HostInterfaces {
         var folder = NET + name;
         long flags = files.text(folder + "/flags").map(Long::decode).orElse(0L);
         var isLoopback = (flags & IFF_LOOPBACK) != 0;
-        // the kernel's IFF_RUNNING, which sysfs leaves out of the flags
+        // Derives IFF_RUNNING from operstate, since sysfs leaves it out of the flags.
         var isRunning = files.text(folder + "/operstate").filter(RUNNING::contains).isPresent();
         return new NetworkState(
                 addresses(name),
@@ -104,7 +105,8 @@ public final class LinuxInterfaces implements HostInterfaces {
                         : (flags & IFF_POINTOPOINT) != 0 ? "point-to-point" : "broadcast");
     }
 
-    /// Returns the addresses of an interface; Java does not find one that has none.
+    /// Returns the IP addresses of an interface. Java does not find an interface without addresses,
+    /// which yields an empty list.
     private static List<NetworkState.Address> addresses(String name) {
         try {
             var found = NetworkInterface.getByName(name);
