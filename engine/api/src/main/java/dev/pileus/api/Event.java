@@ -29,12 +29,14 @@ public record Event(
         project = Absent.text(project);
     }
 
-    /// Present for a well-formed event of type `lifecycle`.
+    /// Returns the parsed metadata of a `lifecycle` event; empty for other types or malformed
+    /// metadata.
     public Optional<Lifecycle> lifecycle() {
         return type.equals(LIFECYCLE) ? detail(Lifecycle.class) : Optional.empty();
     }
 
-    /// Present for a well-formed event of type `operation`.
+    /// Returns the operation that an `operation` event reports; empty for other types or malformed
+    /// metadata.
     public Optional<Operation> operation() {
         return type.equals(OPERATION) ? detail(Operation.class) : Optional.empty();
     }

@@ -20,7 +20,7 @@ public record HostHardware(
         system = system == null ? new Machine("", "") : system;
     }
 
-    /// The processors.
+    /// The host's CPU sockets and its thread count.
     ///
     /// @param total number of hardware threads
     public record Processors(List<Socket> sockets, int total) {
@@ -29,23 +29,23 @@ public record HostHardware(
         }
     }
 
-    /// A processor package.
+    /// A CPU socket of the host.
     ///
-    /// @param name the model
+    /// @param name the processor model
     public record Socket(String name) {
         public Socket {
             name = Absent.text(name);
         }
     }
 
-    /// The graphics cards.
+    /// The graphics cards installed in the host.
     public record Graphics(List<Machine> cards) {
         public Graphics {
             cards = Absent.list(cards);
         }
     }
 
-    /// The make of a computer or of a card.
+    /// The vendor and product name of the host computer or of a graphics card.
     public record Machine(String vendor, String product) {
         public Machine {
             vendor = Absent.text(vendor);

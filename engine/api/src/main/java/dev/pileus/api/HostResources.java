@@ -17,7 +17,7 @@ public record HostResources(
         Machine system,
         Resources.Load load) {
 
-    /// The processors.
+    /// The host's CPU architecture, sockets and thread count.
     ///
     /// @param total number of hardware threads
     public record Cpu(String architecture, List<Socket> sockets, int total) {
@@ -103,7 +103,7 @@ public record HostResources(
         }
     }
 
-    /// One interface of a card.
+    /// A port of a network card, with its link state.
     ///
     /// @param linkSpeed Mbit/s
     @JsonInclude(JsonInclude.Include.NON_NULL)

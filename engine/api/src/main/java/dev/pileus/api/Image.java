@@ -80,7 +80,7 @@ public record Image(
                 itsProject);
     }
 
-    /// Returns the part that `PUT` replaces.
+    /// Returns the writable fields of the image, as the body of a `PUT`.
     public ImageUpdate writable() {
         return new ImageUpdate(autoUpdate, properties, isPublic, expiresAt, profiles);
     }

@@ -12,7 +12,7 @@ public record ImageAlias(String name, String description, String target, String 
         type = Absent.text(type);
     }
 
-    /// Returns the part that `PUT` replaces.
+    /// Returns the writable fields of the alias, as the body of a `PUT`.
     public ImageAliasUpdate writable() {
         return new ImageAliasUpdate(description, target);
     }

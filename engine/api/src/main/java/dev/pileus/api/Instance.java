@@ -92,7 +92,7 @@ public record Instance(
                 snapshots);
     }
 
-    /// What `PUT` replaces.
+    /// Returns the writable fields of the instance, as the body of a `PUT`.
     public InstanceUpdate writable() {
         return new InstanceUpdate(
                 architecture, config, devices, ephemeral, profiles, stateful, description, "");
@@ -113,12 +113,12 @@ public record Instance(
         return type.equals(VIRTUAL_MACHINE);
     }
 
-    /// A config key of the instance or its profiles, empty when not set.
+    /// Returns the value of a config key of the instance or its profiles; empty when not set.
     public String setting(String key) {
         return expandedConfig.getOrDefault(key, "");
     }
 
-    /// A volatile key, empty when not set.
+    /// Returns the value of a `volatile.*` key of the instance; empty when not set.
     public String volatileKey(String key) {
         return config.getOrDefault(key, "");
     }

@@ -151,7 +151,7 @@ public record InstanceSource(
                 "");
     }
 
-    /// Omits the secret.
+    /// Describes the source without the image secret, so that it is safe to log.
     @Override
     public String toString() {
         return "InstanceSource[" + type + " " + server + fingerprint + alias + source + "]";

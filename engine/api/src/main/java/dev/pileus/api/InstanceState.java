@@ -95,7 +95,7 @@ public record InstanceState(
         }
     }
 
-    /// `PUT /1.0/instances/NAME/state`.
+    /// Body of `PUT /1.0/instances/NAME/state`: changes the power state of an instance.
     ///
     /// @param action `start`, `stop`, `restart`, `freeze` or `unfreeze`
     /// @param timeout seconds until a clean stop gives up; -1: the server's default

@@ -4,7 +4,8 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.time.Instant;
 import java.util.List;
 
-/// What a server needs to join a cluster (contract 8.4).
+/// A join token: the addresses, certificate fingerprint and secret with which a server joins a
+/// cluster (contract 8.4).
 ///
 /// @param fingerprint SHA-256 of the cluster certificate
 /// @param addresses `host:port` of members that can be asked
@@ -37,7 +38,8 @@ public record JoinToken(
         return token;
     }
 
-    /// Returns the token in a pasted text as its server wrote it, which is the form to send.
+    /// Extracts the token from pasted text and returns it as the server encoded it, which is the
+    /// form to send.
     ///
     /// @throws InvalidTokenException if the token is cut off
     public static String extract(String text) throws InvalidTokenException {

@@ -13,7 +13,7 @@ public record MemberConfigKey(
         description = Absent.text(description);
     }
 
-    /// Returns whether both name the same key of the same pool or network, ignoring the values.
+    /// Returns whether `other` names the same key of the same pool or network, ignoring the values.
     public boolean isValueOf(MemberConfigKey other) {
         return entity.equals(other.entity) && name.equals(other.name) && key.equals(other.key);
     }

@@ -5,13 +5,14 @@ public final class MemberRole {
     public static final String LEADER = "database-leader";
     public static final String VOTER = "database";
 
-    /// What newer LXD calls a voter.
+    /// The name of the database voter role on newer LXD.
     public static final String VOTER_LXD = "database-voter";
 
     public static final String STANDBY = "database-standby";
     public static final String EVENT_HUB = "event-hub";
 
-    /// On newer LXD: once three members have it, only they hold the database and relay events.
+    /// The control plane role of newer LXD. Once three members have it, only they hold the database
+    /// and relay events.
     public static final String CONTROL_PLANE = "control-plane";
 
     public static final String OVN_CHASSIS = "ovn-chassis";

@@ -10,7 +10,8 @@ public record MemberState(SystemInfo sysinfo, Map<String, PoolUsage> storagePool
         storagePools = Absent.map(storagePools);
     }
 
-    /// Memory in bytes, uptime in seconds, load averages over 1, 5 and 15 minutes.
+    /// The system statistics of a member's host: memory in bytes, uptime in seconds, and load
+    /// averages over 1, 5 and 15 minutes.
     public record SystemInfo(
             long uptime,
             List<Double> loadAverages,
@@ -35,17 +36,17 @@ public record MemberState(SystemInfo sysinfo, Map<String, PoolUsage> storagePool
         }
     }
 
-    /// Bytes, or numbers of inodes.
+    /// The used and total space of a storage pool in bytes, or its used and total inodes.
     public record Usage(long used, long total) {
         static final Usage NONE = new Usage(0, 0);
     }
 
-    /// `POST /1.0/cluster/members/NAME/state`.
+    /// Body of `POST /1.0/cluster/members/NAME/state`: evacuates or restores a member.
     ///
     /// @param action `evacuate` or `restore`
     /// @param mode for an evacuation: empty to use each instance's `cluster.evacuate`, or `auto`,
-    ///   `migrate`, `live-migrate`, `stop` and, with `clustering_evacuation_stop_options`,
-    ///   `stateful-stop`, `force-stop`. For a restore: empty or `skip`.
+    ///     `migrate`, `live-migrate`, `stop` and, with `clustering_evacuation_stop_options`,
+    ///     `stateful-stop`, `force-stop`. For a restore: empty or `skip`.
     public record MemberStateChange(String action, String mode) {
         public MemberStateChange {
             action = Absent.text(action);

@@ -42,7 +42,7 @@ public record Network(
                 config, description, name, type, usedBy, managed, status, locations, itsProject);
     }
 
-    /// Returns the part that `PUT` replaces.
+    /// Returns the writable fields of the network, as the body of a `PUT`.
     public ConfigUpdate writable() {
         return new ConfigUpdate(description, config);
     }
@@ -95,7 +95,7 @@ public record Network(
             type = Absent.text(type);
         }
 
-        /// One address.
+        /// An IP address of a host interface.
         ///
         /// @param family `inet` or `inet6`
         /// @param netmask length of the prefix

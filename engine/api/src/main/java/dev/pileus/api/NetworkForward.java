@@ -22,12 +22,12 @@ public record NetworkForward(
         location = Absent.text(location);
     }
 
-    /// Returns the part that `PUT` replaces.
+    /// Returns the writable fields of the forward, as the body of a `PUT`.
     public ForwardUpdate writable() {
         return new ForwardUpdate(description, config, ports);
     }
 
-    /// Returns a copy with another writable part.
+    /// Returns a copy with the description, config and ports of `update`.
     public NetworkForward with(ForwardUpdate update) {
         return new NetworkForward(
                 update.description(), update.config(), update.ports(), listenAddress, location);

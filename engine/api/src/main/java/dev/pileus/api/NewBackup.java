@@ -33,7 +33,7 @@ public record NewBackup(
         return instanceOnly || containerOnly || volumeOnly;
     }
 
-    /// Omits the target, which holds a secret key.
+    /// Describes the backup request without its S3 target, which holds a secret key.
     @Override
     public String toString() {
         return "NewBackup[" + name + "]";

@@ -92,7 +92,7 @@ public record NewImage(
                     type);
         }
 
-        /// Omits the secret.
+        /// Describes the image source without its secret, so that it is safe to log.
         @Override
         public String toString() {
             return "Source[" + type + " " + name + server + fingerprint + alias + "]";

@@ -64,8 +64,8 @@ public record Operation(
         return value == null || !value.isString() ? "" : value.stringValue();
     }
 
-    /// Returns the URLs of the entities that it works on. LXD 6.8 and newer name them in the
-    /// metadata instead of the resources; a renamed one is there with its old name first.
+    /// Returns the URLs of the entities that the operation works on. LXD 6.8 and newer list them in
+    /// the metadata instead of the resources; for a renamed entity, the old URL comes first.
     public List<String> entityUrls() {
         return Stream.concat(
                         resources.values().stream().flatMap(List::stream),

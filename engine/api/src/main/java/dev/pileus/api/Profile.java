@@ -34,7 +34,7 @@ public record Profile(
         return new Profile(name, description, config, devices, usedBy, itsProject);
     }
 
-    /// Returns the part that `PUT` replaces.
+    /// Returns the writable fields of the profile, as the body of a `PUT`.
     public ProfileUpdate writable() {
         return new ProfileUpdate(description, config, devices);
     }

@@ -27,7 +27,7 @@ public record Project(
         return name.equals(DEFAULT) || Flags.isOn(config.getOrDefault(feature, ""));
     }
 
-    /// Returns the part that `PUT` replaces.
+    /// Returns the writable fields of the project, as the body of a `PUT`.
     public ConfigUpdate writable() {
         return new ConfigUpdate(description, config);
     }

@@ -10,7 +10,7 @@ public record Resources(Cpu cpu, Memory memory, Load load) {
         load = load == null ? new Load(0, 0, 0, 0) : load;
     }
 
-    /// The processors.
+    /// The CPU architecture and thread count of a member's host.
     ///
     /// @param total number of hardware threads
     public record Cpu(String architecture, int total) {

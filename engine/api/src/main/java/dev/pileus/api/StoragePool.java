@@ -58,7 +58,7 @@ public record StoragePool(
         return new StoragePool(config, description, name, driver, urls, status, locations);
     }
 
-    /// Returns the part that `PUT` replaces.
+    /// Returns the writable fields of the pool, as the body of a `PUT`.
     public ConfigUpdate writable() {
         return new ConfigUpdate(description, config);
     }

@@ -49,7 +49,7 @@ public record StorageVolume(
         return contentType.equals(FILESYSTEM);
     }
 
-    /// Returns the part that `PUT` replaces.
+    /// Returns the writable fields of the volume, as the body of a `PUT`.
     public ConfigUpdate writable() {
         return new ConfigUpdate(description, config);
     }
@@ -71,7 +71,7 @@ public record StorageVolume(
     ///
     /// @param usage null if the pool cannot report it
     public record VolumeState(@Nullable Usage usage) {
-        /// Space in bytes.
+        /// The used and total space of a volume, in bytes.
         ///
         /// @param total 0 where there is no limit
         public record Usage(long used, long total) {}

@@ -10,7 +10,8 @@ import tools.jackson.core.JacksonException;
 /// Encodes tokens as padded base64 of compact JSON. Decoding ignores white space, unknown keys, and
 /// text that was copied along with the token.
 final class TokenCodec {
-    /// Matches the base64 of `{"` and a letter at the start of a word, and looks ahead at the rest.
+    /// Finds the start of a token: a word that begins with `eyJ`, the base64 of `{"` and a letter.
+    /// A lookahead captures the base64 text from there.
     private static final Pattern START =
             Pattern.compile("(?<![A-Za-z0-9+/])(?=(eyJ[A-Za-z0-9+/\\s\\h]*))");
 
@@ -61,10 +62,12 @@ final class TokenCodec {
         }
     }
 
-    /// Returns the JSON object with which unpadded base64 begins. A token without padding can be
-    /// told from the words after it only by the end of that object.
+    /// Decodes unpadded base64 and returns the JSON object at its start; empty if that is
+    /// incomplete. Without padding, only the end of that object separates a token from the words
+    /// after it.
     private static Optional<byte[]> firstObject(String base64) {
-        // a single character after the last group of four holds no whole byte
+        // Drops a single character after the last base64 group of four, since it holds no whole
+        // byte.
         int usable = base64.length() % 4 == 1 ? base64.length() - 1 : base64.length();
         var bytes = Base64.getDecoder().decode(base64.substring(0, usable));
         try (var parser = Json.mapper().createParser(bytes)) {

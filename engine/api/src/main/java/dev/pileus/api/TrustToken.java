@@ -5,7 +5,8 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.time.Instant;
 import java.util.List;
 
-/// What a client needs to be trusted by a server (contract 7.2).
+/// A trust token: the addresses, certificate fingerprint and secret with which a client adds itself
+/// to a server's trust store (contract 7.2).
 ///
 /// @param fingerprint SHA-256 of the server's certificate
 /// @param addresses `host:port` where it listens
@@ -54,7 +55,8 @@ public record TrustToken(
         return token;
     }
 
-    /// Returns the token in a pasted text as its server wrote it, which is the form to send.
+    /// Extracts the token from pasted text and returns it as the server encoded it, which is the
+    /// form to send.
     ///
     /// @throws InvalidTokenException if the token is cut off
     public static String extract(String text) throws InvalidTokenException {

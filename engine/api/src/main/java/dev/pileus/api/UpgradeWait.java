@@ -9,7 +9,7 @@ public final class UpgradeWait {
     private static final String WAITING = "Waiting for ";
     private static final String UPGRADED = " to be upgraded";
 
-    /// The status message of a member that waits only for the migration.
+    /// The status message of an upgraded member that waits only for the database to be migrated.
     public static final String FOR_MIGRATION = WAITING + "the database to be migrated";
 
     private UpgradeWait() {}
@@ -19,7 +19,8 @@ public final class UpgradeWait {
         return WAITING + names + UPGRADED;
     }
 
-    /// Returns the names in a message of [#forMembers]; empty for any other message.
+    /// Returns the names of the members awaiting upgrade from a status message built by
+    /// [#forMembers]; empty for any other message.
     public static Optional<String> awaited(String message) {
         var end = message.length() - UPGRADED.length();
         return message.startsWith(WAITING) && message.endsWith(UPGRADED) && end > WAITING.length()
@@ -40,8 +41,9 @@ public final class UpgradeWait {
         return text.startsWith(REFUSAL);
     }
 
-    /// Returns whether the member is listed as waiting. Incus uses Blocked for the members that
-    /// still serve, so the status alone does not tell.
+    /// Returns whether the member list shows the member as waiting for a cluster upgrade to
+    /// complete. Checks the message too, since Incus uses the status Blocked for members that still
+    /// serve requests.
     public static boolean isWaiting(ClusterMember member) {
         return member.condition() == MemberStatus.BLOCKED && member.message().startsWith(WAITING);
     }

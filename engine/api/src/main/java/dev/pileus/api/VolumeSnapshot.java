@@ -23,7 +23,7 @@ public record VolumeSnapshot(
         createdAt = createdAt == null ? Instant.EPOCH : createdAt;
     }
 
-    /// Returns the part that `PUT` replaces.
+    /// Returns the writable fields of the snapshot, as the body of a `PUT`.
     public VolumeSnapshotUpdate writable() {
         return new VolumeSnapshotUpdate(description, expiresAt);
     }

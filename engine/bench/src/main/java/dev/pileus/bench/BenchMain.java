@@ -117,10 +117,10 @@ public final class BenchMain implements Runnable {
         }
     }
 
-    /// A timed operation.
+    /// An operation that is timed on the cluster of each product.
     ///
-    /// @param name as the table shows it
-    /// @param course what is timed, on one contender
+    /// @param name the row title in the result table
+    /// @param course runs the timed operation on one cluster
     record Benchmark(String name, Consumer<Contender> course) {
         /// Returns the evacuation and restore benchmarks, which must alternate: each restore makes
         /// the next evacuation possible.
@@ -134,8 +134,7 @@ public final class BenchMain implements Runnable {
                             on -> on.finish(on.client().members().restore(on.victim(), ""))));
         }
 
-        /// Writes a difference or index stream with its header and checksum. The owner of the
-        /// underlying stream closes it.
+        /// Returns the benchmarks that list all instances, without and with their states.
         static List<Benchmark> lists() {
             return List.of(
                     new Benchmark(
@@ -185,8 +184,8 @@ public final class BenchMain implements Runnable {
         }
     }
 
-    /// Runs the benchmarks on each contender in turn, round by round, so that background load
-    /// affects all of them alike.
+    /// Runs the benchmarks on each product's cluster in turn, round by round, so that background
+    /// load affects all products alike.
     ///
     /// @param rounds the number of measured rounds, which follow one warm-up round
     record Rounds(Contenders field, Results results, int rounds, PrintWriter out) {

@@ -20,7 +20,8 @@ record BtrfsLaunches(Results results, PrintWriter out) {
             out.println("Launches on btrfs are left out: run .ci/install-debian-image");
             return;
         }
-        // the LXD of Debian 12 has other commands, and is not the peer to match
+        // Skips LXD: the version in Debian 12 has different commands, and is not the product whose
+        // speed the engine aims to match.
         for (var product : products.stream().filter(one -> one != MeasuredProduct.LXD).toList()) {
             try (var cluster = product.cluster()) {
                 measure(cluster, product.title(), rounds);
@@ -38,7 +39,7 @@ record BtrfsLaunches(Results results, PrintWriter out) {
         cluster.client("storage", "create", POOL, "btrfs");
         cluster.client("image", "import", DebianTarball.PATH.toString(), "--alias", IMAGE);
         var first = cluster.members().getFirst().name();
-        // round 0 unpacks the image, and warms up
+        // Reports round 0 separately, since it unpacks the image and warms up.
         for (var round = 0; round <= rounds; round++) {
             var name = "debian-" + round;
             var launch = time(cluster, "launch", IMAGE, name, "-s", POOL, "--target", first, "-q");

@@ -135,7 +135,8 @@ final class Contender implements AutoCloseable {
     enum MeasuredProduct {
         PILEUS("Pileus"),
         INCUS("Incus"),
-        /// Runs with two members instead of three; more would not change what is measured.
+        /// LXD, whose benchmark cluster has two members instead of three; more would not change
+        /// what is measured.
         LXD("LXD");
 
         private final String title;
@@ -155,9 +156,9 @@ final class Contender implements AutoCloseable {
             return cluster(this == LXD ? 2 : 3);
         }
 
-        /// Starts so many members and forms a cluster of them.
+        /// Starts the given number of members and forms a cluster of them.
         ///
-        /// @throws IllegalStateException when it cannot run here, saying why
+        /// @throws IllegalStateException when the product cannot run here, saying why
         RealCluster cluster(int members) {
             var options = ClusterOptions.size(members);
             return switch (this) {

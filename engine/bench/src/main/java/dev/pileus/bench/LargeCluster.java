@@ -59,6 +59,8 @@ public final class LargeCluster {
 
     private final AtomicInteger listed = new AtomicInteger();
 
+    /// Builds the fixed responses for a cluster with the given numbers of members and instances.
+    ///
     /// @param url the address of every member, since the console also asks members directly
     private LargeCluster(int members, int instances, String url) {
         var all =
@@ -87,10 +89,10 @@ public final class LargeCluster {
                         answer("/1.0/resources", Map.of("cpu", Map.of("total", 32))));
     }
 
-    /// Serves until it is killed.
+    /// Starts the simulated cluster's HTTPS server, which runs until the process is killed.
     ///
     /// @param arguments the console's configuration directory, where a connection `large` is saved;
-    ///   members; instances
+    ///     the number of members; the number of instances
     public static void main(String[] arguments)
             throws IOException, GeneralSecurityException, InterruptedException {
 
@@ -134,7 +136,8 @@ public final class LargeCluster {
         Duration before;
         do {
             before = processorTime();
-            // the JVM has no event for that: processor time is sampled over an interval
+            // Samples the CPU time over an interval, since the JVM has no event for the JIT
+            // compilers becoming idle.
             Thread.sleep(Duration.ofMillis(300));
         } while (processorTime().minus(before).toMillis() > 10);
     }
@@ -228,7 +231,8 @@ public final class LargeCluster {
                 Map.of());
     }
 
-    /// A container as Incus 6.0 describes one that was launched from a public image.
+    /// Returns a simulated container, with the config that Incus 6.0 reports for one launched from
+    /// a public image.
     private static Instance instance(int number, int members) {
         boolean running = number % 10 != 0;
         var config = config(number, running);
@@ -312,7 +316,8 @@ public final class LargeCluster {
         exchange.getRequestBody().readAllBytes();
         exchange.sendResponseHeaders(200, body.length);
         try (var output = exchange.getResponseBody()) {
-            // in chunks, since the server would otherwise copy the whole body first
+            // Writes the response in chunks, since the HTTP server would otherwise copy the whole
+            // body first.
             for (int from = 0; from < body.length; from += PIECE) {
                 output.write(body, from, Math.min(PIECE, body.length - from));
             }

@@ -23,7 +23,7 @@ record MoveDowntime(Results results, PrintWriter out) {
     private static final String GUEST = "debian";
     private static final String PROJECT = "default";
 
-    /// Each member is source and target once before the measured rounds.
+    /// The number of unmeasured warm-up moves: each of the two members is source and target once.
     private static final int WARM_UP_MOVES = 2;
 
     private static final Duration POLL = Duration.ofMillis(2);
@@ -31,7 +31,8 @@ record MoveDowntime(Results results, PrintWriter out) {
     /// The unit of the times in `/proc`.
     private static final Duration TICK = Duration.ofMillis(10);
 
-    /// Installs a service that notes when it starts and stops.
+    /// A shell script that installs a systemd service in the guest, which logs the times of its
+    /// starts and stops to `/marks`.
     private static final String SERVICE =
             """
             cat >/etc/systemd/system/marks.service <<'END'
@@ -57,6 +58,8 @@ record MoveDowntime(Results results, PrintWriter out) {
         }
     }
 
+    /// The downtime of a container during one move.
+    ///
     /// @param stopped from the end of the old init process to the start of the new one
     /// @param service from the stop of a service to its start, which includes shutdown and boot
     private record Downtime(Duration stopped, Duration service) {}
@@ -88,7 +91,8 @@ record MoveDowntime(Results results, PrintWriter out) {
     }
 
     private void measure(Contender contender, MeasuredProduct product, int rounds) {
-        // our evacuation moves as a refresh does
+        // Measures only `move --refresh` on Pileus, since its evacuation moves instances by that
+        // method.
         var alike = product == MeasuredProduct.PILEUS;
         for (var round = 0; round < WARM_UP_MOVES; round++) {
             move(contender, alike ? Way.REFRESH : Way.EVACUATION);
@@ -164,7 +168,7 @@ record MoveDowntime(Results results, PrintWriter out) {
         return Path.of("/proc/" + contender.client().instances().state(PROJECT, GUEST).pid());
     }
 
-    /// Waits for the end of a process, and returns the host's uptime.
+    /// Waits for a process to end, and returns the host's uptime at that moment, in ticks of 10 ms.
     private static long ticksAtEnd(Path process) {
         while (Files.exists(process)) {
             LockSupport.parkNanos(POLL.toNanos());
@@ -172,7 +176,8 @@ record MoveDowntime(Results results, PrintWriter out) {
         return Long.parseLong(read(Path.of("/proc/uptime")).split(" ", 2)[0].replace(".", ""));
     }
 
-    /// Returns `starttime`, the 22nd field of a process's status.
+    /// Returns the start time of a process in ticks since boot: `starttime`, the 22nd field of
+    /// `/proc/PID/stat`.
     private static long ticksAtStart(Path process) {
         var status = read(process.resolve("stat"));
         return Long.parseLong(status.substring(status.lastIndexOf(')') + 2).split(" ", -1)[19]);

@@ -6,7 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Reads what a member's daemon uses from `/proc`.
+/// Reads the CPU time and resident memory of a member's daemon from `/proc`.
 final class ProcessUsage {
     /// Clock ticks per second, the unit of CPU times in `/proc/PID/stat`.
     private static final double TICKS_PER_SECOND = 100;

@@ -36,7 +36,8 @@ record Rates(Results results, PrintWriter out, Duration period) {
     private static final int MEMBERS = 3;
     private static final int CLIENTS = 8;
 
-    /// One client and eight take turns this often; the one client asks each member twice.
+    /// How often the read benchmark alternates between one client and eight. The single client
+    /// visits each member twice.
     private static final int TURNS = 2 * MEMBERS;
 
     void run(List<MeasuredProduct> products, int rounds) {
@@ -221,7 +222,8 @@ record Rates(Results results, PrintWriter out, Duration period) {
             if (connection.send("PUT", "/1.0/cluster/members/" + name, body) == 200) {
                 return true;
             }
-            // an edit must repeat the database roles, which may change after the cluster has formed
+            // Reloads the members after a refused edit: a `PUT` must repeat the database roles,
+            // which may change after the cluster has formed.
             load();
             return false;
         }

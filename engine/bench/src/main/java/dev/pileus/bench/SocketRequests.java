@@ -28,7 +28,7 @@ final class SocketRequests implements AutoCloseable {
         out = Channels.newOutputStream(channel);
     }
 
-    /// Returns the status of the response.
+    /// Sends an HTTP request, discards the response body and returns the status code.
     ///
     /// @param body JSON, or empty
     int send(String method, String path, String body) throws IOException {
@@ -65,7 +65,8 @@ final class SocketRequests implements AutoCloseable {
         return status;
     }
 
-    /// Reads instead of skipping, which would try to seek in the channel.
+    /// Discards `length` bytes by reading them, since `InputStream.skip` would try to seek in the
+    /// socket channel.
     private static void skip(InputStream in, long length) throws IOException {
         if (in.readNBytes(Math.toIntExact(length)).length < length) {
             throw new EOFException("the server closed the connection");

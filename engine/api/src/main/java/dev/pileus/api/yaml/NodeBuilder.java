@@ -24,19 +24,24 @@ import org.yaml.snakeyaml.events.NodeEvent;
 import org.yaml.snakeyaml.events.ScalarEvent;
 import org.yaml.snakeyaml.parser.Parser;
 
-/// Builds the nodes of one document from the parser's events.
+/// Builds the [YamlNode] tree of one YAML document from SnakeYAML's parser events.
 final class NodeBuilder {
     private static final int MAX_DEPTH = 50;
 
-    /// Limits the size with all aliases expanded, so that no caller can be made to exhaust memory.
+    /// The maximum size of a YAML document with all aliases expanded, so that a crafted document
+    /// cannot exhaust the caller's memory.
     private static final long MAX_SIZE = 2L * YamlReader.LIMIT;
 
-    /// What a node adds to the size, besides the characters of its text.
+    /// The amount that each YAML node counts towards the size limit, in addition to the characters
+    /// of its text.
     private static final int NODE_SIZE = 8;
 
     private static final String STANDARD_TAG = "tag:yaml.org,2002:";
     private static final Scalar MERGE = new Scalar("<<", true);
 
+    /// The content that a YAML anchor names, with the size and depth that each alias of it counts
+    /// towards the limits.
+    ///
     /// @param size the expanded size of the content
     /// @param height the levels of nesting within the content
     private record Anchor(Content content, long size, int height) {}
@@ -50,7 +55,8 @@ final class NodeBuilder {
         this.parser = parser;
     }
 
-    /// Returns the only document that is not empty, or a null node.
+    /// Parses the YAML stream and returns its only non-empty document, or a null node if there is
+    /// none.
     YamlNode document() {
         var document = new YamlNode(new Scalar("", true), new Location(null, "", 1));
         parser.getEvent();
@@ -122,7 +128,8 @@ final class NodeBuilder {
         return content;
     }
 
-    /// Returns the name of a standard tag. Refuses others: they are text that begins with `!`.
+    /// Returns the short name of a standard YAML tag, such as `str`. Rejects any other tag as text
+    /// that begins with `!` and needs quotes.
     private static String tag(@Nullable String tag, Location location) {
         if (tag == null) {
             return "";

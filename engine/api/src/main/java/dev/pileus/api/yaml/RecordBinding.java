@@ -17,7 +17,8 @@ import java.util.regex.Pattern;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JavaType;
 
-/// Converts nodes to records. The type of a component decides how its scalar is read.
+/// Converts YAML nodes to Java records. The type of a record component decides how its scalar is
+/// read.
 final class RecordBinding {
     private static final Pattern CAPITAL = Pattern.compile("[A-Z]");
 
@@ -105,7 +106,7 @@ final class RecordBinding {
                 return time;
             }
         } catch (DateTimeException e) {
-            // refused below
+            // Falls through to the error below, which says that a time is expected.
         }
         throw node.fault(Fault.TIME_EXPECTED);
     }

@@ -19,20 +19,23 @@ final class SourceText extends StreamReader {
     private int line;
     private int column;
 
+    /// Prepares YAML source text for the scanner.
+    ///
     /// @param source a text whose lines end in LF
     /// @throws YamlException if the text has a control character
     SourceText(String source) {
         super("");
         text = source.codePoints().toArray();
         shown = text.clone();
-        // indentation has no meaning in JSON
+        // Accepts tab indentation in JSON, where indentation has no meaning.
         boolean json = source.stripLeading().startsWith("{");
         boolean blockBegins = false;
         int begin = 0;
         int number = 1;
         for (var row : source.split("\n", -1)) {
             var content = row.stripLeading();
-            // the first line of a block scalar sets its indentation, which a tab must end
+            // Accepts leading tabs on blank and comment lines, except at the start of a block
+            // scalar: its first line sets the indentation, which a tab must end.
             boolean filler = !blockBegins && (content.isEmpty() || content.startsWith("#"));
             int end = begin + row.codePointCount(0, row.length());
             check(begin, end, number++);
@@ -52,7 +55,8 @@ final class SourceText extends StreamReader {
         }
     }
 
-    /// Leaves a tab after a backslash, which is an escape.
+    /// Presents the tabs in a range to the scanner as spaces, except a tab after a backslash, which
+    /// is an escape sequence.
     private void showTabsAsSpaces(int begin, int end) {
         for (int at = begin; at < end; at++) {
             if (text[at] == '\t' && (at == 0 || text[at - 1] != '\\')) {

@@ -5,7 +5,7 @@ package dev.pileus.api.yaml;
 public final class YamlException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /// What is wrong.
+    /// The kinds of error in a YAML document, each with its message for the user.
     public enum Fault {
         TOO_LARGE("the text is larger than " + YamlReader.LIMIT_MIB + " MiB"),
         TOO_COMPLEX("the text is nested too deeply, or its aliases repeat too much"),

@@ -17,6 +17,8 @@ public final class YamlNode {
 
     sealed interface Content {}
 
+    /// A YAML scalar, kept as uninterpreted text.
+    ///
     /// @param plain whether it was written without quotes or a tag
     record Scalar(String text, boolean plain) implements Content {}
 
@@ -24,7 +26,7 @@ public final class YamlNode {
 
     record Mapping(Map<String, YamlNode> entries) implements Content {}
 
-    /// The position of a value.
+    /// The position of a value in the YAML document: its path of keys and indexes, and its line.
     ///
     /// @param step `.key` or `[index]`
     /// @param line the line of the value's key, if it has one
@@ -81,7 +83,8 @@ public final class YamlNode {
         throw fault(Fault.TEXT_EXPECTED);
     }
 
-    /// Reads a switch: `true`, `yes`, `y` or `on`, or their opposites, in any case.
+    /// Reads the scalar as a boolean: `true`, `yes`, `y` or `on`, or their opposites, ignoring
+    /// case.
     public boolean isTrue() {
         return switch (isScalar() ? text().toLowerCase(Locale.ROOT) : "?") {
             case "true", "yes", "y", "on" -> true;
@@ -128,8 +131,9 @@ public final class YamlNode {
                 : new YamlNode(new Scalar("", true), location.key(key, location.line()));
     }
 
-    /// Converts to a record with the keys of its JSON form. Only components that are switches,
-    /// numbers or times are interpreted. Refuses unknown keys and an empty document.
+    /// Converts this node to a record, using the keys of the record's JSON form. Only boolean,
+    /// number and time components are interpreted; other scalars stay text. Rejects unknown keys
+    /// and an empty document.
     public <T extends Record> T as(Class<T> type) {
         return RecordBinding.bind(this, type);
     }

@@ -32,13 +32,14 @@ public final class YamlReader {
 
     private YamlReader() {}
 
-    /// Reads a stream to its end, but never much beyond the limit. Does not close it.
+    /// Parses a YAML document from a stream, reading at most one byte beyond the size limit. Does
+    /// not close the stream.
     public static YamlNode read(InputStream input) throws IOException {
         return read(input.readNBytes(LIMIT + 1));
     }
 
-    /// Reads UTF-8. Like the stock clients, also reads UTF-16 that has a byte order mark, which
-    /// Windows PowerShell writes.
+    /// Parses a YAML document from UTF-8 bytes. Like the stock clients, also reads UTF-16 that has
+    /// a byte order mark, which Windows PowerShell writes.
     public static YamlNode read(byte[] bytes) {
         if (bytes.length > LIMIT) {
             throw new YamlException(Fault.TOO_LARGE, 0);
@@ -72,7 +73,8 @@ public final class YamlReader {
         } catch (MarkedYAMLException malformed) {
             throw blameOddSpace(explain(malformed, source), body);
         } catch (YAMLException | IllegalArgumentException malformed) {
-            // the scanner lets the JDK refuse bad escapes in tags and out-of-range code points
+            // Reports a syntax error: for bad escapes in tags and out-of-range code points,
+            // SnakeYAML's scanner passes on the JDK's exception.
             throw new YamlException(Fault.SYNTAX, source.getLine() + 1);
         }
     }
@@ -83,8 +85,9 @@ public final class YamlReader {
         return options;
     }
 
-    /// Replaces the escape `\/` in double quotes, which SnakeYAML does not know. Finds the quotes
-    /// in a copy that has a known escape in its place.
+    /// Replaces the escape `\/` with `/` in double-quoted scalars, since SnakeYAML does not support
+    /// it. Locates those scalars by scanning a copy of the text that has a supported escape in its
+    /// place.
     private static String unescapeSlashes(String text) {
         if (!text.contains("\\/")) {
             return text;
@@ -108,12 +111,13 @@ public final class YamlReader {
                 }
             }
         } catch (YAMLException | IllegalArgumentException malformed) {
-            // the parser meets the same fault, and reports it
+            // Ignores the syntax error here: the parser hits the same error later, and reports it.
         }
         return result + new String(points, done, points.length - done);
     }
 
-    /// Names a space that only looks like one, if it is on the line of the fault or the one above.
+    /// Replaces a syntax error with one about a no-break or full-width space, if there is one in
+    /// the indentation or after the key on the error's line or the line above.
     private static YamlException blameOddSpace(YamlException fault, String text) {
         var lines = text.lines().limit(fault.line()).toList();
         for (int index = Math.max(0, fault.line() - 2); index < lines.size(); index++) {
@@ -124,7 +128,8 @@ public final class YamlReader {
         return fault;
     }
 
-    /// Replaces the parser's message, which names grammar rules and quotes the text.
+    /// Converts SnakeYAML's syntax error to a plain message, since the original names grammar rules
+    /// and quotes the input.
     private static YamlException explain(MarkedYAMLException malformed, SourceText source) {
         var context = Objects.requireNonNullElse(malformed.getContext(), "");
         var problem = Objects.requireNonNullElse(malformed.getProblem(), "");

@@ -48,8 +48,9 @@ public final class YamlWriter {
         this.emitter = emitter;
     }
 
-    /// Formats maps, collections, texts, numbers, switches and null. In a [YamlNode], `true` and
-    /// `12` stay without quotes if they had none. Any other object is written as its JSON form.
+    /// Formats maps, collections, strings, numbers, booleans and null as YAML. In a [YamlNode],
+    /// `true` and `12` stay without quotes if they had none. Any other object is written as its
+    /// JSON form.
     public static String write(Object document) {
         var options = new DumperOptions();
         options.setSplitLines(false);
@@ -110,7 +111,8 @@ public final class YamlWriter {
         emitter.emit(new SequenceEndEvent(null, null));
     }
 
-    /// The emitter adds quotes where the syntax does not allow the style.
+    /// Emits a scalar in the given style. The emitter adds quotes where YAML syntax does not allow
+    /// that style.
     private void scalar(String text, ScalarStyle style) throws IOException {
         emitter.emit(
                 new ScalarEvent(

@@ -1,5 +1,5 @@
 /// Reads and writes all YAML of the console and the engine. Scalars stay text as typed: `0660` is
-/// not an octal number and `no` is not a switch, unless the caller asks for one.
+/// not an octal number and `no` is not a boolean, unless the caller asks for one.
 @NullMarked
 package dev.pileus.api.yaml;
 
