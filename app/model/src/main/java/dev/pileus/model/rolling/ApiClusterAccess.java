@@ -38,7 +38,7 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// The cluster behind an open connection.
+/// Implements [ClusterAccess] with REST requests over an open cluster connection.
 final class ApiClusterAccess implements ClusterAccess {
     private static final Duration PROBE = Duration.ofSeconds(5);
     private static final Timeouts MARKER =
@@ -77,7 +77,8 @@ final class ApiClusterAccess implements ClusterAccess {
         return cephServices;
     }
 
-    /// Over a unix socket the console has no certificate that other members would trust.
+    /// Asks a member for its version at its own URL, else through a forwarded request. Over a unix
+    /// socket only forwarding is used: the console has no certificate that other members trust.
     @Override
     public Probe probe(String member, String url) {
         var own =
@@ -91,7 +92,8 @@ final class ApiClusterAccess implements ClusterAccess {
         return forwarded.serves() ? forwarded : own;
     }
 
-    /// Returns an endpoint that serves, since requests without failover never leave a dead one.
+    /// Returns an API endpoint that responds. Sends a request with failover first, since requests
+    /// pinned to one endpoint never switch away from a dead one.
     private Endpoint entry() {
         if (!isSocket()) {
             api.within(new Timeouts(PROBE, PROBE, PROBE.multipliedBy(2))).cluster().get();
@@ -128,7 +130,8 @@ final class ApiClusterAccess implements ClusterAccess {
         }
     }
 
-    /// A missing figure reads as 0, which must not pass for a fresh boot.
+    /// Returns the uptime of a member's host; empty if it cannot be read or is 0, since a missing
+    /// value reads as 0 and must not count as a fresh boot.
     @Override
     public Optional<Duration> uptime(String member) {
         try {
@@ -204,7 +207,8 @@ final class ApiClusterAccess implements ClusterAccess {
         return task;
     }
 
-    /// The run has compared the cautions with those that the administrator has seen.
+    /// Consents to a plan without asking, since the rolling maintenance has already compared its
+    /// cautions with those that the administrator has accepted.
     private static Consent consent(PlannedChange plan, boolean production) {
         return production ? Consent.to(plan).onProduction() : Consent.to(plan);
     }
@@ -234,7 +238,8 @@ final class ApiClusterAccess implements ClusterAccess {
         return new RollingRunner.RefusedException(ErrorTexts.of(failure));
     }
 
-    /// One step of a run, which the run's own plan has shown.
+    /// Wraps one action of a rolling maintenance as a [PlannedChange], so that it passes the checks
+    /// of [PlanRunner]. Its plan sheet is empty, since the run's own plan was shown.
     private record Work(Consumer<ServerApi> action) implements PlannedChange {
         @Override
         public PlanSheet sheet(Messages messages) {
@@ -263,12 +268,12 @@ final class ApiClusterAccess implements ClusterAccess {
     private static final class Unshown implements PlannedChange.Progress {
         @Override
         public void tell(Phrase what, double share) {
-            // the activity pane shows the server's operation
+            // Ignores the progress: the activity pane shows the server's operation.
         }
 
         @Override
         public void tell(Object row, PlanSheet.State state) {
-            // likewise
+            // Ignores the row's state: the activity pane shows the server's operation.
         }
     }
 }

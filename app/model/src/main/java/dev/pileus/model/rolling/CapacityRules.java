@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// The gates on evacuating and restoring: that the instances can move, that they fit, and that the
-/// plan warns of nothing new.
+/// The preconditions for evacuating and restoring a member: its instances can move, they fit on the
+/// other members, and the plan has no warning that has not been accepted.
 final class CapacityRules {
     private final Gates gates;
     private final ClusterImage image;
@@ -32,13 +32,15 @@ final class CapacityRules {
         image = gates.survey().image();
     }
 
-    /// A warning that the administrator can accept.
+    /// A warning about an evacuation or a restore that the administrator can accept.
     ///
-    /// @param keys under which it is accepted: one for each instance or member that it names
+    /// @param keys the keys that record its acceptance: one for each instance or member that it
+    ///     names
     /// @param passing whether it may go away by itself
     record Warning(Remark remark, Set<String> keys, boolean passing) {}
 
-    /// Leaves out the caution that Ceph was not asked, since [CephGates] asks it.
+    /// Plans a member's evacuation without the caution that Ceph was not checked, since [CephGates]
+    /// checks it.
     static MaintenancePlan evacuationPlan(
             ClusterImage image, String member, RollingRequest request) {
         var draft =
@@ -111,8 +113,8 @@ final class CapacityRules {
         return problems;
     }
 
-    /// Leaves out what follows from evacuating several members together, and what other gates
-    /// judge.
+    /// Returns the plan's cautions as warnings, except those caused by evacuating several members
+    /// together and those that other preconditions cover.
     static List<Warning> warnings(MaintenancePlan plan, List<String> turn) {
         var warnings = new ArrayList<Warning>();
         for (var caution : plan.plan().cautions()) {
@@ -155,7 +157,8 @@ final class CapacityRules {
                         .collect(Collectors.toSet());
     }
 
-    /// Returns a warning unless the instances of these members are known to fit elsewhere.
+    /// Returns a memory warning unless the instances of the leaving members are known to fit on the
+    /// other members; empty also if nothing migrates.
     static Optional<Warning> memory(
             ClusterImage image, RollingRequest request, List<String> leaving) {
         if (!migrates(request) || image.members().size() == 1) {

@@ -19,14 +19,14 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Asks the Ceph that Pileus has set up before members go down, and keeps `noout` set for them
-/// meanwhile. A flag is saved in [RunState#noout] before it is set, and one that the administrator
-/// has set is left alone.
+/// Checks with the Pileus-managed Ceph cluster that members may go down, and keeps Ceph's `noout`
+/// flag set for them meanwhile. A flag is saved in [RunState#noout] before it is set; a flag that
+/// the administrator has set is left alone.
 record CephGates(RunContext context) {
     private static final Logger LOG = LoggerFactory.getLogger(CephGates.class);
 
-    /// Adds the gate on whether these members may stop, which cannot be accepted while it is
-    /// closed.
+    /// Adds the precondition that Ceph can do without these members. The administrator cannot
+    /// override it.
     Gates mayStop(Gates gates, List<String> turn) {
         var image = gates.survey().image();
         var marked = marked(image, turn);
@@ -62,7 +62,8 @@ record CephGates(RunContext context) {
                                 NoticeWords.of(obstacles)));
     }
 
-    /// Sets `noout` for the members if all gates have passed. A failure closes a gate.
+    /// Sets Ceph's `noout` flag for the members if all preconditions hold. A failure to set it is
+    /// added as an unmet precondition.
     Gates setNoout(Gates gates, List<String> members) {
         if (!gates.allPassed()
                 || !(gates.survey().ceph() instanceof CephSurvey.Answered(var status, _))) {
@@ -86,7 +87,8 @@ record CephGates(RunContext context) {
         return gates;
     }
 
-    /// Adds the gates after a turn, and clears `noout` once the members' daemons are back.
+    /// Adds the precondition that the Ceph daemons of the maintained members are back, and clears
+    /// `noout` once they are.
     Gates settled(Gates gates, List<String> turn) {
         var image = gates.survey().image();
         var marked = marked(image, turn);
@@ -131,7 +133,8 @@ record CephGates(RunContext context) {
         return member.osdsUp() < member.osds() || (member.monitor() && !member.inQuorum());
     }
 
-    /// Clears every flag that the run has set. One that cannot be cleared stays in its state.
+    /// Clears the `noout` flags that the run has set. Stops at the first failure; the remaining
+    /// flags stay in [RunState#noout].
     void clearNoout(ClusterImage image) {
         for (var name : context.run().noout()) {
             try {
@@ -144,7 +147,8 @@ record CephGates(RunContext context) {
         }
     }
 
-    /// Returns Ceph's status, or closes a gate.
+    /// Returns Ceph's status; if it could not be read, adds an unmet precondition and returns
+    /// empty.
     private static Optional<CephStatus> status(Gates gates) {
         switch (gates.survey().ceph()) {
             case CephSurvey.Answered(var status, _) -> {
@@ -184,7 +188,7 @@ record CephGates(RunContext context) {
         }
     }
 
-    /// Returns those of the members that take part in Ceph.
+    /// Returns the given members that take part in the Pileus-managed Ceph cluster.
     static List<String> marked(ClusterImage image, Collection<String> members) {
         return members.stream()
                 .filter(name -> image.member(name).filter(MemberImage::hasManagedCeph).isPresent())

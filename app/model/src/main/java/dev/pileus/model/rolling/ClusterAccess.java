@@ -10,17 +10,17 @@ import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 
-/// What a run reads from a cluster and changes in it. Every call blocks, and every change passes
-/// the guards of `PlanRunner`. A refusal or failure is a [RollingRunner.RefusedException], an
-/// interrupt a `CancellationException`.
+/// The cluster reads and changes that a rolling maintenance needs. Every call blocks, and every
+/// change passes the checks of `PlanRunner`. A refusal or failure is thrown as
+/// [RollingRunner.RefusedException], an interrupt as `CancellationException`.
 interface ClusterAccess {
 
-    /// What a member has said about itself.
+    /// The result of asking one member for its version and its daemon's process id.
     ///
-    /// @param standing `CURRENT` if it serves, whatever the others run
-    /// @param version empty unless it serves
-    /// @param daemon the process id; 0 unless it serves
-    /// @param tellsUptime whether it has the call for its host's uptime, which LXD 5.0 has not
+    /// @param standing `CURRENT` if it serves the API, whatever version the others run
+    /// @param version empty unless it serves the API
+    /// @param daemon the process id; 0 unless it serves the API
+    /// @param tellsUptime whether its API reports the host's uptime, which LXD 5.0 does not
     record Probe(VersionBoard.Standing standing, String version, long daemon, boolean tellsUptime) {
         static Probe without(VersionBoard.Standing standing) {
             return new Probe(standing, "", 0, false);
@@ -31,36 +31,41 @@ interface ClusterAccess {
         }
     }
 
-    /// Reads the cluster afresh. A cluster that cannot be read gives an interrupted image.
+    /// Reads the cluster's current state and health. If the cluster cannot be read, the result's
+    /// link is marked as interrupted.
     RunSurvey survey();
 
-    /// Asks a member at its own address or, if that cannot be done, through the cluster.
+    /// Asks a member for its version and process id, at its own address or, if that fails, through
+    /// the cluster.
     Probe probe(String member, String url);
 
     /// Returns the uptime of a member's host; empty if it cannot be read.
     Optional<Duration> uptime(String member);
 
-    /// Returns the way to the Ceph that Pileus has set up. Change it only within [#guarded].
+    /// Returns the access to the Pileus-managed Ceph cluster. Change Ceph only within [#guarded].
     CephServices cephServices();
 
     Optional<RunMarker> marker();
 
-    /// Creates the marker, and fails if there is one.
+    /// Creates the marker profile that locks the cluster for one run; fails if it exists.
     void claim(RunMarker marker, boolean production);
 
-    /// Deletes the marker if it is that of this run.
+    /// Deletes the marker profile that locks the cluster, if it belongs to this run.
     void release(String run, boolean production);
 
-    /// Returns why the marks of the connection forbid changes; empty if they do not.
+    /// Returns why the connection's read-only or production mark forbids changes; empty if changes
+    /// are allowed.
     List<Remark> refusals(boolean production);
 
-    /// Does work outside of the API, unless the marks of the connection forbid changes.
+    /// Runs work that bypasses the REST API, such as a host command, unless the connection's
+    /// read-only or production mark forbids changes.
     <T> T guarded(boolean production, Supplier<T> work);
 
     /// Starts an evacuation or a restore. Cancelling ends the wait, not the server's operation.
     Future<Outcome> start(MaintenancePlan plan, boolean production);
 
-    /// Returns whether the connection is a unix socket, over which servers give out their database.
+    /// Returns whether the connection uses a unix socket, over which the server allows a database
+    /// dump.
     boolean isSocket();
 
     /// Stores a verified dump of the database on this computer, and returns its path.

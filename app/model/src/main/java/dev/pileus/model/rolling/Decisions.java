@@ -13,11 +13,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Applies what the administrator decides to a run. Only the state changes; the machine acts on it.
+/// Applies the administrator's decisions to the state of a rolling maintenance. [RunMachine] then
+/// acts on that state.
 final class Decisions {
     private Decisions() {}
 
-    /// Returns the state with which a saved run goes on. A hold that needs an answer stays.
+    /// Returns the state in which a saved run resumes. A pause that needs the administrator's
+    /// answer is kept.
     static RunState resumed(RunState saved) {
         return saved.edit(
                 saved.hold().filter(hold -> !hold.isWatching()).isPresent()
@@ -25,7 +27,8 @@ final class Decisions {
                         : RunDraft::proceed);
     }
 
-    /// Returns false if the run does not ask this any more.
+    /// Applies the administrator's answer to a paused run; returns false if the run is not paused
+    /// on that question any more.
     static boolean answer(RunContext context, Hold seen, Choice choice) {
         var run = context.run();
         if (run.hold().filter(seen::asksTheSame).isEmpty()) {
@@ -93,7 +96,8 @@ final class Decisions {
         }
     }
 
-    /// A host that may still go down gets no instances back.
+    /// Returns the steps that are skipped together with the given step. The restore is among them
+    /// if the host may still go down, so that no instances move back to it.
     private static List<Step> skipped(MemberRun member, Step step) {
         var state = member.state(step);
         boolean untouched = state.isPending() && state.attempt() == 1;
@@ -117,7 +121,8 @@ final class Decisions {
         };
     }
 
-    /// Returns false if the run is not paused.
+    /// Replaces the host access and the commands of a paused run; returns false if the run is not
+    /// paused.
     static boolean amend(RunContext context, HostAccess access, HostCommands commands) {
         var run = context.run();
         if (run.hold().isEmpty()) {
@@ -143,7 +148,8 @@ final class Decisions {
         return true;
     }
 
-    /// Another host or another boot id command would pass for a reboot, or hide a running command.
+    /// Returns whether the amended request changes the host or the boot id command of a step in
+    /// progress, which would look like a reboot or hide a running command.
     private static boolean losesEvidence(
             RollingRequest before, RollingRequest after, MemberRun member) {
         boolean moves =

@@ -3,39 +3,41 @@ package dev.pileus.model.rolling;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 
-/// A condition that must hold before a run goes on.
+/// A precondition that must hold before a rolling maintenance continues.
 ///
 /// @param text the condition if it holds, else what is wrong
 public record Gate(Kind kind, State state, Phrase text) {
 
-    /// What a gate is about.
+    /// The subject that a precondition checks.
     public enum Kind {
-        /// The cluster can be read, and this run holds its marker.
+        /// The cluster can be read, and this run owns the marker profile that locks it.
         CLUSTER,
-        /// Enough voters answer without the members whose turn it is.
+        /// The database keeps its quorum without the members that are maintained next.
         QUORUM,
         /// The other members answer and are not in maintenance.
         OTHERS_BACK,
         /// The instances can be evacuated, and fit elsewhere.
         CAPACITY,
         HEALTH,
-        /// Ceph can do without the members whose turn it is, or has them back.
+        /// Ceph can do without the members to be maintained, or their Ceph daemons are back
+        /// afterwards.
         CEPH,
-        /// The member answers, and nothing runs on it that the step would break.
+        /// The member responds, and has no instance or operation running that the next step would
+        /// break.
         MEMBER,
         REBOOTED,
         INSTANCES_BACK,
-        /// The database has as many answering voters as at the start.
+        /// As many database voters respond as at the start of the run.
         VOTERS_BACK,
         ONE_VERSION,
         COMMAND,
         SETTLED
     }
 
-    /// Only `PASSED` lets a run go on.
+    /// The result of checking a precondition. Only `PASSED` lets the run continue.
     public enum State {
         PASSED,
-        /// Does not hold, or not yet.
+        /// The precondition does not hold, or not yet.
         OPEN,
         UNKNOWN
     }

@@ -15,14 +15,18 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/// The conditions for each step. Nothing is concluded from an image that is not complete.
+/// Evaluates the preconditions of each step of a rolling maintenance. No rule is evaluated on an
+/// incompletely read cluster state.
 final class GateRules {
     private final Gates gates;
     private final RunSurvey survey;
     private final RunBaseline baseline;
     private final Set<String> unproven;
 
-    /// @param members of the run; one with an unproven reboot may go down at any time
+    /// Creates the rules that add their results to `gates`.
+    ///
+    /// @param members the run's members; one with an unproven reboot counts as down for the quorum,
+    ///     since it may go down at any time
     GateRules(Gates gates, List<MemberRun> members) {
         this.gates = gates;
         survey = gates.survey();
@@ -30,7 +34,8 @@ final class GateRules {
         unproven = TurnOrder.unproven(members);
     }
 
-    /// For the steps that take no member out of service.
+    /// Checks the preconditions of the steps that take no member out of service, such as the
+    /// backup.
     Gates beforePreparation() {
         return ifReadable(() -> {
             quorum(List.of());
@@ -48,7 +53,8 @@ final class GateRules {
         return ifReadable(() -> idle(survey.tasks()));
     }
 
-    /// For the end of an update. Members serve some time before the leader has heard from them.
+    /// Checks that all members are online and healthy after an update. A member serves the API some
+    /// time before the leader has heard from it.
     Gates updated() {
         return ifReadable(() -> {
             othersBack(List.of());
@@ -56,7 +62,8 @@ final class GateRules {
         });
     }
 
-    /// For members that are about to be evacuated, or to run a command in place.
+    /// Checks the preconditions for members that are about to be evacuated, or to run a command
+    /// without evacuation.
     Gates beforeTurn(List<String> turn) {
         return ifReadable(() -> {
             answer(turn);
@@ -73,9 +80,9 @@ final class GateRules {
         });
     }
 
-    /// For the moment before a reboot or a command.
+    /// Checks the preconditions immediately before a reboot or a host command.
     ///
-    /// @param acting those of the turn that it is about
+    /// @param acting the members of the current turn that reboot or run the command
     Gates beforeAction(List<String> acting, List<String> turn) {
         return ifReadable(() -> {
             answer(acting);
@@ -98,7 +105,8 @@ final class GateRules {
         });
     }
 
-    /// For members that have had their turn.
+    /// Checks that the maintained members, their instances and the database voters are back, and
+    /// that the cluster is healthy.
     Gates settled(List<MemberRun> turn) {
         return ifReadable(() -> {
             answer(Names.ofMembers(turn));
@@ -160,7 +168,8 @@ final class GateRules {
                                                 one.description()))));
     }
 
-    /// The only member of a cluster takes the database along, which its plan says.
+    /// Checks that the database keeps its quorum without the given members. Skipped when the only
+    /// member of a cluster goes down, since the plan warns of that outage.
     private void quorum(List<String> turn) {
         if (survey.image().members().size() == 1 && !turn.isEmpty()) {
             return;
@@ -181,7 +190,8 @@ final class GateRules {
                         : Gate.open(Gate.Kind.QUORUM, text));
     }
 
-    /// An update leaves the cluster waiting for a member that it misses.
+    /// Checks that every member is selected, responds and is not evacuated, since after an update
+    /// the cluster waits for any member that was missed.
     private void allReady() {
         var chosen = Set.copyOf(gates.request().members());
         var missed = names(one -> !chosen.contains(one.name()));
@@ -204,7 +214,8 @@ final class GateRules {
         }
     }
 
-    /// A member that was accepted as evacuated is still expected to answer.
+    /// Checks that the members outside the current turn are in service. A member that was accepted
+    /// as evacuated must still respond.
     private void othersBack(List<String> turn) {
         var away = new LinkedHashMap<String, String>();
         for (var member : survey.image().members()) {
@@ -234,7 +245,8 @@ final class GateRules {
         }
     }
 
-    /// Returns the key under which the absence of a member is accepted; empty if it is in service.
+    /// Returns the [RunBaseline] key with which the administrator accepts that a member is
+    /// unreachable or out of service; empty if it is in service.
     static Optional<String> absence(RunSurvey survey, MemberImage member) {
         if (!survey.answers(member)) {
             return Optional.of(RunBaseline.away(member.name()));

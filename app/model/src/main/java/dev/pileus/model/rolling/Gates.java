@@ -14,8 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// The gates of one look at the cluster. The administrator may accept some that are closed, but
-/// never those on the quorum, on what Ceph needs or on instances that a step would break.
+/// The preconditions evaluated from one reading of the cluster. The administrator may override some
+/// unmet ones, but never those on the quorum, on Ceph's needs or on instances that a step would
+/// break.
 final class Gates {
     private final RunSurvey survey;
     private final RollingRequest request;
@@ -65,31 +66,33 @@ final class Gates {
         return Gate.allPassed(gates);
     }
 
-    /// Returns whether waiting would not help.
+    /// Returns whether an unmet precondition needs the administrator's answer, so that waiting
+    /// would not help.
     boolean needsAnswer() {
         return needsAnswer;
     }
 
-    /// Adds a gate that cannot be accepted while it is closed.
+    /// Adds a precondition that the administrator cannot override.
     void add(Gate gate) {
         gates.add(gate);
         firm |= !gate.isPassed();
     }
 
-    /// Adds a closed gate, which opens if the administrator accepts the keys.
+    /// Adds an unmet precondition, which the administrator overrides by accepting the given keys.
     void add(Gate gate, Collection<String> keys) {
         gates.add(gate);
         acceptable.addAll(keys);
         firm |= keys.isEmpty();
     }
 
-    /// Adds a closed gate that pauses the run at once.
+    /// Adds an unmet precondition that pauses the run at once, without the usual wait.
     void ask(Phrase why, Set<String> keys) {
         add(Gate.open(Gate.Kind.CLUSTER, why), keys);
         needsAnswer = true;
     }
 
-    /// Returns the pause for the closed gates.
+    /// Returns the [Hold] that pauses the run, with the unmet preconditions and the administrator's
+    /// choices.
     Hold hold(List<String> members, Step step, boolean maySkip) {
         var remarks =
                 gates.stream()

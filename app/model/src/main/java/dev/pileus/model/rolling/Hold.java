@@ -7,14 +7,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Why a run does not go on, and what the administrator can do. Stopping is always possible.
+/// A pause of a rolling maintenance: its reason and the administrator's choices. Stopping the run
+/// is always possible.
 ///
-/// @param members those that it concerns; may be empty
+/// @param members the members that it concerns; may be empty
 /// @param step the step that `RETRY`, `SKIP` and `CONFIRM` apply to
 /// @param remarks at least one; the first is the reason
 /// @param commands what to run by hand, by member; empty unless the kind is `MANUAL`
 /// @param choices the most likely one first; may be empty
-/// @param accepts what `APPROVE` adds to the run's [RunBaseline]; not for display
+/// @param accepts the keys that `APPROVE` adds to the run's [RunBaseline]; not for display
 public record Hold(
         Kind kind,
         List<String> members,
@@ -32,33 +33,34 @@ public record Hold(
         accepts = Set.copyOf(accepts);
     }
 
-    /// The cause of a hold.
+    /// The reason why the run is paused.
     public enum Kind {
         /// The administrator has asked for a pause.
         REQUESTED,
-        /// The next members wait for their approval.
+        /// The administrator must approve the maintenance of the next members.
         APPROVAL,
         /// There is a caution that the administrator has not seen.
         CAUTION,
         /// The administrator has to do a step on the hosts.
         MANUAL,
-        /// A member or a command is overdue.
+        /// A member has not come back, or a command has not ended, within the time limit.
         OVERDUE,
-        /// A gate has stayed closed.
+        /// A precondition of the next step has stayed unmet.
         GATE,
         /// A step has failed or was refused.
         FAILED
     }
 
-    /// An answer to a hold.
+    /// The administrator's answer to a paused run.
     public enum Choice {
-        /// Looks again, and goes on if the cause is gone. Repeats no command.
+        /// Checks again, and continues the run if the cause of the pause is gone. Repeats no
+        /// command.
         RESUME,
-        /// Lets the next members go, or accepts what the remarks warn of.
+        /// Starts the maintenance of the next members, or accepts the warnings that paused the run.
         APPROVE,
         /// States that the step was done by hand.
         CONFIRM,
-        /// Runs the step again, also a command or a reboot.
+        /// Runs the step again, even if it is a host command or a reboot.
         RETRY,
         /// Leaves the step out. A member is neither rebooted without its evacuation, nor restored
         /// after a reboot that was not proven.
@@ -73,12 +75,14 @@ public record Hold(
         return remarks.getFirst();
     }
 
-    /// Returns whether the run keeps looking, and goes on by itself once it has the proof.
+    /// Returns whether the paused run keeps polling, and continues by itself once the awaited step
+    /// is seen to be done.
     public boolean isWatching() {
         return kind == Kind.MANUAL || kind == Kind.OVERDUE;
     }
 
-    /// Returns whether an answer to the other hold is also one to this.
+    /// Returns whether both holds ask the administrator the same question, so that one answer
+    /// applies to both.
     public boolean asksTheSame(Hold other) {
         return kind == other.kind
                 && members.equals(other.members)

@@ -45,7 +45,7 @@ record HostCheck(RunContext context) {
         return boot instanceof HostRunner.Reply.Fine ? identity : boot;
     }
 
-    /// Returns whether a step may be sent to these members; otherwise the run pauses.
+    /// Returns whether commands still reach these members' own hosts; otherwise pauses the run.
     boolean passes(List<MemberRun> members, Step step) {
         var request = context.run().request();
         var reached = members.stream().filter(one -> !request.isByHand(one.name())).toList();
@@ -55,7 +55,10 @@ record HostCheck(RunContext context) {
         return troubles.isEmpty() || hold(troubles, step, step != Step.UPDATE);
     }
 
-    /// @param waived whether the administrator has accepted that a host does not show whose it is
+    /// Returns why each failed or unidentified host cannot be used, by member name.
+    ///
+    /// @param waived whether the administrator has accepted that a member's host cannot be
+    ///     identified
     static Map<String, Phrase> troubles(
             Map<MemberRun, HostRunner.Reply> replies, Predicate<MemberRun> waived) {
         var troubles = new LinkedHashMap<String, Phrase>();

@@ -3,7 +3,8 @@ package dev.pileus.model.rolling;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.text.Phrase;
 
-/// What a run does on the members' hosts. Every call blocks for a limited time.
+/// Runs the shell commands of a rolling maintenance on the members' hosts. Every call blocks for a
+/// limited time.
 interface HostRunner {
 
     /// One attempt of a step on one host.
@@ -13,19 +14,20 @@ interface HostRunner {
         }
     }
 
-    /// What a host has answered.
+    /// A host's reply to an identity check or a boot id query.
     sealed interface Reply {
-        /// The host is the member's; the text is its boot id where that was asked for.
+        /// The query has succeeded on the member's host; the text is the boot id if that was
+        /// requested.
         record Fine(String text) implements Reply {}
 
-        /// The host cannot be asked, has failed, or is another member's.
+        /// The host is unreachable, the command has failed, or the host belongs to another member.
         record Trouble(Phrase why) implements Reply {}
 
-        /// The host answers, but does not show whose it is.
+        /// The host responds, but the member to which it belongs cannot be determined.
         record Unidentified(Phrase why) implements Reply {}
     }
 
-    /// How far a job has come, by the host's own record.
+    /// The state of a background command, as recorded on its host.
     sealed interface JobState {
         record Absent() implements JobState {}
 
@@ -42,7 +44,8 @@ interface HostRunner {
 
     Reply bootId(RollingRequest request, MemberRun member);
 
-    /// Starts a job apart from the connection, unless the host has started it before.
+    /// Starts a command in the background, detached from the SSH connection, unless the host has
+    /// already started this attempt.
     JobState start(HostJob job);
 
     JobState poll(HostJob job);

@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What one member's host will run, with its name and address filled in.
+/// The commands that a rolling maintenance will run on one member's host, with the member's name
+/// and address filled in.
 ///
 /// @param way how the host is reached
 public record HostScript(Phrase way, List<Line> lines) {
@@ -17,7 +18,7 @@ public record HostScript(Phrase way, List<Line> lines) {
         lines = List.copyOf(lines);
     }
 
-    /// The command of one step.
+    /// The shell command that one maintenance step runs on the host.
     public record Line(Step step, String command) {}
 
     /// Returns the steps of a job that run a command on a host.
@@ -32,7 +33,8 @@ public record HostScript(Phrase way, List<Line> lines) {
                 .toList();
     }
 
-    /// Returns the script before there is a plan. It has the backup, which only one member runs.
+    /// Returns a member's commands before a plan exists. They include the backup command, although
+    /// only one member will run it.
     public static HostScript preview(RollingRequest request, ClusterMember member) {
         var steps = new EnumMap<Step, StepState>(Step.class);
         steps(request.job()).forEach(step -> steps.put(step, StepState.PENDING));

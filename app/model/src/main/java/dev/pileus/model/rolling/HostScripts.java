@@ -1,12 +1,12 @@
 package dev.pileus.model.rolling;
 
-/// The shell scripts around the administrator's commands.
+/// The shell scripts that wrap the administrator's commands on a member's host.
 ///
-/// A job runs in the background and writes to a folder on its host. Creating that folder is the
-/// permission to start, so a job that is sent twice runs once, and one whose connection breaks goes
-/// on and can be asked for its result.
+/// A job runs in the background and writes to a folder on its host. It starts only if it can create
+/// that folder, so a job that is sent twice runs once. If the connection breaks, the job continues
+/// and its result can be polled.
 final class HostScripts {
-    /// Marks a script's own lines among banners and warnings.
+    /// The prefix that distinguishes a script's own output lines from login banners and warnings.
     static final String MARK = "pileus-rolling:";
 
     private HostScripts() {}
@@ -39,7 +39,8 @@ final class HostScripts {
                 .formatted(Templates.quoted(folder), MARK);
     }
 
-    /// Returns the command that stores the output of another in a file, if it is a complete dump.
+    /// Wraps the backup command so that its output is stored in the file only if it is a complete
+    /// SQL dump.
     static String backup(String file, String command) {
         return """
         umask 077; dump=%s
@@ -53,8 +54,8 @@ final class HostScripts {
                 .formatted(Templates.quoted(file), command);
     }
 
-    /// Returns the script that prints the boot id if it is the same twice: a text that changes by
-    /// itself would prove a reboot that never was.
+    /// Returns the script that reads the boot id twice and prints it only if both readings match,
+    /// since output that varies by itself would falsely prove a reboot.
     static String bootId(String command) {
         return """
         one=$(sh -c %1$s) && two=$(sh -c %1$s) || exit

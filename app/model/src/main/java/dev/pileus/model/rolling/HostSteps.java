@@ -23,14 +23,17 @@ import java.util.stream.Collectors;
 final class HostSteps {
     private final RunContext context;
 
-    /// Since when a host with a running command cannot be asked.
+    /// The time since which a host with a running command has been unreachable.
     private Optional<Instant> unreachableSince = Optional.empty();
 
     HostSteps(RunContext context) {
         this.context = context;
     }
 
-    /// @param gates evaluated afresh, last of all before the command is sent
+    /// Starts a step's command on the hosts, or polls it if it has begun; returns whether the run
+    /// has made progress.
+    ///
+    /// @param gates the preconditions, evaluated again immediately before the command is sent
     boolean advance(Step step, Supplier<Gates> gates) {
         var open = context.run().needing(step);
         if (open.stream().anyMatch(one -> !one.state(step).isPending())) {
@@ -43,7 +46,8 @@ final class HostSteps {
                 && begin(step, open);
     }
 
-    /// Advances a step that has begun on some hosts and must follow on the others.
+    /// Starts or polls a step without checking the preconditions, because it has begun on some
+    /// hosts and must follow on the others.
     boolean advanceUngated(Step step) {
         var open = context.run().needing(step);
         var pending = open.stream().filter(one -> one.state(step).isPending()).toList();
@@ -66,7 +70,8 @@ final class HostSteps {
         return record(step, states) || states.isEmpty();
     }
 
-    /// Starts the command on the hosts that the console reaches. The intent must be saved.
+    /// Starts the command on the hosts that are not handled by hand. The caller must have saved the
+    /// step as running first.
     static Map<MemberRun, HostRunner.JobState> send(
             RunContext context, Step step, List<MemberRun> members) {
         var run = context.run();
@@ -105,7 +110,8 @@ final class HostSteps {
         return byHand.isEmpty() ? await(step, states) : context.hold(manual(step, byHand));
     }
 
-    /// An update cannot be left out, since the other members would wait for ever.
+    /// Returns the administrator's choices for a step. An update cannot be skipped, since the other
+    /// members would wait for it for ever.
     private static List<Choice> choices(Step step) {
         return step == Step.UPDATE
                 ? List.of(Choice.RETRY, Choice.CONFIRM)
@@ -159,7 +165,7 @@ final class HostSteps {
                 .collect(Collectors.toMap(MemberRun::name, one -> Templates.command(shown, one)));
     }
 
-    /// Saves what the hosts have reported, and returns whether anything is new.
+    /// Saves the command states that the hosts have reported, and returns whether any has changed.
     private boolean record(Step step, Map<MemberRun, HostRunner.JobState> states) {
         var changes = new ArrayList<Consumer<RunDraft>>();
         states.forEach((member, state) -> change(step, member, state).ifPresent(changes::add));
@@ -258,7 +264,7 @@ final class HostSteps {
                         lost.isEmpty()
                                 ? Phrase.of("rollingrun.hold.slow.detail")
                                 : gates.getFirst().text());
-        // the command may still run, so running it again is not the first choice
+        // Sorts the choices so that a retry is not the first: the command may still be running.
         var choices = choices(step).stream().sorted().toArray(Choice[]::new);
         return context.await(
                 gates,

@@ -18,14 +18,14 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Evacuates and restores the members of a turn, one after the other, and rejoins an operation that
-/// an earlier console has begun.
+/// Evacuates and restores the members of the current turn one after the other. After a restart of
+/// the console, it follows the operation that was already begun.
 final class MaintenanceSteps implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MaintenanceSteps.class);
 
     private final RunContext context;
 
-    /// The operation that this console has begun, until its end is recorded.
+    /// The evacuation or restore that this console has started, kept until its end is recorded.
     private Optional<Future<Outcome>> own = Optional.empty();
 
     MaintenanceSteps(RunContext context) {
@@ -125,13 +125,13 @@ final class MaintenanceSteps implements AutoCloseable {
         return true;
     }
 
-    /// Learns from the cluster what has become of the step.
+    /// Determines the result of an evacuation or a restore from the member's status and operations.
     ///
-    /// @param failure what this console has seen of it, which may be only a lost connection
+    /// @param failure the error that this console has seen, which may be only a lost connection
     private boolean rejoin(Step step, MemberRun member, Optional<Phrase> failure) {
         var name = member.name();
         var survey = context.cluster().survey();
-        // the operations of a silent member are missing from the list
+        // Waits for the member to respond: until then its operations are missing from the list.
         if (!survey.doubts().isEmpty() || !survey.answers(name)) {
             return await(
                     step,
@@ -151,7 +151,7 @@ final class MaintenanceSteps implements AutoCloseable {
         if (survey.status(name) == goal) {
             return end(step, member, StepState.Status.DONE, Phrase.verbatim(""));
         }
-        // never sent, or failed unseen; the gates decide again
+        // Retries the step, with its preconditions: it was never sent, or failed unobserved.
         return context.advance(draft -> draft.step(name, step, StepState::again));
     }
 
@@ -174,7 +174,7 @@ final class MaintenanceSteps implements AutoCloseable {
         return true;
     }
 
-    /// Ends the wait for the operation, which the server goes on with.
+    /// Stops waiting for the evacuation or restore, which continues on the server.
     @Override
     public void close() {
         own.ifPresent(operation -> operation.cancel(true));

@@ -12,13 +12,13 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/// One member's part in a run.
+/// The progress of one member in a rolling maintenance.
 ///
 /// @param url the member's own address
-/// @param role at the newest look, or at the start of its turn
-/// @param versionBefore empty if it is not known
-/// @param steps only those that this member goes through
-/// @param instances those that ran on it when its turn began
+/// @param role its database role at the latest reading, or at the start of its turn
+/// @param versionBefore its server version before the run; empty if it is not known
+/// @param steps only the steps that this member goes through
+/// @param instances the instances that ran on it when its turn began
 /// @param boot what identified the host's boot before the reboot was ordered
 public record MemberRun(
         String name,
@@ -34,7 +34,7 @@ public record MemberRun(
         instances = List.copyOf(instances);
     }
 
-    /// A member's part in the database, in the order in which members have their turn.
+    /// A member's database role, in the order in which members are maintained.
     public enum Role {
         SPARE,
         STAND_BY,
@@ -52,27 +52,28 @@ public record MemberRun(
         }
     }
 
-    /// What is done to a member, in order.
+    /// The maintenance steps of a member, in execution order.
     public enum Step {
-        /// The host can be reached, and is the member's.
+        /// Checks that the host is reachable and belongs to the member.
         CHECK,
-        /// On one member only.
+        /// Dumps the cluster database; runs on one member only.
         BACKUP,
         DOWNLOAD,
         UPDATE,
         EVACUATE,
-        /// Includes the proof, and that the member answers again.
+        /// Reboots the host, and waits until the reboot is proven and the member responds again.
         REBOOT,
         COMMAND,
         RESTORE,
         SETTLE
     }
 
-    /// How far a step has come.
+    /// The progress of one maintenance step on one member.
     ///
     /// @param attempt counts from 1; for a command, only the administrator's `RETRY` raises it
     /// @param acknowledged whether the host has reported the start of the command
-    /// @param note the proof, the failure or the end of the output; may be an empty text
+    /// @param note the proof of the reboot, the failure or the end of the output; may be an empty
+    ///     text
     public record StepState(
             Status status,
             Optional<Instant> began,
@@ -116,7 +117,8 @@ public record MemberRun(
             return new StepState(status, began, ended, attempt, true, note);
         }
 
-        /// Takes back the intent of a step that is known not to have begun.
+        /// Resets a step that was saved as running but is known not to have begun, without counting
+        /// an attempt.
         StepState withdrawn() {
             return pending(attempt);
         }
@@ -139,9 +141,9 @@ public record MemberRun(
         }
     }
 
-    /// The evidence from before a reboot.
+    /// The boot id and process id recorded before a reboot, from which the reboot is proven later.
     ///
-    /// @param id empty if the host is not reached by the console
+    /// @param id the boot id; empty if the host is handled by hand
     /// @param daemon the daemon's process id
     public record Boot(Instant orderedAt, String id, long daemon) {}
 
@@ -150,7 +152,7 @@ public record MemberRun(
         return Optional.ofNullable(steps.get(step));
     }
 
-    /// Returns how long the member's turn has taken so far; empty before it.
+    /// Returns how long the member's maintenance has taken so far; empty before it begins.
     public Optional<Duration> elapsed(Instant now) {
         var end = step(Step.SETTLE).flatMap(StepState::ended).orElse(now);
         return Stream.of(Step.EVACUATE, Step.REBOOT, Step.COMMAND)

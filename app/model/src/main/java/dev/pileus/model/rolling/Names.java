@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/// Lists names in the texts of a run.
+/// Formats member, instance and step names for the messages of a rolling maintenance.
 final class Names {
     private static final int MOST = 6;
 

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What a plan says about the run as a whole.
+/// Builds the cautions and notes of a rolling maintenance plan that concern the whole run.
 ///
 /// @param socketMember the member whose unix socket the console uses; empty if it uses none
 record PlanNotes(RollingRequest request, ClusterImage image, String socketMember) {

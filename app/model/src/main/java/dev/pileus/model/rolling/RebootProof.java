@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /// Finds out whether a host has booted since its reboot was ordered: by its boot id where the
 /// console reaches the host, else by the uptime that the member reports. Thread-safe.
 final class RebootProof {
-    /// Uptimes are whole seconds.
+    /// The tolerance for comparing boot times, since uptimes are reported in whole seconds.
     private static final Duration ROUNDING = Duration.ofSeconds(1);
 
     private final RunContext context;
@@ -19,21 +19,23 @@ final class RebootProof {
         this.context = context;
     }
 
-    /// What is known of a reboot.
+    /// The result of checking whether a host has rebooted.
     enum State {
-        /// The host has rebooted, and the member serves.
+        /// The host has rebooted, and the member serves the API again.
         BACK,
-        /// The host runs the boot from before the order.
+        /// The host has not rebooted since the reboot was ordered.
         SAME_BOOT,
-        /// The daemon has restarted, and the server cannot tell whether the host has.
+        /// The daemon has restarted, but the server reports no uptime that would prove a reboot of
+        /// the host.
         RESTARTED,
-        /// The member or the proof is missing.
+        /// The member does not respond, or neither boot id nor uptime proves the reboot.
         AWAY
     }
 
     record Finding(State state, Phrase text) {}
 
-    /// Reads the proof first, so that the member's answer is one from after the boot.
+    /// Checks whether a member has rebooted and is back. Reads the boot id or uptime before probing
+    /// the API, so that the API's response is known to be from after the boot.
     Finding look(MemberRun member) {
         var name = member.name();
         var boot = member.boot().orElseThrow();

@@ -15,9 +15,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/// Reboots the members of a turn, and waits for the proof and for their return.
+/// Reboots the members of the current turn, and waits until each reboot is proven and the member
+/// responds again.
 final class Reboots {
-    /// From here on an exit code means a signal or a cut connection, as a shutdown causes them.
+    /// The lowest exit code that means a signal or a broken connection. A shutdown causes these, so
+    /// they do not count as a failed reboot command.
     private static final int SIGNALLED = 128;
 
     private final RunContext context;
@@ -66,7 +68,8 @@ final class Reboots {
             var member = entry.getKey();
             var id = entry.getValue() instanceof HostRunner.Reply.Fine(var text) ? text : "";
             if (member.boot().filter(earlier -> !earlier.id().equals(id)).isPresent()) {
-                // an earlier order has taken effect after all
+                // Sends no second reboot: the changed boot id shows that an earlier one took
+                // effect.
                 return context.advance(draft ->
                         draft.step(
                                 member.name(),
@@ -166,7 +169,8 @@ final class Reboots {
         };
     }
 
-    /// The administrator may act hours later, so the gates are evaluated for as long as this shows.
+    /// Returns the pause that asks for a manual reboot, or warns against it if a precondition is
+    /// unmet. Evaluated on every poll, since the administrator may act hours later.
     private Hold instruction(List<MemberRun> members) {
         var names = Names.ofMembers(members);
         var gates = context.beforeAction(members);
@@ -190,7 +194,8 @@ final class Reboots {
                 .with(closed.remarks(), closed.accepts());
     }
 
-    /// The limit for the return counts from when the member was last seen up.
+    /// Pauses for a manual step and resets the wait, so that the reboot timeout counts from when
+    /// the member was last seen up.
     private boolean manual(Hold hold) {
         context.hold(hold);
         context.journal().show(RunDraft::notWaiting);

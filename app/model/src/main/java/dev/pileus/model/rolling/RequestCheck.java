@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Finds what is wrong with the commands and the destinations of a request.
+/// Validates the host commands and SSH destinations of a rolling maintenance request.
 final class RequestCheck {
     private RequestCheck() {}
 
@@ -57,7 +57,8 @@ final class RequestCheck {
         return problems.stream().map(problem -> new Remark(Tone.DANGER, problem)).toList();
     }
 
-    /// Returns what tells the daemon of one member from all others.
+    /// Returns the access method, SSH destination and state directory, which together identify a
+    /// member's daemon.
     static List<Object> place(RollingRequest request, MemberRun member) {
         var host = request.access().of(member.name());
         var destination =

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// What the window and the command line do with a rolling maintenance. [RollingRunner] implements
-/// and documents it.
+/// The operations with which the GUI and the command line control a rolling maintenance.
+/// [RollingRunner] implements and documents them.
 public interface RollingControl extends AutoCloseable {
     Optional<RunState> state();
 

@@ -7,16 +7,16 @@ import dev.pileus.model.text.Remark;
 import java.util.List;
 import java.util.Optional;
 
-/// The preview of a run, computed from one image. The run checks everything again from fresh data,
-/// and pauses for a caution that is not among these.
+/// The preview of a rolling maintenance, computed from one reading of the cluster. The run checks
+/// everything again from fresh data, and pauses for any caution that the preview did not show.
 ///
 /// @param turns in the expected order; empty for an update without reboots
-/// @param checks the gates before the first step, as they stand now
+/// @param checks the current results of the first step's preconditions
 /// @param obstacles why the run cannot start
 /// @param cautions must be shown before the start
 /// @param notes how the database is backed up, how a reboot is proven, which domains are split
 /// @param acknowledgement a statement that must be ticked before the start
-/// @param baseline what starting this plan accepts
+/// @param baseline the warnings that the administrator accepts by starting this plan
 public record RollingPlan(
         RollingRequest request,
         List<Turn> turns,
@@ -64,8 +64,8 @@ public record RollingPlan(
         return Templates.command(request.template(step), member);
     }
 
-    /// Returns what `ssh` is called with; empty if the member is not reached by ssh, or its name is
-    /// no host name.
+    /// Returns the `ssh` arguments for a member; empty if it is not reached by SSH, or its name is
+    /// not a valid host name.
     public Optional<String> destination(MemberRun member) {
         return Templates.destination(request.access().of(member.name()), member);
     }

@@ -23,7 +23,8 @@ import java.util.Set;
 
 /// Computes a [RollingPlan].
 final class RollingPlanner {
-    /// Each forecast reads all instances, so a preview of 1,000 members would take a minute.
+    /// The most members whose evacuation is forecast. Each forecast reads all instances, so a
+    /// preview of 1,000 members would take a minute.
     private static final int MOST_FORECASTS = 40;
 
     private final RollingRequest request;
@@ -85,8 +86,8 @@ final class RollingPlanner {
                 request,
                 turns,
                 members,
-                // the gates take absent members as accepted, which holds only for a run that can
-                // start
+                // Omits the passed checks if there are obstacles: they count absent members as
+                // accepted, which holds only for a run that can start.
                 checks.stream().filter(gate -> all.isEmpty() || !gate.isPassed()).toList(),
                 all,
                 List.copyOf(cautions),
@@ -97,7 +98,8 @@ final class RollingPlanner {
                 baseline);
     }
 
-    /// Returns why nothing can be planned.
+    /// Returns why no plan is possible: a standalone server, restricted access, an unreadable
+    /// cluster or an unknown member.
     private Optional<Phrase> unusable() {
         if (Quorum.of(image).state() == Quorum.State.STANDALONE) {
             return Optional.of(Phrase.of("rollingrun.obstacle.standalone"));
@@ -120,7 +122,8 @@ final class RollingPlanner {
                                                         Names.of(unknown))));
     }
 
-    /// The backup is made on the first member that the console reaches.
+    /// Creates each member's pending steps. The backup goes to the first member that is not handled
+    /// by hand, or else to the first member.
     private List<MemberRun> members(List<String> names) {
         var phases = request.phases();
         var backsUp = names.stream().min(Comparator.comparing(request::isByHand)).orElse("");
@@ -146,7 +149,8 @@ final class RollingPlanner {
         return members;
     }
 
-    /// Warns of what is wrong already, which the run then tolerates.
+    /// Warns of absent members and health errors that exist before the run, and records them as
+    /// accepted so that they do not pause it.
     private void present() {
         if (!request.job().updates()) {
             absences();

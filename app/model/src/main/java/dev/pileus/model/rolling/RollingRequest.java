@@ -10,9 +10,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What an administrator wants a rolling maintenance to do.
+/// The administrator's settings for a rolling maintenance.
 ///
-/// @param members the chosen ones, in any order; an update needs all
+/// @param members the selected members, in any order; an update needs all
 /// @param askBeforeEach whether each member, or each group of members, waits for an approval
 public record RollingRequest(
         Job job,
@@ -41,7 +41,7 @@ public record RollingRequest(
                 Limits.USUAL);
     }
 
-    /// What is done to the members.
+    /// The kind of maintenance: a reboot, an update, both, or a custom command.
     public enum Job {
         REBOOT,
         /// Updates the daemons of all members together, without evacuating.
@@ -76,22 +76,23 @@ public record RollingRequest(
         }
     }
 
-    /// How many members have their turn together.
+    /// How many members are taken out of service at a time.
     public enum Pace {
         ONE_AT_A_TIME,
-        /// A failure domain, or as much of it as quorum and capacity allow. Members without a
-        /// domain go one at a time.
+        /// Maintains a whole failure domain at a time, or as much of it as quorum and capacity
+        /// allow. Members without a domain go one at a time.
         BY_FAILURE_DOMAIN
     }
 
-    /// How long a run waits before it pauses.
+    /// The timeouts after which a rolling maintenance pauses, and its settling and polling
+    /// intervals.
     ///
     /// @param gate for the conditions before and after a member's turn
     /// @param reboot from the reboot command until the member answers again, and from the end of
-    ///   the update until all members serve one version
+    ///     the update until all members serve one version
     /// @param command for a command on a host
-    /// @param settle how long all must be well after a member's turn
-    /// @param poll the time between two looks
+    /// @param settle how long all checks must keep passing after a member's turn
+    /// @param poll the time between two readings of the cluster
     public record Limits(
             Duration gate, Duration reboot, Duration command, Duration settle, Duration poll) {
         public static final Limits USUAL =

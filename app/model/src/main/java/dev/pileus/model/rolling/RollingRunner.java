@@ -50,7 +50,7 @@ public final class RollingRunner implements RollingControl {
         return new RollingRunner(store, cluster, new ShellHosts(), time, ShellHosts::thisUser);
     }
 
-    /// Thrown when the runner does not do what was asked. Nothing has changed then.
+    /// Thrown when a request to the runner is refused or fails. Nothing has changed then.
     public static sealed class RefusedException extends RuntimeException
             permits RunJournal.UnsavedException {
         private static final long serialVersionUID = 1L;
@@ -88,11 +88,11 @@ public final class RollingRunner implements RollingControl {
         return journal.subscribe(subscriber);
     }
 
-    /// Reads the saved run, without driving it or asking a server. A run that has not ended is
-    /// `INTERRUPTED` or `ELSEWHERE`.
+    /// Reads the saved run, without executing it or asking a server. An unfinished run gets the
+    /// status `ELSEWHERE` if another console executes it, else `INTERRUPTED`.
     ///
     /// @throws RefusedException if the file is of a newer version, cannot be read, or was damaged
-    ///   and has now been set aside
+    ///     and has now been set aside
     @Override
     public synchronized Optional<RunState> load() {
         if (!isDriving()) {
@@ -134,11 +134,11 @@ public final class RollingRunner implements RollingControl {
     }
 
     /// Starts a run whose plan the administrator has seen, with its cautions and its
-    /// acknowledgement. Returns once it is saved and holds the cluster's marker.
+    /// acknowledgement. Returns once the run is saved and its marker profile locks the cluster.
     ///
     /// @param production whether the administrator has confirmed that a production cluster is meant
-    /// @throws RefusedException if the plan has obstacles, a mark of the connection forbids it, or
-    ///   another run has not ended
+    /// @throws RefusedException if the plan has obstacles, the connection's read-only or production
+    ///     mark forbids it, or another run has not ended
     @Override
     public synchronized void start(RollingPlan plan, boolean production) {
         if (!plan.canStart()) {
@@ -156,7 +156,8 @@ public final class RollingRunner implements RollingControl {
         });
     }
 
-    /// Saves the run before its marker exists, so that no marker is left without its run.
+    /// Saves the run and then creates the marker profile that locks the cluster, so that no marker
+    /// is left without a saved run.
     private void begin(RollingPlan plan, boolean production) {
         var earlier = cluster.marker();
         if (earlier.isPresent()) {
@@ -174,9 +175,10 @@ public final class RollingRunner implements RollingControl {
         }
     }
 
-    /// Drives the saved run again without answering a hold, so one that was paused stays so.
+    /// Continues executing the saved run. A run that was paused for the administrator's answer
+    /// stays paused.
     ///
-    /// @throws RefusedException if there is no run to resume, or another console drives it
+    /// @throws RefusedException if there is no run to resume, or another console executes it
     @Override
     public synchronized void attach() {
         if (!isDriving()) {
@@ -184,7 +186,8 @@ public final class RollingRunner implements RollingControl {
         }
     }
 
-    /// Does what [#attach] does, and answers a hold that offers `RESUME`.
+    /// Continues the saved run with [#attach], and also ends its pause if `RESUME` is among the
+    /// choices.
     public synchronized void resume() {
         attach();
         state().flatMap(RunState::hold)
@@ -201,10 +204,10 @@ public final class RollingRunner implements RollingControl {
         journal.begin(Decisions.resumed(saved));
     }
 
-    /// Answers a hold.
+    /// Applies the administrator's answer to a paused run.
     ///
     /// @param seen the hold that the administrator has read
-    /// @return false, without any effect, if the run has gone on or asks something else by now
+    /// @return false, without any effect, if the run has continued or asks something else by now
     /// @throws IllegalArgumentException if the hold does not offer the choice
     @Override
     public synchronized boolean choose(Hold seen, Choice choice) {
@@ -214,21 +217,22 @@ public final class RollingRunner implements RollingControl {
         return driver != null && driver.betweenSteps(() -> Decisions.answer(context, seen, choice));
     }
 
-    /// Asks for a pause before the next turn or phase, or takes that back. An update that has begun
-    /// goes on until all members serve one version.
+    /// Requests a pause before the next group of members or the next phase, or withdraws the
+    /// request. An update that has begun continues until all members serve one version.
     @Override
     public void pause(boolean wanted) {
         change(draft -> draft.pauseRequested(wanted));
     }
 
-    /// Sets whether the following turns wait for an approval.
+    /// Sets whether each following member, or group of members, waits for the administrator's
+    /// approval.
     @Override
     public void askBeforeEach(boolean wanted) {
         change(draft -> draft.request(request -> request.asking(wanted)));
     }
 
-    /// Replaces the access and the commands, for instance after a failure. A changed way to a host
-    /// is checked before it is used.
+    /// Replaces the host access and the host commands, for instance after a failure. A changed SSH
+    /// destination is checked before it is used.
     ///
     /// @throws RefusedException unless the run is paused, or if they cannot be used
     @Override
@@ -245,10 +249,10 @@ public final class RollingRunner implements RollingControl {
         }
     }
 
-    /// Ends the run for good, also one that is interrupted, and releases the marker. Nothing is
-    /// undone, and what the servers and hosts have begun goes on; see [RunState#leftBehind].
+    /// Ends the run permanently, even an interrupted one, and deletes its marker profile. Nothing
+    /// is undone, and begun operations and host commands continue; see [RunState#leftBehind].
     ///
-    /// @throws RefusedException if another console drives the run
+    /// @throws RefusedException if another console executes the run
     @Override
     public synchronized void stop() {
         close();
@@ -261,7 +265,7 @@ public final class RollingRunner implements RollingControl {
         }
     }
 
-    /// Reads the cluster's marker.
+    /// Reads the marker profile with which a run locks the cluster; empty if there is none.
     ///
     /// @throws RefusedException if the cluster cannot be read
     @Override
@@ -269,17 +273,18 @@ public final class RollingRunner implements RollingControl {
         return cluster.marker();
     }
 
-    /// Removes the marker of a console that is gone, so that a run can start or resume here. If
-    /// that console still runs, it pauses before its next step. Does nothing if another run holds
-    /// the marker by now.
+    /// Deletes the marker profile (the cluster's lock) of a console that is gone, so that a run can
+    /// start or resume here. If that console still runs, it pauses before its next step. Does
+    /// nothing if the marker belongs to another run by now.
     ///
-    /// @throws RefusedException if a mark of the connection or the server forbids it
+    /// @throws RefusedException if the connection's read-only or production mark, or the server,
+    ///     forbids it
     @Override
     public void release(RunMarker seen, boolean production) {
         cluster.release(seen.run(), production);
     }
 
-    /// Stops driving the run, which stays saved and can be resumed.
+    /// Stops executing the run, which stays saved and can be resumed.
     @Override
     public synchronized void close() {
         if (driver != null) {

@@ -4,11 +4,11 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
 
-/// What the administrator has seen and accepted, at the start or since. A run pauses for anything
-/// else. Not for display.
+/// The warnings that the administrator has accepted, at the start of a rolling maintenance or
+/// since. The run pauses for any other warning. Not for display.
 ///
-/// @param voters the number of voters that answered at the start
-/// @param accepted one key for each caution, absent member, error under Health and approval
+/// @param voters the number of database voters that responded at the start
+/// @param accepted one key for each caution, absent member, health error and approval
 public record RunBaseline(int voters, Set<String> accepted) {
     public static final RunBaseline NONE = new RunBaseline(0, Set.of());
 

@@ -26,14 +26,15 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// What the steps of a run share: its state, the cluster, the hosts, and the ways to wait and hold.
+/// The context shared by the steps of a rolling maintenance: its state, access to the cluster and
+/// the hosts, and methods to wait and to pause.
 record RunContext(
         RunJournal journal,
         ClusterAccess cluster,
         HostRunner hosts,
         InstantSource time,
         Supplier<String> holder) {
-    /// The key by which an approval lets the run take a released marker again.
+    /// The key in [Hold#accepts] whose approval lets the run recreate its deleted marker profile.
     static final String MARKER = "marker";
 
     private static final int AT_ONCE = 16;
@@ -71,7 +72,7 @@ record RunContext(
                 plan.baseline().with(production ? Set.of(RunBaseline.PRODUCTION) : Set.of()));
     }
 
-    /// Saves progress, which ends the wait and the hold.
+    /// Saves a change to the run's state, and ends any wait or pause.
     ///
     /// @return true, the result of a step that has made progress
     boolean advance(Consumer<RunDraft> change) {
@@ -94,7 +95,8 @@ record RunContext(
         return false;
     }
 
-    /// Shows the gates that the run waits for, and pauses it once it has waited for the limit.
+    /// Publishes the preconditions that the run waits for, and pauses the run once the time limit
+    /// has passed. Always returns false.
     boolean await(List<Gate> gates, Duration limit, Supplier<Hold> overdue) {
         var since = run().waiting().map(Waiting::since).orElseGet(this::now);
         boolean late = !now().isBefore(since.plus(limit));
@@ -107,7 +109,7 @@ record RunContext(
         return late && hold(overdue.get());
     }
 
-    /// Returns whether the gates let the run go on; otherwise it waits or pauses.
+    /// Returns whether all preconditions hold; if not, makes the run wait or pause.
     boolean passes(Gates gates, List<String> members, Step step) {
         if (gates.allPassed()) {
             return true;
@@ -118,8 +120,8 @@ record RunContext(
                 () -> gates.hold(members, step, run().phase() == Phase.TURNS));
     }
 
-    /// Reads the cluster afresh, and begins the gates with its marker and the connection's marks.
-    /// The marker is read last, so that little time passes until the step.
+    /// Reads the cluster again, and checks that the run owns the marker profile and that the
+    /// connection allows changes. The marker is read last, as shortly before the step as possible.
     Gates gates() {
         var survey = cluster.survey();
         var gates = new Gates(survey, run().request(), run().baseline());
@@ -130,8 +132,8 @@ record RunContext(
         return gates;
     }
 
-    /// Returns the gates immediately before a reboot or a command on these members. Sets Ceph's
-    /// `noout` for them if all have passed.
+    /// Evaluates the preconditions immediately before a reboot or a command on these members. Sets
+    /// Ceph's `noout` for them if all hold.
     Gates beforeAction(List<MemberRun> members) {
         var run = run();
         var turn = run.inTurn().stream().filter(one -> one.needs(Step.SETTLE)).toList();
@@ -141,7 +143,8 @@ record RunContext(
         return ceph().setNoout(ceph().mayStop(gates, Names.ofMembers(turn)), acting);
     }
 
-    /// Adds the gates for members that are about to be evacuated, or to run a command in place.
+    /// Adds the preconditions for members that are about to be evacuated, or to run a command
+    /// without evacuation.
     Gates beforeTurn(Gates gates, List<String> turn) {
         return ceph().mayStop(new GateRules(gates, run().members()).beforeTurn(turn), turn);
     }
@@ -150,7 +153,8 @@ record RunContext(
         return new CephGates(this);
     }
 
-    /// Returns the pause for a mark of the connection, where no gates can be evaluated.
+    /// Returns the pause for a connection whose read-only or production mark forbids changes, for
+    /// use where no preconditions can be evaluated.
     Hold marksHold(List<Remark> refusals) {
         var reason = refusals.getFirst();
         return cluster.refusals(true).isEmpty()
@@ -184,7 +188,8 @@ record RunContext(
         }
     }
 
-    /// Creates the marker. A failed request may have created it all the same.
+    /// Creates the marker profile that locks the cluster. After an error, reads it back, since a
+    /// failed request may still have created it.
     void claimMarker(boolean production) {
         try {
             cluster.claim(
@@ -198,7 +203,7 @@ record RunContext(
         }
     }
 
-    /// Clears the run's flags in Ceph, releases the marker and ends the run.
+    /// Clears the run's Ceph `noout` flags, deletes its marker profile and ends the run.
     void end(RunState.Status status) {
         if (!run().noout().isEmpty()) {
             ceph().clearNoout(cluster.survey().image());
@@ -219,7 +224,7 @@ record RunContext(
         });
     }
 
-    /// Shows that the run is no longer driven. The file keeps the last state that was saved.
+    /// Publishes an unfinished run as `INTERRUPTED`. The file keeps the last state that was saved.
     void interrupt(List<Remark> why) {
         if (!run().hasEnded()) {
             journal.reset(
@@ -244,7 +249,7 @@ record RunContext(
         return ordered;
     }
 
-    /// Sets the interrupt flag again, and returns the exception that ends the driver.
+    /// Sets the interrupt flag again, and returns the exception that ends the run's thread.
     static RuntimeException cancelled() {
         Thread.currentThread().interrupt();
         return new CancellationException();

@@ -73,21 +73,23 @@ final class RunDraft {
         member(member, one -> one.with(step, change));
     }
 
-    /// Moves members to the end, in this order.
+    /// Moves the named members to the end of the member list, in the given order.
     void order(List<String> names) {
         for (var name : names) {
             Optional.ofNullable(members.remove(name)).ifPresent(one -> members.put(name, one));
         }
     }
 
-    /// Sets a status other than `PAUSED`, which ends the hold and the wait.
+    /// Sets a status other than `PAUSED`, and clears the pause reason and the awaited
+    /// preconditions.
     void status(RunState.Status other) {
         status = other;
         hold = Optional.empty();
         waiting = Optional.empty();
     }
 
-    /// Ends the hold and the wait, after progress or an answer.
+    /// Sets the status to `RUNNING`, after a step has made progress or the administrator has
+    /// answered.
     void proceed() {
         status(RunState.Status.RUNNING);
     }

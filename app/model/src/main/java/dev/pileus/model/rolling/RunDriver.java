@@ -13,7 +13,8 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The thread that drives a run, and holds its lock until the run ends or the driver is closed.
+/// The thread that executes a rolling maintenance, and holds the run's file lock until the run ends
+/// or the driver is closed.
 final class RunDriver implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RunDriver.class);
     private static final Duration LONGEST_REST = Duration.ofSeconds(30);
@@ -41,7 +42,7 @@ final class RunDriver implements AutoCloseable {
         return driving;
     }
 
-    /// Applies an answer while no step is being taken; false if the run is not driven any more.
+    /// Applies the administrator's answer between two steps; returns false if the thread has ended.
     boolean betweenSteps(BooleanSupplier answer) {
         stepping.lock();
         try {
@@ -77,8 +78,8 @@ final class RunDriver implements AutoCloseable {
         }
     }
 
-    /// Waits for an answer or the next look. A slow look earns a long rest, so that a large cluster
-    /// is not surveyed without a break.
+    /// Sleeps until the administrator answers or the next poll is due. Sleeps longer after a slow
+    /// poll, so that a large cluster is not queried without a break.
     private void rest(Duration look) throws InterruptedException {
         long nanos =
                 Math.max(
@@ -110,7 +111,7 @@ final class RunDriver implements AutoCloseable {
         }
     }
 
-    /// Returns once no step is being taken any more.
+    /// Interrupts the run's thread and waits until it has ended.
     @Override
     public void close() {
         thread.interrupt();

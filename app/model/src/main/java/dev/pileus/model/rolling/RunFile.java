@@ -43,7 +43,7 @@ final class RunFile {
 
     private RunFile() {}
 
-    /// What a file holds.
+    /// The result of parsing a run file: a run, a newer format version, or damaged content.
     sealed interface Content {
         record Run(RunState state) implements Content {}
 

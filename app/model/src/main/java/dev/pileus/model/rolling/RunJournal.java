@@ -16,7 +16,8 @@ final class RunJournal {
     private final Consumer<RunState> disk;
     private final List<Consumer<RunState>> subscribers = new CopyOnWriteArrayList<>();
 
-    /// Orders the deliveries, so that subscribing never waits for the disk.
+    /// The lock that orders notifications. It is separate from the lock for saving, so that
+    /// subscribing never waits for the disk.
     private final Object delivery = new Object();
 
     private volatile Optional<RunState> current = Optional.empty();
@@ -25,7 +26,8 @@ final class RunJournal {
         this.disk = disk;
     }
 
-    /// Thrown when a state could not be saved, so that what it announces must not happen.
+    /// Thrown when the run's state could not be saved; the action recorded in that state must then
+    /// not be started.
     static final class UnsavedException extends RollingRunner.RefusedException {
         private static final long serialVersionUID = 1L;
 
@@ -72,13 +74,15 @@ final class RunJournal {
         begin(current.orElseThrow().edit(change));
     }
 
-    /// Makes a change that only informs, and that a resumed run can do without.
+    /// Publishes a change without saving it, for display-only data that a resumed run does not
+    /// need.
     synchronized void show(Consumer<RunDraft> change) {
         requireNotCancelled();
         reset(current.map(state -> state.edit(change)));
     }
 
-    /// An interrupt makes requests fail, which says nothing about the cluster.
+    /// Throws if the thread is interrupted, so that requests that failed because of the interrupt
+    /// are not recorded as cluster failures.
     private static void requireNotCancelled() {
         if (Thread.currentThread().isInterrupted()) {
             throw RunContext.cancelled();

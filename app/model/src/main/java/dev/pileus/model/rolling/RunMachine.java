@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/// Takes the next step of a run. It decides from the saved state and from fresh data, and saves the
-/// intent before anything is sent. Not thread-safe.
+/// The state machine of a rolling maintenance. It chooses the next step from the saved state and
+/// fresh cluster data, and saves the step as begun before sending anything. Not thread-safe.
 final class RunMachine implements AutoCloseable {
     private final RunContext context;
     private final HostSteps commands;
@@ -23,7 +23,7 @@ final class RunMachine implements AutoCloseable {
         turns = new Turns(context, commands);
     }
 
-    /// Takes one step, or looks once at what the run waits for.
+    /// Executes one step, or polls once the condition that the run waits for.
     ///
     /// @return whether the next step can follow at once
     boolean step() {
@@ -64,7 +64,8 @@ final class RunMachine implements AutoCloseable {
         }
     }
 
-    /// A pause never leaves a member out of service, or the cluster half updated.
+    /// Returns whether a requested pause may begin: never while a member is out of service or the
+    /// cluster is half updated.
     private static boolean mayPause(RunState run) {
         return switch (run.phase()) {
             case CHECK, BACKUP, DOWNLOAD -> true;
@@ -122,7 +123,8 @@ final class RunMachine implements AutoCloseable {
         });
     }
 
-    /// A dump over the socket changes nothing, so it needs no intent.
+    /// Backs up the database, over the unix socket if possible, else by a host command. A dump over
+    /// the socket changes nothing, so it is not saved as begun first.
     private boolean backUp() {
         var member = context.run().needing(Step.BACKUP).getFirst();
         if (!context.cluster().isSocket() || !member.state(Step.BACKUP).isPending()) {
@@ -152,7 +154,8 @@ final class RunMachine implements AutoCloseable {
         });
     }
 
-    /// Once one member is updated the API may be away, and only the other updates bring it back.
+    /// Runs the update command on the hosts. Skips the preconditions once the update has begun: the
+    /// API may be down until the other members are updated too.
     private boolean update() {
         if (!hasUpdateBegun(context.run()) || isRetryFromTheStart()) {
             return commands.advance(Step.UPDATE, () -> rules().beforeUpdate());
@@ -164,7 +167,7 @@ final class RunMachine implements AutoCloseable {
         return progress;
     }
 
-    /// Returns whether an update is to be run again that has changed no daemon so far.
+    /// Returns whether the update is being retried while no daemon has changed its version yet.
     private boolean isRetryFromTheStart() {
         var run = context.run();
         if (!run.needing(Step.UPDATE).stream()

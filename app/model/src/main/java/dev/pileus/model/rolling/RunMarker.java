@@ -11,21 +11,21 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
-/// The record in a cluster that a run holds it. It is a profile of the default project, since every
-/// server refuses a second profile of one name.
+/// The lock that reserves a cluster for one rolling maintenance. It is a profile in the default
+/// project, since every server refuses a second profile of the same name.
 ///
 /// @param run the id of the run
 /// @param holder the user and the computer of the console that has started it
-/// @param since empty if the profile does not say
+/// @param since the start of the run; empty if the profile does not say
 public record RunMarker(String run, String holder, Optional<Instant> since) {
-    /// The name of the profile.
+    /// The name of the profile that serves as the lock.
     public static final String PROFILE = "pileus-rolling-maintenance";
 
     private static final String RUN = "user.pileus.run";
     private static final String HOLDER = "user.pileus.holder";
     private static final String SINCE = "user.pileus.since";
 
-    /// Finds the marker among the profiles of an image, without asking a server.
+    /// Finds the marker among the profiles of the cached cluster state, without asking a server.
     public static Optional<RunMarker> in(ClusterImage image) {
         return image.definitions().profiles().stream()
                 .filter(profile -> profile.name().equals(PROFILE))
@@ -58,7 +58,8 @@ public record RunMarker(String run, String holder, Optional<Instant> since) {
                 Map.of());
     }
 
-    /// Returns why no other run can start.
+    /// Returns the message that no other run can start while this marker's holder locks the
+    /// cluster.
     public Remark remark() {
         return new Remark(
                 Tone.DANGER,

@@ -13,16 +13,16 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// An immutable snapshot of a run.
+/// An immutable snapshot of a rolling maintenance.
 ///
-/// @param members those that have had their turn, then those whose turn it is, then the others in
-///   the order that is expected now
-/// @param turn the members whose turn it is; empty between turns and in other phases
-/// @param waiting the gates that the run looks at now
+/// @param members the finished members, then the members being maintained, then the others in the
+///     currently expected order
+/// @param turn the members being maintained; empty between turns and in other phases
+/// @param waiting the preconditions that the run waits for
 /// @param hold present exactly while the status is `PAUSED`
 /// @param pauseRequested whether the run pauses before the next turn or phase
-/// @param versions empty before the first look
-/// @param notes what is worth keeping, such as where the backup is
+/// @param versions the members' server versions; empty until they are first read
+/// @param notes remarks for the administrator, such as where the backup is
 /// @param noout the members for which the run may have set that flag of Ceph, and not cleared it
 public record RunState(
         String id,
@@ -49,7 +49,7 @@ public record RunState(
         noout = List.copyOf(noout);
     }
 
-    /// Creates the state of a run that has set no flag in Ceph.
+    /// Creates the state of a run that has set no Ceph `noout` flag.
     public RunState(
             String id,
             RollingRequest request,
@@ -81,20 +81,20 @@ public record RunState(
                 List.of());
     }
 
-    /// Whether a run goes on.
+    /// The execution status of a rolling maintenance.
     public enum Status {
         RUNNING,
-        /// See [RunState#hold].
+        /// The run is paused for the reason in [RunState#hold].
         PAUSED,
-        /// No console drives it: the one that did was closed, or could not save.
+        /// No console executes the run: its console was closed, or could not save the state.
         INTERRUPTED,
-        /// Another console on this computer drives it.
+        /// Another console on this computer executes the run.
         ELSEWHERE,
         STOPPED,
         FINISHED
     }
 
-    /// The parts of a run, in order; see [RollingRequest#phases].
+    /// The phases of a rolling maintenance, in order; see [RollingRequest#phases].
     public enum Phase {
         CHECK,
         BACKUP,
@@ -104,9 +104,9 @@ public record RunState(
         TURNS
     }
 
-    /// The gates at the newest look.
+    /// The preconditions that the run waits for, as of the latest poll.
     ///
-    /// @param limit after which the run pauses
+    /// @param limit the waiting time after which the run pauses
     public record Waiting(List<Gate> gates, Instant since, Duration limit) {
         public Waiting {
             gates = List.copyOf(gates);
@@ -126,10 +126,11 @@ public record RunState(
                 .orElse(startedAt);
     }
 
-    /// Returns whether the last step is so recent that the run may resume without a question.
-    /// Later, the time that was agreed for the maintenance may be over.
+    /// Returns whether the last step is recent enough for the run to resume without asking the
+    /// administrator. Later, the agreed maintenance window may be over.
     public boolean isRecent(Instant now) {
-        // a step that lies far ahead shows that the clock was set, so its age is unknown
+        // Uses the absolute difference: a step far in the future means that the clock was changed,
+        // so its age is unknown.
         return Duration.between(lastStepAt(), now).abs().compareTo(RECENT) <= 0;
     }
 
@@ -137,7 +138,7 @@ public record RunState(
         return members.stream().filter(member -> member.name().equals(name)).findFirst();
     }
 
-    /// Returns the step that the members whose turn it is are at.
+    /// Returns the current step of the members being maintained; empty between turns.
     public Optional<Step> step() {
         var current = inTurn();
         return request.job().turnSteps().stream()
@@ -145,7 +146,7 @@ public record RunState(
                 .findFirst();
     }
 
-    /// Returns the number of members that have had their turn, or were skipped.
+    /// Returns the number of members whose maintenance is finished or was skipped.
     public int completed() {
         return (int)
                 members.stream()
@@ -153,14 +154,15 @@ public record RunState(
                         .count();
     }
 
-    /// Estimates the time left from the turns so far; empty before the first has ended.
+    /// Estimates the time left from the members maintained so far; empty before the first is
+    /// finished.
     public Optional<Duration> remaining(Instant now) {
         var done =
                 members.stream().filter(one -> one.is(Step.SETTLE, StepState.Status.DONE)).toList();
         if (done.isEmpty() || hasEnded()) {
             return Optional.empty();
         }
-        // members of one turn settle at the same instant, and share its time
+        // Counts the duration of members maintained together once; they share the same end time.
         var turns = new HashMap<Optional<Instant>, Duration>();
         done.forEach(one ->
                 turns.merge(
@@ -174,8 +176,8 @@ public record RunState(
         return Optional.of(each.multipliedBy(members.size() - (long) completed()));
     }
 
-    /// Returns the state in which the members are left if the run ends now; empty if all are as
-    /// they were found, or done.
+    /// Returns warnings about what remains if the run ends now, such as evacuated members or a
+    /// half-done update; empty if all members are untouched or done.
     public List<Remark> leftBehind() {
         return LeftBehind.of(this);
     }

@@ -22,31 +22,36 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The newest run of one cluster, in the folder `rolling` of the console's configuration directory.
-/// Failures are [RollingRunner.RefusedException]s.
+/// Stores the newest rolling maintenance of one cluster, in the folder `rolling` of the console's
+/// configuration directory. Failures are [RollingRunner.RefusedException]s.
 final class RunStore {
     private static final Logger LOG = LoggerFactory.getLogger(RunStore.class);
 
-    /// The locks of this process. Closing any channel to a file would release its lock, so a second
-    /// one must not be opened.
+    /// The lock files that this process holds. Closing any channel to a file would release its
+    /// lock, so a second channel must not be opened.
     private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
 
-    /// Another console holds the lock for a moment when it looks whether the run is driven.
+    /// The number of attempts to take the lock, since another console takes it briefly to test
+    /// whether the run is being executed.
     private static final int LOCK_ATTEMPTS = 5;
 
     private final Path folder;
     private final String cluster;
     private final Optional<Path> alias;
 
-    /// @param alias a file that is to hold the cluster's key
+    /// Creates the store whose files are named after the key `cluster`.
+    ///
+    /// @param alias a file in which the key is recorded, so that it can be found by the
+    ///     connection's address
     RunStore(Path folder, String cluster, Optional<Path> alias) {
         this.folder = folder.toAbsolutePath().normalize();
         this.cluster = cluster;
         this.alias = alias;
     }
 
-    /// Finds the run by the cluster's certificate. Members that wait for an update do not tell it,
-    /// so the pin or the connection's address stands in.
+    /// Returns a cluster's store, keyed by its certificate fingerprint. Members that wait for an
+    /// update do not report it, so the pinned fingerprint or the connection's address is the
+    /// fallback.
     static RunStore of(Path directory, ClusterConnection connection) {
         var folder = directory.resolve("rolling");
         var address = connection.connection().endpoints().getFirst().toString();
@@ -115,7 +120,7 @@ final class RunStore {
         try {
             AtomicFile.write(file, text);
             if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-                // makes the rename durable
+                // Syncs the directory to make the rename durable.
                 try (var directory = FileChannel.open(folder, StandardOpenOption.READ)) {
                     directory.force(true);
                 }
@@ -125,7 +130,8 @@ final class RunStore {
         }
     }
 
-    /// The right to drive the run, which ends with the process at the latest.
+    /// The file lock that entitles one console to execute the run; released at the latest when the
+    /// process ends.
     interface Lock extends AutoCloseable {
         @Override
         void close();
@@ -154,7 +160,8 @@ final class RunStore {
         }
     }
 
-    /// Creates no file if there was never a run.
+    /// Returns whether a console holds the run's lock. Creates no lock file if there was never a
+    /// run.
     boolean isLocked() {
         if (Files.notExists(lockFile())) {
             return false;

@@ -26,10 +26,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// One look at a cluster: its image, and what Health says about it.
+/// One reading of a cluster's state, with the results of its health checks.
 ///
-/// @param errors the errors under Health, by their key in a [RunBaseline]
-/// @param unchecked the checks that could find an error but have not run, likewise
+/// @param errors the health errors, by their key in a [RunBaseline]
+/// @param unchecked the checks that could find an error but have not run, by their key in a
+///     [RunBaseline]
 /// @param probed whether each member was sent a request, so that a heartbeat alone does not count
 record RunSurvey(
         ClusterImage image,
@@ -61,7 +62,7 @@ record RunSurvey(
         return new RunSurvey(image, errors, unchecked, probed, answer);
     }
 
-    /// Judges an image without asking a server.
+    /// Evaluates the health checks on the cached cluster state, without asking a server.
     static RunSurvey of(ClusterImage image) {
         var report = HealthChecks.evaluate(image, HealthSurvey.NONE, image.takenAt());
         return new RunSurvey(image, errors(report), Map.of(), false);
@@ -87,7 +88,8 @@ record RunSurvey(
         return errors;
     }
 
-    /// Returns why nothing may be concluded from the image; empty if it is complete and current.
+    /// Returns why the cluster state that was read cannot be relied on; empty if it is complete and
+    /// current.
     List<Doubt> doubts() {
         var doubts = new ArrayList<>(Doubt.aboutMemberList(image));
         if (doubts.isEmpty()) {
@@ -127,7 +129,7 @@ record RunSurvey(
                 .toList();
     }
 
-    /// Returns the instances on a member that run, or may.
+    /// Returns the instances on a member whose status is anything but Stopped.
     List<InstanceKey> notStopped(String member) {
         return image.instancesOn(member).stream()
                 .filter(one -> one.statusCode() != StatusCode.STOPPED)
@@ -135,7 +137,7 @@ record RunSurvey(
                 .toList();
     }
 
-    /// Returns the unfinished operations that do work, which tokens and terminals do not.
+    /// Returns the unfinished operations of class `task`, which excludes tokens and terminals.
     List<Operation> tasks() {
         return image.operations().stream()
                 .filter(one -> !one.isFinished() && one.operationClass().equals("task"))

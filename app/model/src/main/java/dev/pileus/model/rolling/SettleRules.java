@@ -5,7 +5,8 @@ import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Set;
 
-/// The gates on what must have returned after a turn.
+/// Checks that the instances run again and the database voters are back after members were
+/// maintained.
 record SettleRules(Gates gates) {
 
     void instancesBack(List<MemberRun> turn) {

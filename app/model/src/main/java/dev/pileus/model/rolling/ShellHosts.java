@@ -19,7 +19,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/// Reaches hosts through a [MemberShell].
+/// Runs the commands of a rolling maintenance on the members' hosts through a [MemberShell].
 final class ShellHosts implements HostRunner {
     private static final String MARK = HostScripts.MARK;
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -33,13 +33,16 @@ final class ShellHosts implements HostRunner {
         this(MemberShell::new, PATIENCE);
     }
 
-    /// @param shells by destination; the empty one is this computer
+    /// Creates a runner that gives up on a shell command after `patience`.
+    ///
+    /// @param shells returns the shell for an SSH destination; the empty destination is this
+    ///     computer
     ShellHosts(Function<String, CommandShell> shells, Duration patience) {
         this.shells = shells;
         this.patience = patience;
     }
 
-    /// Returns `user@computer`.
+    /// Returns the local user and host name as `user@computer`.
     static String thisUser() {
         var user = System.getProperty("user.name", "?");
         try {
@@ -49,14 +52,15 @@ final class ShellHosts implements HostRunner {
         }
     }
 
-    /// Returns the path of the dump on the member's host.
+    /// Returns the path of the database dump on the member's host.
     static String backupFile(RunState run, MemberRun member) {
         return folder(run, member) + "/database.sql";
     }
 
     static String jobFolder(HostJob job) {
         var step = job.step().name().toLowerCase(Locale.ROOT);
-        // members that share a host and a state directory must not share a job
+        // Adds a hash of the name, so that members with the same host and state directory get
+        // separate job folders.
         int member = job.member().name().hashCode();
         return "%s/%s-%d-%08x"
                 .formatted(folder(job.run(), job.member()), step, job.attempt(), member);
@@ -138,7 +142,8 @@ final class ShellHosts implements HostRunner {
                 shortened(after.isBlank() ? output.substring(0, state.start()) : after));
     }
 
-    /// Also drops control characters, which a terminal would obey.
+    /// Returns the last 1,500 characters of the output, without the control characters that a
+    /// terminal would interpret.
     private static String shortened(String output) {
         var plain = output.replaceAll("[\\p{Cc}&&[^\\n\\t]]", "").strip();
         return plain.substring(Math.max(0, plain.length() - 1500));

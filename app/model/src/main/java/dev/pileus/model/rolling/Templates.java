@@ -15,17 +15,19 @@ final class Templates {
     private static final String MEMBER = "{member}";
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(member|address)}");
 
-    /// Means the same to a shell in any quoting, and is no option.
+    /// Matches values that need no shell quoting and cannot be taken for an option.
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_:][A-Za-z0-9_.:-]*");
 
-    /// Programs that would interpret their arguments once more.
+    /// Matches programs such as `eval`, `ssh` and `sh`, which would interpret a quoted argument as
+    /// code.
     private static final Pattern INTERPRETER =
             Pattern.compile(
                     "(?<![.\\w])(eval|ssh|su|trap|xargs|awk|sed|perl|python3?|(ba|da|z|k)?sh)\\b|\\(\\(");
 
     private Templates() {}
 
-    /// Returns a command for a POSIX shell. A value that is not plain is passed in a variable.
+    /// Fills the member's name and address into a command for a POSIX shell. A value with special
+    /// characters is passed in a shell variable.
     static String command(String template, MemberRun member) {
         var variables = new LinkedHashSet<String>();
         var command =
@@ -44,7 +46,8 @@ final class Templates {
         return String.join("", variables) + command;
     }
 
-    /// Returns the expansion of a variable as one word, within the quotes that are open.
+    /// Returns a reference to a shell variable that expands to one word, given the quotes that the
+    /// preceding text leaves open.
     private static String reference(String variable, String before) {
         char open = ' ';
         boolean escaped = false;
@@ -62,7 +65,8 @@ final class Templates {
         };
     }
 
-    /// Returns false if the command hands a value that is not plain to another interpreter.
+    /// Returns false if a member name or address with special characters would be filled into a
+    /// command that calls an interpreter such as `eval` or `ssh`.
     static boolean staysText(String template, MemberRun member) {
         return hasPlainValues(template, member) || !INTERPRETER.matcher(template).find();
     }
@@ -74,7 +78,8 @@ final class Templates {
                 .allMatch(found -> isPlain(value(found.group(), member)));
     }
 
-    /// Returns the arguments of `ssh`; empty if they name no host, or a value is no host name.
+    /// Returns the `ssh` arguments for a member; empty if they name no host, or a filled-in value
+    /// is not a valid host name.
     static Optional<String> destination(Host host, MemberRun member) {
         var template = host.destination().strip();
         if (host.way() != Way.SSH || !hasPlainValues(template, member)) {
@@ -84,7 +89,8 @@ final class Templates {
         return filled.matches("(?s)(.*\\s)?[^\\s-]\\S*") ? Optional.of(filled) : Optional.empty();
     }
 
-    /// Returns the state directory as a path, which is quoted where it is used.
+    /// Returns the daemon's state directory on a member's host, unquoted; callers quote it for the
+    /// shell.
     static String directory(RollingRequest request, MemberRun member) {
         return fill(request.commands().stateDirectory().strip(), member);
     }

@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// Decides who goes next from the roles as they are now: spares, stand-bys, voters, then the member
-/// that the console depends on, and the leader last.
+/// Orders the members for a rolling maintenance by their current database roles: spares, stand-bys,
+/// voters, then the member that the console depends on, and the leader last.
 record TurnOrder(
         RollingRequest request,
         RunSurvey survey,
@@ -29,7 +29,8 @@ record TurnOrder(
         this(request, survey, unproven, Headroom.estimator(survey.image()));
     }
 
-    /// Returns the members whose reboot was given up without a proof.
+    /// Returns the members whose reboot was ordered and then skipped without proof that it
+    /// happened.
     static Set<String> unproven(List<MemberRun> members) {
         return members.stream()
                 .filter(one ->
@@ -38,7 +39,7 @@ record TurnOrder(
                 .collect(Collectors.toSet());
     }
 
-    /// Returns the members in their order.
+    /// Returns the members in the order in which they are maintained.
     List<String> sorted(Collection<String> members) {
         return groups(members).stream().flatMap(List::stream).toList();
     }
@@ -47,7 +48,8 @@ record TurnOrder(
         return first(groups(members).getFirst());
     }
 
-    /// Returns all turns, if roles and instances stay as they are.
+    /// Returns all groups of members that are maintained together, in order, assuming that roles
+    /// and instances stay as they are.
     List<RollingPlan.Turn> all(Collection<String> members) {
         var turns = new ArrayList<RollingPlan.Turn>();
         for (var group : groups(members)) {
@@ -74,7 +76,8 @@ record TurnOrder(
         return groups.values().stream().sorted(Comparator.comparing(List::getLast, order)).toList();
     }
 
-    /// The first member is taken in any case; the gates decide whether it may go.
+    /// Returns the longest prefix of a group that may go down together. The first member is always
+    /// included; the preconditions decide later whether it may go down.
     private RollingPlan.Turn first(List<String> group) {
         var turn = new ArrayList<>(List.of(group.getFirst()));
         for (var name : group.subList(1, group.size())) {
@@ -87,8 +90,9 @@ record TurnOrder(
         return new RollingPlan.Turn(turn, domain(turn.getFirst()), turn.size() < group.size());
     }
 
-    /// Rebooting the console's own computer would end the commands to the others midway. Ceph keeps
-    /// its copies on different members, whatever their failure domains.
+    /// Returns whether quorum and capacity let the members go down together. The console's own
+    /// computer goes alone, since its reboot would cut off the commands to the others. At most one
+    /// Ceph member goes, since Ceph spreads replicas over members regardless of failure domains.
     private boolean mayGoTogether(List<String> turn) {
         var down = new HashSet<>(unproven);
         down.addAll(turn);

@@ -11,14 +11,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Takes the members through their turns: chooses who is next, and leads them from step to step.
+/// Runs the member-by-member phase of a rolling maintenance: selects the next members, and executes
+/// their steps in order.
 final class Turns implements AutoCloseable {
     private final RunContext context;
     private final HostSteps commands;
     private final MaintenanceSteps maintenance;
     private final Reboots reboots;
 
-    /// Since when all gates after the current turn hold.
+    /// The time since which all checks after the current members' maintenance have kept passing.
     private Optional<Instant> calmSince = Optional.empty();
 
     Turns(RunContext context, HostSteps commands) {
@@ -57,7 +58,7 @@ final class Turns implements AutoCloseable {
             return context.passes(gates, List.of(), first);
         }
         var survey = gates.survey();
-        // a turn that was skipped has not cleared its flag
+        // Clears any Ceph `noout` flag that a skipped turn has left set.
         context.ceph().clearNoout(survey.image());
         var order = new TurnOrder(run.request(), survey, TurnOrder.unproven(run.members()));
         var left =
@@ -75,7 +76,8 @@ final class Turns implements AutoCloseable {
         if (!context.passes(context.beforeTurn(gates, names), names, first)) {
             return false;
         }
-        // read again, since the administrator may have asked for either during the survey
+        // Rereads the run's state: the administrator may have requested a pause or approvals while
+        // the cluster was being read.
         if (context.run().pauseRequested()) {
             return true;
         }

@@ -3,8 +3,9 @@ package dev.pileus.model.rolling;
 import java.util.List;
 import java.util.Optional;
 
-/// Which version each member runs, from a request to each. The member list cannot tell: Incus lists
-/// the members that serve as Blocked, and those that wait as Online.
+/// The server version of each member, from a request to each. The member list is of no use here:
+/// during an update, Incus lists the members that serve the API as Blocked, and those that wait as
+/// Online.
 public record VersionBoard(List<Row> rows) {
     public static final VersionBoard EMPTY = new VersionBoard(List.of());
 
@@ -12,22 +13,24 @@ public record VersionBoard(List<Row> rows) {
         rows = List.copyOf(rows);
     }
 
-    /// A member's place in an update.
+    /// A member's state during a cluster update.
     public enum Standing {
-        /// Serves, and no member is known to be ahead of it.
+        /// The member serves the API, and no member is known to run a newer version.
         CURRENT,
-        /// Serves an older version than another member does, or while another member waits.
+        /// The member serves the API, but another member runs a newer version or waits for it to be
+        /// updated.
         BEHIND,
-        /// Runs but does not serve: it is starting, or waits for the others to be updated.
+        /// The daemon runs but does not serve the API: it is starting, or waits for the others to
+        /// be updated.
         WAITING,
         SILENT,
-        /// Could not be asked.
+        /// The member's version and state could not be determined.
         UNKNOWN
     }
 
-    /// One member.
+    /// The server version and update state of one member.
     ///
-    /// @param version empty unless it serves
+    /// @param version empty unless the member serves the API
     public record Row(String member, String version, Standing standing) {}
 
     /// Returns the version that all members serve; empty if one differs or does not serve.

@@ -9,13 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/// Fills a [VersionBoard].
+/// Asks each member for its server version, and collects the answers in a [VersionBoard].
 final class VersionReader {
     private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
 
     private VersionReader() {}
 
-    /// Also asks members that the image lists as offline, since its list may be old.
+    /// Asks all members for their version, including those cached as offline, since the cached
+    /// status may be stale.
     static VersionBoard read(ClusterAccess cluster, ClusterImage image) {
         var urls = new LinkedHashMap<String, String>();
         image.members().forEach(one -> urls.put(one.name(), one.member().url()));
@@ -51,7 +52,8 @@ final class VersionReader {
         return new VersionBoard(rows);
     }
 
-    /// Ignores the build after `+`, which has no order.
+    /// Returns the numeric parts of a version, without the build suffix after `+`, which has no
+    /// order.
     private static int[] numbers(String version) {
         return NUMBER.matcher(version.replaceFirst("\\+.*", ""))
                 .results()

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Says a cron expression of five fields in words.
+/// Describes a five-field cron expression in words.
 final class CronWords {
     private static final Pattern ITEM =
             Pattern.compile("(?:\\*|(\\w{1,3})(?:-(\\w{1,3}))?)(?:/([1-9]\\d?))?");
@@ -17,7 +17,7 @@ final class CronWords {
     private static final List<String> WEEKDAYS =
             List.of("sun mon tue wed thu fri sat".split(" ", -1));
 
-    /// Matches what only some servers know, such as `L` for the last day.
+    /// Matches cron syntax that only some servers support, such as `L` for the last day.
     private static final Pattern SPECIAL = Pattern.compile("[?#]|(^|[ ,\\d])[lw]{1,2}($|[ ,])");
 
     private static final int MINUTES = 60;
@@ -27,8 +27,8 @@ final class CronWords {
 
     private CronWords() {}
 
-    /// Returns the words for an expression in lower case. One whose meaning depends on the server
-    /// is quoted instead.
+    /// Describes a lower-case cron expression in words. An expression whose meaning depends on the
+    /// server is quoted instead.
     ///
     /// @throws IllegalArgumentException if it is malformed
     static Phrase of(String text) {

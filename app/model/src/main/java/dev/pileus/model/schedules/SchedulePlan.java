@@ -107,7 +107,8 @@ public record SchedulePlan(
         @Override
         public void run(ServerApi server) {
             if (subject instanceof Entity.Volume(var pool, var project, var name, var member)) {
-                // a PATCH without the description erases it
+                // Reads the volume's description to send it back, since a PATCH without it erases
+                // it.
                 var description =
                         server.volumes().list(project, pool).stream()
                                 .filter(volume ->

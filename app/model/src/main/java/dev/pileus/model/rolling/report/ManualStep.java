@@ -14,7 +14,8 @@ public record ManualStep(List<String> members, String command) {
         members = List.copyOf(members);
     }
 
-    /// Returns the commands of a hold, in the order of the members' names.
+    /// Returns the commands that a paused run asks for, with identical commands merged, ordered by
+    /// member name.
     public static List<ManualStep> of(Hold hold) {
         var groups = new LinkedHashMap<String, List<String>>();
         hold.commands().keySet().stream()

@@ -9,16 +9,17 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 
-/// Describes the order of a planned run.
+/// Describes a rolling maintenance plan as a numbered list of phases and members.
 public final class PlanOutline {
     private PlanOutline() {}
 
-    /// One numbered line of the order.
+    /// One numbered line of the outline: a phase, or members that are maintained together.
     ///
     /// @param remark the role or the failure domain; may be an empty text
     public record Item(int number, Phrase text, Phrase remark) {}
 
-    /// Returns the phases before the turns, then each turn.
+    /// Returns a line for each cluster-wide phase, then one for each group of members that is
+    /// maintained together.
     public static List<Item> of(RollingPlan plan) {
         var items = new ArrayList<Item>();
         for (var phase : plan.request().phases()) {

@@ -20,16 +20,18 @@ public final class RunChanges {
     private RunState last;
     private Optional<Phrase> activity = Optional.empty();
 
-    /// The gates that were reported during the current activity.
+    /// The kinds of unmet preconditions that were already logged during the current activity.
     private final Set<Gate.Kind> awaited = new HashSet<>();
 
+    /// Creates a log of the changes that follow the given state.
+    ///
     /// @param first the state up to which nothing is reported
     public RunChanges(RunState first) {
         last = first;
     }
 
-    /// Returns what has happened since the previous state: ended steps, new notes, a new activity,
-    /// and the gates that have begun to hold the run up.
+    /// Returns the log lines since the previous state: ended steps, new notes, a new activity, and
+    /// preconditions that the run has begun to wait for.
     public List<Phrase> next(RunState run, Instant now) {
         var lines = new ArrayList<Phrase>();
         var before = new HashMap<String, Map<Step, StepState>>();

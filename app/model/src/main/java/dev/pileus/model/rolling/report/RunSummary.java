@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Says where a run stands.
+/// Describes the progress of a rolling maintenance for display.
 public record RunSummary(RunState run) {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
@@ -49,8 +49,8 @@ public record RunSummary(RunState run) {
                 });
     }
 
-    /// Returns the steps that matter now: those of a turn, or before that, those that precede the
-    /// turns.
+    /// Returns the steps to show as columns: the per-member steps such as evacuate and reboot
+    /// during that phase, otherwise the check, backup and update steps.
     public List<Step> columns() {
         if (run.phase() == Phase.TURNS) {
             return run.request().job().turnSteps();
@@ -60,8 +60,8 @@ public record RunSummary(RunState run) {
                 .toList();
     }
 
-    /// Returns what the run does or why it does nothing, followed by what else must be known: the
-    /// rest of a hold, or what an ended run has left behind.
+    /// Returns the run's status message, followed by the further remarks of a pause or by warnings
+    /// about what an ended or interrupted run has left behind.
     public List<Remark> remarks(Instant now) {
         var remarks = new ArrayList<Remark>();
         switch (run.status()) {
@@ -178,8 +178,8 @@ public record RunSummary(RunState run) {
                 .orElseGet(() -> Phrase.of("rolling.phase.turns"));
     }
 
-    /// Returns whether the members in turn wait for the gates before their first step, or for
-    /// Ceph's consent to a later one.
+    /// Returns whether the current members wait for the preconditions of their first step, or for
+    /// the Ceph precondition of a later step.
     private boolean isPreparing() {
         var turn = Set.copyOf(run.turn());
         if (waitsForCeph()) {
@@ -198,7 +198,7 @@ public record RunSummary(RunState run) {
                         .anyMatch(gate -> gate.kind() == Gate.Kind.CEPH && !gate.isPassed());
     }
 
-    /// Returns the heading of the gates, such as "Before node2 starts".
+    /// Returns the heading of the list of preconditions, such as "Before node2 starts".
     public Phrase gatesTitle() {
         if (run.phase() != Phase.TURNS) {
             return Phrase.of("rolling.gates.phase");
@@ -218,7 +218,7 @@ public record RunSummary(RunState run) {
                 .findFirst();
     }
 
-    /// Returns how long the gates have been waited for, such as "waiting 0:48 of 10:00".
+    /// Returns how long the run has waited for its preconditions, such as "waiting 0:48 of 10:00".
     public Optional<Phrase> waited(Instant now) {
         return run.waiting()
                 .map(waiting ->
@@ -228,7 +228,7 @@ public record RunSummary(RunState run) {
                                 RunWords.clock(waiting.limit())));
     }
 
-    /// Returns the title of the button that asks for a pause, or takes that back.
+    /// Returns the title of the button that requests a pause or withdraws the request.
     public Phrase pauseTitle() {
         if (run.pauseRequested()) {
             return Phrase.of("rolling.pause.cancel");
@@ -243,7 +243,8 @@ public record RunSummary(RunState run) {
         };
     }
 
-    /// Returns what a member's steps have recorded: proofs, failures and the end of the output.
+    /// Returns the notes of a member's steps: reboot proofs, failures and the last lines of command
+    /// output.
     public static List<Phrase> output(MemberRun member) {
         var lines = new ArrayList<Phrase>();
         for (var step : Step.values()) {

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
-/// The names of the parts of a run.
+/// The display names of a rolling maintenance's jobs, steps, statuses, roles and choices.
 public final class RunWords {
     public static final Phrase NOTHING = Phrase.verbatim("");
 
@@ -35,7 +35,8 @@ public final class RunWords {
         return Phrase.of("rolling.role." + word(role));
     }
 
-    /// Returns the title of an answer, which names the step if it repeats or omits one.
+    /// Returns the label of a choice offered by a paused run; for a retry or a skip, it names the
+    /// step.
     public static Phrase choice(Hold hold, Hold.Choice choice) {
         return switch (choice) {
             case RESUME ->

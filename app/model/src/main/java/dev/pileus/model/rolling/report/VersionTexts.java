@@ -12,11 +12,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Describes a version board.
+/// Describes the members' server versions and update states for display.
 public final class VersionTexts {
     private VersionTexts() {}
 
-    /// Says that all members serve one version, or else who is behind, waits or cannot be asked.
+    /// Returns a summary: either that all members serve one version, or which members are behind,
+    /// waiting or unreachable.
     public static Remark summary(VersionBoard board) {
         var one = board.oneVersion();
         if (one.isPresent()) {
@@ -44,7 +45,7 @@ public final class VersionTexts {
                 new Phrase.Joined(" ", parts));
     }
 
-    /// Returns the rows with those that need attention first.
+    /// Returns the members' version rows, with those that are not `CURRENT` first.
     public static List<Row> sorted(VersionBoard board) {
         return board.rows().stream()
                 .sorted(Comparator.comparing(row -> row.standing() == Standing.CURRENT))
@@ -66,7 +67,7 @@ public final class VersionTexts {
 
     /// Returns a member's version in a run, such as `6.0.4 → 7.0.2` or `6.0.4 · waits`.
     ///
-    /// @param now the member's row at the newest look
+    /// @param now the member's row from the latest poll
     public static Phrase change(MemberRun member, Optional<Row> now) {
         var before = member.versionBefore();
         var version = now.map(Row::version).filter(one -> !one.isEmpty()).orElse(before);
