@@ -1,6 +1,6 @@
-/// The vocabulary of building a cluster from bare servers: what a server reports, what the
-/// administrator chooses, and the operations that a server offers. The interfaces are called in
-/// process or across the network alike, so their arguments and results are JSON records.
+/// The types for building a cluster from bare servers: server reports, the administrator's choices,
+/// and the operations that a server offers. The interfaces are called in process or across the
+/// network alike, so their arguments and results are JSON records.
 @NullMarked
 package dev.pileus.cloud;
 

@@ -4,18 +4,19 @@ import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
 
-/// Delays the next attempt of a decision that a concurrent write has overtaken. Without a delay,
-/// all losers of a conflict retry together, and all but one lose again at the cost of a log entry.
+/// Delays the retry of an optimistic transaction that conflicted with a concurrent write. Without a
+/// delay, all losers of a conflict retry together, and all but one lose again at the cost of a log
+/// entry.
 final class ConflictPause {
     private static final Duration LONGEST = Duration.ofMillis(500);
 
-    /// The limit grows with this many conflicts in a row, and then stays, so that no decision
-    /// starves.
+    /// The number of consecutive conflicts up to which the maximum pause doubles. It then stays
+    /// constant, so that no transaction starves.
     private static final int GROWTH = 3;
 
     private ConflictPause() {}
 
-    /// Waits for a random time up to [#limit].
+    /// Pauses before a retry for a random time of at most [#limit].
     static void await(int conflicts, Duration attempt) {
         LockSupport.parkNanos(
                 ThreadLocalRandom.current().nextLong(limit(conflicts, attempt).toNanos() + 1));

@@ -56,11 +56,13 @@ public interface Database extends AutoCloseable {
     /// @throws BrokenConstraintException if the batch violates a constraint in two attempts
     /// @throws DatabaseException if a statement is invalid, or [#ATTEMPTS] attempts all conflict
     default <T> T decide(Function<Reader, Decision<T>> change) {
-        // no lock is held between read and write: expected row counts detect concurrent writes
+        // Holds no lock between the read and the write: expected row counts detect concurrent
+        // writes.
         var broken = 0;
         for (var attempt = 0; attempt < ATTEMPTS; attempt++) {
             var began = System.nanoTime();
-            // a retry is up to date already: reads wait for the refused write, which came later
+            // Only the first attempt needs `readLatest`: a retry's read waits for this member's
+            // rejected write, which follows the conflicting write in the log.
             var decision = attempt == 0 ? readLatest(change::apply) : read(change::apply);
             if (decision.batch().isEmpty()) {
                 return decision.result();
@@ -86,7 +88,7 @@ public interface Database extends AutoCloseable {
                 ATTEMPTS + " decisions in a row were overtaken by other writes");
     }
 
-    /// Runs [#decide] for a change that has no result.
+    /// Runs an optimistic transaction, as [#decide] does, for a change that has no result.
     default void change(Function<Reader, Batch> change) {
         decide(reader -> new Decision<>(change.apply(reader), ""));
     }

@@ -63,7 +63,7 @@ public final class LocalDatabase implements Database {
 
     @Override
     public void catchUp(Duration timeout) {
-        // a local file has no remote writes to wait for
+        // Does nothing: a local file has no remote writes to wait for.
     }
 
     @Override

@@ -19,7 +19,7 @@ public record Rows(List<String> columns, List<List<@Nullable Object>> values)
         columns = List.copyOf(columns);
         var copies = new ArrayList<List<@Nullable Object>>(values.size());
         for (var row : values) {
-            // List.copyOf refuses the NULLs that rows may hold
+            // Avoids `List.copyOf`, which rejects the NULLs that rows may hold.
             copies.add(Collections.unmodifiableList(new ArrayList<>(row)));
         }
         values = Collections.unmodifiableList(copies);
@@ -41,7 +41,7 @@ public record Rows(List<String> columns, List<List<@Nullable Object>> values)
         return stream().map(mapper).toList();
     }
 
-    /// The first row, where there is one.
+    /// Returns the first row; empty if the result has no rows.
     public Optional<Row> first() {
         return stream().findFirst();
     }

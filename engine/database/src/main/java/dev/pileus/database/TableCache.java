@@ -27,7 +27,7 @@ public final class TableCache<T> {
     public TableCache(Database database, Set<String> tables, Query<T> query) {
         this.database = database;
         this.query = query;
-        // never unsubscribed: the cache lives as long as the database
+        // Never closes this subscription: the cache lives as long as the database.
         database.watch(TableListener.of(tables, changes::incrementAndGet));
     }
 
@@ -70,7 +70,7 @@ public final class TableCache<T> {
         }
     }
 
-    /// Stores a loaded value, unless a read that began after a later change has stored its own.
+    /// Caches a freshly loaded value, unless a concurrent read has already cached a newer one.
     private synchronized T publish(Seen<T> fresh) {
         var known = seen;
         if (known != null && known.change() > fresh.change()) {
@@ -80,6 +80,8 @@ public final class TableCache<T> {
         return fresh.value();
     }
 
+    /// A cached query result, with the count of table changes that it reflects.
+    ///
     /// @param change the change counter when the read began
     private record Seen<T>(long change, T value) {}
 }

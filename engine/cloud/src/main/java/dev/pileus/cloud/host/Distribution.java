@@ -19,8 +19,9 @@ enum Distribution {
     /// Stands for QEMU's driver for RBD images, which is a package but no program.
     static final String QEMU_RBD = "block-rbd.so";
 
-    /// By programs, the package in each family, in the order of the constants; `-` where the
-    /// distribution's own repositories have none, or its name varies.
+    /// The package that provides each program: one word per distribution family, in the order of
+    /// the constants. `-` means that the distribution's own repositories have none, or that its
+    /// name varies.
     private static final Map<String, String> PACKAGES =
             Map.ofEntries(
                     Map.entry("lsblk", "util-linux util-linux util-linux-systemd util-linux lsblk"),
@@ -62,7 +63,7 @@ enum Distribution {
         this.ids = ids;
     }
 
-    /// Reads `ID` and `ID_LIKE` of `os-release`.
+    /// Returns the distribution family named by `ID` and `ID_LIKE` in `os-release`.
     static Distribution of(SystemFiles files) {
         var file = files.exists("/etc/os-release") ? "/etc/os-release" : "/usr/lib/os-release";
         var own =
@@ -77,8 +78,8 @@ enum Distribution {
                 .orElse(UNKNOWN);
     }
 
-    /// Names missing programs, with the command that installs them where one does; empty for no
-    /// programs.
+    /// Returns an error that names the missing programs, with the install command if all their
+    /// packages are known; empty if no program is missing.
     Optional<Notice> missing(List<String> programs) {
         if (programs.isEmpty()) {
             return Optional.empty();

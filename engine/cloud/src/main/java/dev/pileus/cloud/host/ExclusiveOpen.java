@@ -12,14 +12,15 @@ import java.lang.invoke.MethodHandle;
 /// Asks the kernel whether a block device is in exclusive use, as it is by ZFS, an OSD or a mount
 /// in another namespace. Java's own `open` cannot pass `O_EXCL` without `O_CREAT`.
 final class ExclusiveOpen {
-    /// `O_RDONLY | O_EXCL | O_CLOEXEC`. Opening for writing would make udev reload the partitions.
+    /// The `open` flags `O_RDONLY | O_EXCL | O_CLOEXEC`. Opening for writing would make udev reload
+    /// the partitions.
     private static final int FLAGS = 0x80 | 0x80000;
 
     private static final int EBUSY = 16;
 
     private ExclusiveOpen() {}
 
-    /// Returns whether the device or one of its partitions is held.
+    /// Returns whether the block device or one of its partitions is in exclusive use.
     ///
     /// @throws CloudException if it cannot be opened for another reason
     static boolean isRefused(String device) {

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Finds what keeps a server from each choice of a set-up. Of several obstacles it names first the
-/// one that installing packages does not remove.
+/// Finds why a server cannot use a storage driver, a network type or Ceph in a cluster set-up. Of
+/// several obstacles, it reports first the one that installing packages does not remove.
 final class HostFeatures {
     private static final List<String> CEPH_PROGRAMS =
             List.of(
@@ -42,7 +42,7 @@ final class HostFeatures {
         distribution = Distribution.of(files);
     }
 
-    /// Returns every feature with the same obstacle.
+    /// Returns all storage and network features, each marked as unavailable for the given reason.
     static List<Feature> none(Notice obstacle) {
         var others =
                 Stream.of(
@@ -52,13 +52,14 @@ final class HostFeatures {
                 .toList();
     }
 
-    /// Returns a file or folder that shows that the server has a part in a Ceph cluster.
+    /// Returns the path of a file or folder which shows that the server belongs to a Ceph cluster;
+    /// empty if there is none.
     static Optional<String> traceOfCeph(SystemFiles files) {
         var daemons =
                 Stream.of("mon", "mgr", "osd", "mds")
                         .map(kind -> "/var/lib/ceph/" + kind)
                         .filter(folder -> !files.names(folder).isEmpty());
-        // cephadm names its folder after the cluster's id
+        // Detects a cephadm deployment, whose folder is named after the Ceph cluster's id.
         var containers =
                 files.names("/var/lib/ceph").stream()
                         .filter(name -> name.matches("[0-9a-f-]{36}"))
@@ -69,6 +70,8 @@ final class HostFeatures {
                 .findFirst();
     }
 
+    /// Returns each storage and network feature, with the reason if the server cannot use it.
+    ///
     /// @param ownsCeph whether Ceph's files, if there are any, are those of the unfinished set-up
     List<Feature> report(boolean ownsCeph) {
         var cephHost = cephHost(ownsCeph);
@@ -86,7 +89,9 @@ final class HostFeatures {
                 new Feature(Feature.CEPHFS, cephHost.or(this::cephfs)));
     }
 
-    /// The module comes with the packages, and our engine also works with `zfs-fuse`.
+    /// Returns why ZFS pools cannot be used. Checks the programs before the kernel module, which
+    /// comes with their packages, and trusts a daemon that lists the driver, since the Pileus
+    /// engine also works with `zfs-fuse`.
     private Optional<Notice> zfs() {
         if (daemon.drivers().contains("zfs")) {
             return Optional.empty();
@@ -140,7 +145,8 @@ final class HostFeatures {
         return cephClient("ceph", KernelModule.RBD, missing);
     }
 
-    /// QEMU lists a format only if it can load its driver.
+    /// Returns whether `qemu-img` supports RBD images. It lists a format only if it can load its
+    /// driver.
     private boolean qemuReadsRbd() {
         return programs.has("qemu-img")
                 && programs.run("qemu-img", "--help").output().matches("(?s).*\\srbd\\s.*");
@@ -157,7 +163,8 @@ final class HostFeatures {
         return cephClient("cephfs", KernelModule.CEPH, missing);
     }
 
-    /// Incus and LXD list their drivers as of their start, but look again when a pool is created.
+    /// Returns why the daemon cannot use the `ceph` or `cephfs` driver. Ignores the driver list of
+    /// Incus and LXD: it dates from their start, and they probe again when a pool is created.
     private Optional<Notice> cephClient(String driver, KernelModule module, List<String> missing) {
         if (product == Product.PILEUS) {
             return module(kernel.has(module) ? module : KernelModule.FUSE)

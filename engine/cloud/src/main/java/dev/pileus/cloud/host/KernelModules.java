@@ -44,7 +44,8 @@ final class KernelModules {
         configuration = configuration(files);
     }
 
-    /// A built-in module without parameters is missing in `/sys/module`.
+    /// Returns whether a module is loaded, built in or loadable. `/sys/module` alone is not enough:
+    /// it omits built-in modules without parameters.
     boolean has(KernelModule module) {
         var name = module.moduleName;
         var file = Pattern.compile("/" + name.replace("_", "[-_]") + "\\.ko");

@@ -23,8 +23,8 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// This computer as a server. Calls about disks and the record run one at a time, since probing a
-/// disk would make its erase fail.
+/// Inspects and prepares this computer for a cluster set-up. Calls that touch disks or the set-up
+/// record run one at a time, since probing a disk would make its erase fail.
 public final class LinuxHost implements HostSetup {
     private static final Pattern ROOT_USER = Pattern.compile("(?m)^Uid:\\s+\\d+\\s+0\\s");
     private static final Pattern MEMORY = Pattern.compile("MemTotal:\\s+(\\d+) kB");
@@ -37,6 +37,9 @@ public final class LinuxHost implements HostSetup {
     private final SetupFile store;
     private final PortProbes ports = new PortProbes(InetSocketAddress::new, Duration.ofMinutes(1));
 
+    /// Creates a host that reaches the system only through the given daemon inventory, programs and
+    /// files.
+    ///
     /// @param isHeld tells by its path whether a device is opened exclusively
     LinuxHost(
             Supplier<DaemonInventory> daemon,
@@ -52,7 +55,8 @@ public final class LinuxHost implements HostSetup {
         store = new SetupFile(files);
     }
 
-    /// Returns this computer. Reads nothing yet.
+    /// Returns the set-up operations for this computer, without reading anything from the system
+    /// yet.
     ///
     /// @param daemonSocket as [DaemonSocket#find] returns it
     public static HostSetup of(Path daemonSocket, Programs programs, InstantSource clock) {
@@ -126,7 +130,8 @@ public final class LinuxHost implements HostSetup {
         return files.path(folder).toFile().getUsableSpace();
     }
 
-    /// Follows the disks whose names have changed since they were chosen, as after a reboot.
+    /// Returns the spec with the current device paths of this member's chosen disks, which may have
+    /// changed since they were chosen, as after a reboot.
     private static CloudSpec withCurrentPaths(CloudSpec spec, String name, List<Disk> disks) {
         return spec.with(
                 name,

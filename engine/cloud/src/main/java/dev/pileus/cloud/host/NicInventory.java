@@ -39,14 +39,16 @@ final class NicInventory {
         }
     }
 
-    /// Goes by the names that the daemons give, since a server in a container has a veth itself.
+    /// Returns whether a link is the host's end of an instance NIC. Also requires the `veth` or
+    /// `tap` prefix that the daemons give, since a server in a container has a veth itself.
     private static boolean isOfInstance(JsonNode link) {
         return List.of("veth", "tun").contains(link.at("/linkinfo/info_kind").asString(""))
                 && name(link).matches("(veth|tap).*")
                 && addresses(link).isEmpty();
     }
 
-    /// Leaves out link-local addresses, and those that expire or that another host has.
+    /// Returns a link's addresses in CIDR form, without link-local and temporary ones and those
+    /// that failed duplicate address detection.
     private static List<String> addresses(JsonNode link) {
         return link.path("addr_info")
                 .valueStream()

@@ -21,7 +21,8 @@ import java.util.function.IntFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Both ends of the check that servers reach each other's ports. No data is sent. Thread-safe.
+/// Checks that servers reach each other's TCP ports: listens on one server and connects from the
+/// others. No data is sent. Thread-safe.
 final class PortProbes {
     private static final Logger LOG = LoggerFactory.getLogger(PortProbes.class);
     private static final int CONNECT_MILLIS = 5000;
@@ -34,6 +35,8 @@ final class PortProbes {
 
     private record Target(String address, int port) {}
 
+    /// Creates a port checker that listens on no port yet.
+    ///
     /// @param local gives the address to listen on for a port
     /// @param patience how long the ports stay open at most
     PortProbes(IntFunction<InetSocketAddress> local, Duration patience) {
@@ -41,7 +44,8 @@ final class PortProbes {
         this.patience = patience;
     }
 
-    /// Listens on these ports instead of the earlier ones, and returns those that are taken.
+    /// Closes the previous listeners, listens on the given ports, and returns the ports that could
+    /// not be bound.
     synchronized List<Integer> listen(List<Integer> ports) {
         stop();
         var taken = new ArrayList<Integer>();
@@ -85,7 +89,8 @@ final class PortProbes {
         }
     }
 
-    /// Returns by address the ports that did not accept.
+    /// Connects to every port of every address, and returns, by address, the ports that did not
+    /// accept the connection.
     static Map<String, List<Integer>> probe(List<String> addresses, List<Integer> ports) {
         Set<Target> open = ConcurrentHashMap.newKeySet();
         var threads = new ArrayList<Thread>();

@@ -26,6 +26,8 @@ final class SetupFile {
 
     private record Stored(int version, SetupRecord setup) {}
 
+    /// Reads the stored set-up record; empty if there is no file.
+    ///
     /// @throws CloudException if the file is damaged or of a later version
     Optional<SetupRecord> read() {
         try {
@@ -44,7 +46,8 @@ final class SetupFile {
         }
     }
 
-    /// Returns the record of a set-up that has begun here.
+    /// Returns the stored record of the set-up with that id, and fails if that set-up has not begun
+    /// on this server.
     SetupRecord require(String setupId) {
         return read().filter(setup -> setup.spec().id().equals(setupId))
                 .orElseThrow(() -> CloudException.of("host.record.other"));
@@ -52,7 +55,8 @@ final class SetupFile {
 
     void write(SetupRecord setup) {
         try {
-            // with the usual mode: containers reach the engine's folder through the same parent
+            // Creates the folders with the default mode: containers reach the engine's folder
+            // through the same parent.
             Files.createDirectories(folder);
             AtomicFile.write(file, Json.mapper().writeValueAsString(new Stored(VERSION, setup)));
             try (var directory = FileChannel.open(folder)) {

@@ -6,17 +6,18 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/// What a server remembers of the last set-up that it took part in.
+/// The state that a server stores about the last cluster set-up that it took part in.
 ///
 /// @param ownsCeph whether the server had no Ceph when this set-up chose it, so that all of Ceph's
-///   files are the set-up's
+///     files are the set-up's
 record SetupRecord(CloudSpec spec, List<Claim> claims, boolean ownsCeph, boolean finished) {
     SetupRecord {
         Objects.requireNonNull(spec);
         claims = List.copyOf(claims);
     }
 
-    /// Returns a copy with a claim, which replaces an earlier one of that disk.
+    /// Returns a copy of the record with the disk claim added, replacing an earlier claim of the
+    /// same disk.
     SetupRecord with(Claim claim) {
         var others = claims.stream().filter(one -> !one.hardware.equals(claim.hardware));
         return new SetupRecord(
@@ -29,9 +30,9 @@ record SetupRecord(CloudSpec spec, List<Claim> claims, boolean ownsCeph, boolean
 
     /// A disk that the set-up has begun to erase.
     ///
-    /// @param identity the disk's when it was chosen
-    /// @param hardware as in [WholeDisk]
-    /// @param signatures what the administrator has agreed to erase
+    /// @param identity the disk's identity when it was chosen
+    /// @param hardware the disk's hardware key, as in [WholeDisk]
+    /// @param signatures the on-disk signatures that the administrator has agreed to erase
     /// @param erased whether the erase has ended
     record Claim(String identity, String hardware, List<Signature> signatures, boolean erased) {
         Claim {
@@ -44,8 +45,9 @@ record SetupRecord(CloudSpec spec, List<Claim> claims, boolean ownsCeph, boolean
             return hardware.equals(disk.hardware());
         }
 
-        /// Returns whether the set-up explains what the disk holds now. If not, the disk was put to
-        /// another use between two runs, and the claim is void.
+        /// Returns whether the disk holds only signatures approved for erasure or, once erased,
+        /// content that fits a pool or OSD. If not, the disk was put to another use between two
+        /// runs, and the claim is void.
         boolean covers(DiskContent content) {
             return erased ? content.fitsPoolOrOsd() : signatures.containsAll(content.signatures());
         }

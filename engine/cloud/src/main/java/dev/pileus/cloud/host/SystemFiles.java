@@ -37,7 +37,8 @@ record SystemFiles(Path root) {
         }
     }
 
-    /// Returns the absolute path at the end of all links; empty if there is no such file.
+    /// Resolves all symbolic links in a path and returns the absolute result; empty if there is no
+    /// such file.
     String target(String absolute) {
         try {
             return "/" + root.toRealPath().relativize(path(absolute).toRealPath());

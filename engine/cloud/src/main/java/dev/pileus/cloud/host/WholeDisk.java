@@ -4,15 +4,15 @@ import dev.pileus.cloud.os.Programs;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A whole disk or an attached loop device, with what tells it from the others.
+/// A whole disk or an attached loop device, with the data that identifies it.
 ///
-/// @param hardware is the same after the disk was erased or its name has changed
+/// @param hardware a key that stays the same after the disk was erased or its name has changed
 /// @param links its other paths, the most stable one first
 record WholeDisk(BlockDevice device, String hardware, List<String> links) {
     private static final String BY_ID = "/dev/disk/by-id";
     private static final String BY_PATH = "/dev/disk/by-path";
 
-    /// Lists the disks that have a device node and a medium, without those in memory.
+    /// Lists the disks that have a device node and a medium, without RAM disks and zram devices.
     static List<WholeDisk> list(Programs programs, SystemFiles files) {
         var devices =
                 BlockDevice.list(programs).stream()
@@ -23,7 +23,8 @@ record WholeDisk(BlockDevice device, String hardware, List<String> links) {
         return devices.stream().map(device -> of(device, devices, files)).toList();
     }
 
-    /// A disk without a serial number of its own is known by the place where it is plugged in.
+    /// Builds a disk's hardware key and stable links. A disk without a unique serial number is
+    /// identified by the slot where it is plugged in.
     private static WholeDisk of(BlockDevice device, List<BlockDevice> all, SystemFiles files) {
         var serial = serial(device, files);
         var unique =
@@ -48,7 +49,8 @@ record WholeDisk(BlockDevice device, String hardware, List<String> links) {
         return files.text("/sys/block/" + name + "/loop/backing_file");
     }
 
-    /// Leaves out the links that are named after the disk's content, which an erase removes.
+    /// Returns the symlinks in a folder that point to the disk, except `lvm-pv-uuid-` links, which
+    /// are named after its content and which an erase removes.
     private static Stream<String> links(BlockDevice device, String folder, SystemFiles files) {
         return files.names(folder).stream()
                 .filter(name -> !name.startsWith("lvm-pv-uuid-"))
@@ -68,7 +70,7 @@ record WholeDisk(BlockDevice device, String hardware, List<String> links) {
         return path().equals(path) || links.contains(path);
     }
 
-    /// Returns `nvme`, `ssd`, `hdd` or `loop`.
+    /// Returns the disk type: `nvme`, `ssd`, `hdd` or `loop`.
     String type() {
         if (device.isLoop()) {
             return "loop";

@@ -1,4 +1,4 @@
-/// Puts the parts of this computer together as one server of a set-up.
+/// Combines this computer's host, daemon and Ceph operations into one server of a cluster set-up.
 @NullMarked
 package dev.pileus.cloud.local;
 

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /// Starts real processes, in the C locale so that their output can be parsed.
 public final class InstalledPrograms implements Programs {
-    /// Searched after `PATH`, which lacks them after a plain `su`.
+    /// The system folders searched for programs after `PATH`, which lacks them after a plain `su`.
     private static final String SYSTEM_PATH = "/usr/local/sbin:/usr/sbin:/sbin:/usr/bin:/bin";
 
     private static final Executor THREADS = task -> Thread.ofPlatform().daemon().start(task);
@@ -86,7 +86,8 @@ public final class InstalledPrograms implements Programs {
         try (var stream = process.getOutputStream()) {
             stream.write(input.getBytes(StandardCharsets.UTF_8));
         } catch (IOException closed) {
-            // the program has ended without reading; its exit status tells the outcome
+            // Ignores the write error: the program has ended without reading its input, and its
+            // exit status tells the outcome.
         }
     }
 

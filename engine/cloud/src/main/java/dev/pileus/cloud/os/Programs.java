@@ -6,7 +6,7 @@ import java.util.List;
 
 /// Runs programs of this computer. Tests replace it.
 public interface Programs {
-    /// The limit for a program that only reads or writes a little.
+    /// The time limit for a program that only reads or writes a little.
     Duration USUAL_LIMIT = Duration.ofMinutes(2);
 
     /// Returns whether a program is installed.
@@ -31,9 +31,9 @@ public interface Programs {
         return run(command).orThrow();
     }
 
-    /// How a program ended.
+    /// The exit status and output of a program that has ended.
     ///
-    /// @param command its words, for messages
+    /// @param command the command line, for messages
     record Result(String command, int status, String output, String errors) {
         private static final int LONGEST_MESSAGE = 600;
 
@@ -41,7 +41,7 @@ public interface Programs {
             return status == 0;
         }
 
-        /// Returns the output.
+        /// Returns the program's standard output.
         ///
         /// @throws CloudException with the end of the error output, if the program has failed
         public String orThrow() {

@@ -27,7 +27,8 @@ final class BuildActions {
     private final Survey survey;
     private final SetupDefinitions definitions;
 
-    /// The lasting path of each member's local disk, once it is claimed.
+    /// The stable device path of each member's local pool disk, once that disk is claimed and
+    /// erased.
     private final Map<String, String> localDevices = new ConcurrentHashMap<>();
 
     BuildActions(CloudSpec spec, Survey survey) {
@@ -36,14 +37,15 @@ final class BuildActions {
         definitions = new SetupDefinitions(spec, localDevices);
     }
 
-    /// Returns the daemon to which calls about the cluster go.
+    /// Returns the daemon that receives cluster-wide calls: that of the existing cluster, or else
+    /// of the founding member.
     DaemonSetup cluster() {
         return survey.target()
                 .map(target -> target.cluster().daemon())
                 .orElseGet(() -> host(StepOrder.founder(spec, survey)).daemon());
     }
 
-    /// Runs a step.
+    /// Runs one step of the cluster build.
     ///
     /// @throws CloudException if it fails
     void run(BuildStep step) {
@@ -72,7 +74,8 @@ final class BuildActions {
         }
     }
 
-    /// Tells each server that the set-up is complete, and returns a warning for those that miss it.
+    /// Marks the set-up as finished on each server, and returns a warning for each server on which
+    /// that fails.
     List<Notice> finish() {
         return EachServer.map(
                         spec.members(),
@@ -91,7 +94,8 @@ final class BuildActions {
                 .toList();
     }
 
-    /// The review may have taken long, so the server is looked at again.
+    /// Inspects the server again and records the start of the set-up on it. Fails if its chosen
+    /// disks or its daemon changed during the review, which may have taken long.
     private void check(CloudSpec.Member member) {
         var host = host(member.name()).host();
         var now = host.inspect();
@@ -131,8 +135,8 @@ final class BuildActions {
         }
     }
 
-    /// Leaves no token and no entry of a server that has reported its failure. A silent server may
-    /// have joined, so its entry stays until the next run asks it.
+    /// Cleans up after a failed join: revokes the join token and removes the member entry. After a
+    /// lost connection the server may have joined, so its entry stays until the next run checks it.
     private void withdraw(String name, CloudException failure) {
         try {
             cluster().revoke(name);
@@ -154,7 +158,8 @@ final class BuildActions {
         return disk.isLoopFile() ? "" : host(step.member()).host().claimDisk(spec.id(), disk);
     }
 
-    /// The same in every run of the set-up.
+    /// Returns the Ceph cluster's fsid, derived from the set-up id so that every run of the set-up
+    /// gets the same value.
     private String fsid() {
         return UUID.nameUUIDFromBytes(spec.id().getBytes(StandardCharsets.UTF_8)).toString();
     }

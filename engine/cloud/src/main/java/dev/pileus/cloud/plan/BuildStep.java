@@ -9,7 +9,7 @@ import java.util.Optional;
 /// @param member the server that it changes; empty if it concerns the whole cluster
 /// @param disk for a step about one disk or loop file
 public record BuildStep(Action action, String member, Optional<DiskChoice> disk) {
-    /// The columns of a table of progress.
+    /// The phases of a cluster build, shown as the columns of the progress table.
     public enum Phase {
         CHECK,
         CLUSTER,
@@ -19,11 +19,12 @@ public record BuildStep(Action action, String member, Optional<DiskChoice> disk)
         FINISH
     }
 
-    /// What a step does.
+    /// The kinds of step in a cluster build.
     public enum Action {
         CHECK(Phase.CHECK, true, "plan.step.check"),
         BOOTSTRAP(Phase.CLUSTER, false, "plan.step.bootstrap"),
-        /// One at a time, since a database takes one change of its members at a time.
+        /// Joins a server to the cluster. Servers join one at a time, since the cluster database
+        /// accepts only one membership change at a time.
         JOIN(Phase.CLUSTER, false, "plan.step.join"),
         FAILURE_DOMAIN(Phase.CLUSTER, false, "plan.step.domain"),
         ERASE_LOCAL(Phase.LOCAL_STORAGE, true, "plan.step.erase"),
@@ -58,7 +59,7 @@ public record BuildStep(Action action, String member, Optional<DiskChoice> disk)
         return action.phase;
     }
 
-    /// Returns what the step does, without the server's name.
+    /// Returns the step's description for the user, without the server's name.
     public Notice title() {
         if (disk.filter(DiskChoice::isLoopFile).isPresent()) {
             return Notice.info(

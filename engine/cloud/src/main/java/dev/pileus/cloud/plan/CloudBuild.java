@@ -14,7 +14,8 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs a plan. After a failure, a plan from a new survey goes on where this one has stopped.
+/// Builds a cluster by running the steps of a plan. After a failure, a plan made from a new survey
+/// of the servers resumes where this one stopped.
 public final class CloudBuild {
     private static final Logger LOG = LoggerFactory.getLogger(CloudBuild.class);
 
@@ -36,7 +37,7 @@ public final class CloudBuild {
         FAILED
     }
 
-    /// Hears of the steps, on any thread.
+    /// Receives the state changes of the build steps, on any thread.
     public interface Progress {
         void changed(BuildStep step, State state);
 
@@ -46,7 +47,7 @@ public final class CloudBuild {
         }
     }
 
-    /// How a build has ended.
+    /// The result of a cluster build.
     ///
     /// @param cluster present if the build is complete
     /// @param failed the first step that has failed
@@ -92,7 +93,8 @@ public final class CloudBuild {
                 });
     }
 
-    /// Builds the cluster in the same way, and issues a trust token for a client of that name.
+    /// Builds the cluster, blocking for minutes, and then issues a trust token for the named
+    /// client. A plan with obstacles or an unconfirmed disk changes nothing.
     public Outcome runAndInvite(
             Set<CloudPlan.Erasure> confirmed, String client, Progress progress) {
         return run(confirmed, progress, daemon -> daemon.trustToken(client));
@@ -136,7 +138,8 @@ public final class CloudBuild {
         }
     }
 
-    /// Groups the steps: stages run one after the other, and the lists of a stage at the same time.
+    /// Groups the steps into stages that run in sequence. A stage holds one list of steps per
+    /// server, and these lists run in parallel.
     private List<List<List<BuildStep>>> stages() {
         var stages = new ArrayList<Map<String, List<BuildStep>>>();
         BuildStep.Action last = null;

@@ -8,7 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// A set-up as the administrator reviews it. Computing it asks no server. Immutable.
+/// The steps, disk erasures and warnings of a cluster set-up, for the administrator to review.
+/// Computing them contacts no server. Immutable.
 public final class CloudPlan {
     private final CloudSpec spec;
     private final Survey survey;
@@ -50,7 +51,8 @@ public final class CloudPlan {
         return new Outlook(spec, survey).verdicts();
     }
 
-    /// Returns every chosen disk, but those that an earlier run of this set-up has erased.
+    /// Returns the disks that the build will erase: every chosen disk except those that an earlier
+    /// run of this set-up has erased.
     public List<Erasure> erasures() {
         var erasures = new ArrayList<Erasure>();
         for (var member : spec.members()) {
@@ -64,8 +66,8 @@ public final class CloudPlan {
         return erasures;
     }
 
-    /// Returns the steps in their order. A later run has the same ones, and passes quickly over
-    /// those that are done.
+    /// Returns the build steps in execution order. A resumed run has the same steps, and passes
+    /// quickly over those that are done.
     public List<BuildStep> steps() {
         return StepOrder.of(spec, survey);
     }

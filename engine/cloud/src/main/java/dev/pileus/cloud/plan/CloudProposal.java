@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Suggests the choices of a set-up, and tells which others are possible.
+/// Proposes the disks, storage and network of a cluster set-up, and tells which alternatives the
+/// servers support.
 public final class CloudProposal {
-    /// Seconds; long enough for a reboot without evacuation not to move everything.
+    /// The default time, in seconds, before an offline member's instances are moved; long enough
+    /// that a reboot without evacuation does not trigger it.
     public static final int USUAL_HEAL_AFTER = 300;
 
     private static final List<Integer> CEPH_PORTS =
@@ -81,8 +83,8 @@ public final class CloudProposal {
         return obstacles;
     }
 
-    /// Returns the usual choices for Ceph. Only our engine heals by default, since only it fences
-    /// the member that it takes for dead.
+    /// Returns the default Ceph settings. Automatic healing is on only if all servers run the
+    /// Pileus engine, since only it fences a member that it considers dead.
     public static CloudSpec.Ceph defaultCeph(Survey survey) {
         boolean fences =
                 survey.probes().stream()
@@ -95,7 +97,7 @@ public final class CloudProposal {
                 fences ? USUAL_HEAL_AFTER : 0);
     }
 
-    /// Returns a network of that kind with the usual settings.
+    /// Returns the default settings for a network of the given kind.
     public static CloudSpec.Network network(Survey survey, CloudSpec.Network.Kind kind) {
         var underlay =
                 subnet(survey)
@@ -105,7 +107,7 @@ public final class CloudProposal {
         return new CloudSpec.Network(kind, underlay.map(LanSubnet::toString).orElse(""));
     }
 
-    /// Returns, for each server that lacks a feature, what it lacks.
+    /// Returns, for each server that cannot use a feature, the reason.
     public static List<Notice> lacking(Survey survey, String feature) {
         return survey.reports().stream()
                 .flatMap(report ->
@@ -137,7 +139,7 @@ public final class CloudProposal {
                         .filter(_ ->
                                 withDisks >= CephAdmin.REDUNDANCY
                                         && cephObstacles(survey).isEmpty());
-        // a macvlan puts instances on the LAN, which is not done unasked
+        // Never proposes macvlan by default: it puts instances on the LAN.
         var network =
                 networkKinds(survey).stream()
                         .filter(kind -> kind != CloudSpec.Network.Kind.MACVLAN)
@@ -180,8 +182,8 @@ public final class CloudProposal {
                 .toList();
     }
 
-    /// Keeps the earlier members that are present, in their order, and appends new ones without
-    /// disks.
+    /// Returns the unfinished set-up's spec with those of its members that are still present, in
+    /// their order, followed by the new servers without disks.
     private static CloudSpec resumed(CloudSpec earlier, CloudSpec fresh) {
         var kept =
                 earlier.members().stream()

@@ -11,14 +11,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Judges the disks and loop files that are chosen on one server.
+/// Validates the disks and loop files that are chosen on one server.
 final class DiskRules {
-    /// BlueStore's own records take about one GiB.
+    /// The minimum size of a loop file, in bytes. BlueStore's own records take about one GiB.
     private static final long SMALLEST_LOOP_FILE = 2L << 30;
 
     private DiskRules() {}
 
-    /// Returns the disk of a choice. One that is claimed may have another path since a reboot.
+    /// Returns the reported disk that matches a choice. A disk that the set-up has claimed is
+    /// matched by identity, since a reboot may have changed its path.
     static Optional<HostReport.Disk> find(HostReport report, DiskChoice choice) {
         return report.disks().stream()
                 .filter(disk -> disk.state() == HostReport.Disk.State.CLAIMED)
@@ -27,7 +28,8 @@ final class DiskRules {
                 .or(() -> report.disk(choice.path()));
     }
 
-    /// Returns why the choices cannot be used on the server as it is reported.
+    /// Returns why a member's chosen disks and loop files cannot be used, according to the server's
+    /// report.
     static List<Notice> obstacles(CloudSpec spec, CloudSpec.Member member, HostReport report) {
         var found = new ArrayList<Notice>();
         var seen = new HashSet<String>();
@@ -78,7 +80,8 @@ final class DiskRules {
                 : Optional.empty();
     }
 
-    /// A claimed disk may hold a pool or an OSD already, so it cannot take the other role.
+    /// Returns an error for each claimed disk whose role (local pool or OSD) differs from the
+    /// earlier run's, since it may hold a pool or an OSD already.
     private static List<Notice> reassigned(
             CloudSpec.Member earlier, CloudSpec.Member now, HostReport report) {
         var wasLocal = earlier.local().flatMap(choice -> find(report, choice));

@@ -9,7 +9,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
 
-/// Works on several servers at once.
+/// Runs a task for several servers in parallel.
 final class EachServer {
     private EachServer() {}
 

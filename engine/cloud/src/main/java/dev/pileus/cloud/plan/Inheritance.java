@@ -11,14 +11,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What a server that is added takes over from the cluster's pools and networks.
+/// Derives a joining server's configuration from the existing cluster's pools and networks.
 final class Inheritance {
     private static final String POOL = "storage-pool";
     private static final String PARENT = "parent";
 
     private Inheritance() {}
 
-    /// Returns the choices that the cluster has made already, without members.
+    /// Returns a set-up spec without members, with the existing cluster's local driver, Ceph
+    /// settings and network.
     static CloudSpec spec(String id, Survey.Target target) {
         var facts = target.facts();
         boolean cephfs = facts.pools().stream().anyMatch(pool -> pool.driver().equals("cephfs"));
@@ -47,7 +48,8 @@ final class Inheritance {
                 .findFirst();
     }
 
-    /// Returns the keys with which a member joins.
+    /// Returns the member-specific pool and network config keys with which a server joins the
+    /// cluster.
     ///
     /// @param local its keys for the local pool
     static List<MemberConfigKey> memberConfig(
@@ -72,7 +74,8 @@ final class Inheritance {
         return config;
     }
 
-    /// Returns what the cluster asks of a new member that the choices do not answer.
+    /// Returns warnings about member config that the set-up's choices do not cover: further storage
+    /// pools, or several networks that need a parent interface.
     static List<Notice> cautions(ClusterFacts facts) {
         var local = localPool(facts).map(StoragePool::name);
         var others =

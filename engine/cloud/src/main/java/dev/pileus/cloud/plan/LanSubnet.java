@@ -20,7 +20,7 @@ record LanSubnet(InetAddress address, int prefix) {
         }
     }
 
-    /// Returns the subnet of the interface that has an address.
+    /// Returns the subnet of the reported interface that has the given address.
     static Optional<LanSubnet> around(String address, HostReport report) {
         var wanted = literal(address);
         return all(report).filter(one -> wanted.equals(Optional.of(one.address))).findFirst();

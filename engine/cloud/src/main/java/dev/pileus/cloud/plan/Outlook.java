@@ -10,7 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Tells what a cluster will survive once it is built, and what deserves a warning.
+/// Predicts which failures a planned cluster will survive, and lists the warnings about its plan.
 final class Outlook {
     private final CloudSpec spec;
     private final Survey survey;
@@ -63,8 +63,8 @@ final class Outlook {
         return cautions;
     }
 
-    /// The number of voters of an existing cluster is its own setting, so nothing is promised
-    /// there.
+    /// Returns the verdict on whether the cluster database survives a member's failure. It promises
+    /// nothing for an existing cluster, whose number of voters is its own setting.
     private Notice database() {
         var names = new HashSet<String>();
         spec.members().forEach(member -> names.add(member.name()));
@@ -79,7 +79,8 @@ final class Outlook {
                 names.size());
     }
 
-    /// Returns the members whose monitor or OSDs are down. A new server replaces no monitor.
+    /// Returns the existing members whose Ceph monitor or OSDs are down. Adding a server does not
+    /// replace a monitor.
     private List<String> failingCephMembers() {
         return survey.target().flatMap(Survey.Target::ceph).stream()
                 .flatMap(ceph -> ceph.status().members().stream())
@@ -136,7 +137,8 @@ final class Outlook {
         return cautions;
     }
 
-    /// A server with several interfaces may have been found on any of them.
+    /// Returns the distinct subnets of the members' addresses. They may differ, since a server with
+    /// several interfaces may have been discovered on any of them.
     private List<String> subnets() {
         return spec.members().stream()
                 .flatMap(member ->

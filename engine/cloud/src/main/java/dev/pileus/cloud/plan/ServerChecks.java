@@ -17,13 +17,15 @@ import java.util.regex.Pattern;
 
 /// Compares each server with the others, and with the cluster to which it would be added.
 final class ServerChecks {
-    /// Members that differ by more take each other's heartbeats for late.
+    /// The clock difference above which a server is refused: members would take each other's
+    /// heartbeats for late.
     private static final Duration CLOCK_ERROR = Duration.ofSeconds(5);
 
-    /// Ceph's monitors warn above this.
+    /// The clock difference above which a warning is shown, because Ceph's monitors warn above it.
     private static final Duration CLOCK_WARNING = Duration.ofMillis(50);
 
-    /// What all daemons and Ceph accept, and no shell or URL changes.
+    /// Matches the server names that all daemons and Ceph accept, and that need no escaping in a
+    /// shell or URL.
     private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_-]{0,62}");
 
     private final List<ServerProbe> servers;
@@ -34,7 +36,7 @@ final class ServerChecks {
         this.cluster = cluster;
     }
 
-    /// Returns what is wrong with a server, errors first.
+    /// Returns the problems found with a server, errors first.
     List<Notice> of(ServerProbe server) {
         var found = new ArrayList<Notice>();
         server.failure().ifPresent(found::add);
@@ -74,7 +76,8 @@ final class ServerChecks {
                 : Optional.empty();
     }
 
-    /// Two set-ups that have each begun a cluster cannot be merged.
+    /// Returns an error if the server's unfinished set-up has already put it in a different
+    /// cluster, since two clusters cannot be merged.
     private Optional<Notice> otherSetup(HostReport report) {
         var first =
                 servers.stream()
@@ -99,7 +102,7 @@ final class ServerChecks {
                 : Optional.of(Notice.error("plan.check.version", own, expected));
     }
 
-    /// Returns what most servers run; on a tie, what the first of them runs.
+    /// Returns the product and version that most servers run; on a tie, the one that comes first.
     private String usualVersion() {
         var all =
                 servers.stream()
@@ -142,7 +145,8 @@ final class ServerChecks {
                         "plan.check.portMoves", daemon.listensOn(), Integer.toString(Ports.API)));
     }
 
-    /// Compares with the server in the middle, or with this computer if there are too few for that.
+    /// Checks a server's clock against the server with the median clock, or against this computer
+    /// if only one server has reported.
     private Optional<Notice> clock(ServerProbe server) {
         var sorted =
                 servers.stream()

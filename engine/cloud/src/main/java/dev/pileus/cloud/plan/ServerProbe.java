@@ -15,11 +15,12 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What was learned from one server, before it is compared with the others.
+/// The results of probing one server (report, clock and ports), before it is compared with the
+/// other servers.
 ///
-/// @param failure why it has not answered all questions
+/// @param failure the error that ended the probing
 /// @param clock how far its clock is ahead of this computer's
-/// @param uncertainty of `clock`, in either direction
+/// @param uncertainty the possible error of `clock`, in either direction
 /// @param busyPorts those of the cluster's ports that a program holds
 /// @param unreachable by address, the ports to which it cannot connect
 record ServerProbe(
@@ -33,7 +34,8 @@ record ServerProbe(
     private static final List<Integer> PORTS =
             Stream.concat(Stream.of(Ports.API, Ports.SERVICE), Ports.CEPH.stream()).toList();
 
-    /// Inspects the servers, and lets each connect to all others and to the given members.
+    /// Inspects the servers, and tests the connections from each to all other servers and to the
+    /// given cluster members.
     static List<ServerProbe> take(
             List<FoundServer> servers, List<HostAddress> members, InstantSource time) {
         var inspected = EachServer.map(servers, server -> inspect(server, time));
@@ -59,7 +61,7 @@ record ServerProbe(
         return report.flatMap(HostReport::daemon);
     }
 
-    /// Returns whether an unfinished set-up has made it a member of its cluster.
+    /// Returns whether an unfinished set-up has already made this server a cluster member.
     boolean hasBegun() {
         return report.flatMap(HostReport::unfinished).isPresent()
                 && daemon().filter(daemon -> !daemon.memberName().isEmpty()).isPresent();
@@ -116,7 +118,8 @@ record ServerProbe(
         return this;
     }
 
-    /// Takes a further step, unless an earlier one has failed.
+    /// Applies the next probing step unless an earlier one has failed, and records its error as
+    /// this server's failure.
     private ServerProbe then(UnaryOperator<ServerProbe> step) {
         try {
             return failure.isPresent() ? this : step.apply(this);

@@ -10,7 +10,8 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// The pools, the network and the defaults of a set-up, in the daemon's terms.
+/// Translates a set-up's choices into the daemon's definitions of storage pools, network, default
+/// profile and server config.
 ///
 /// @param localDevices the path of each member's claimed local disk
 record SetupDefinitions(CloudSpec spec, Map<String, String> localDevices) {
@@ -20,8 +21,8 @@ record SetupDefinitions(CloudSpec spec, Map<String, String> localDevices) {
         return define(CloudSpec.LOCAL_POOL, spec.localDriver(), Map.of(), this::localKeys);
     }
 
-    /// Returns a member's keys of the local pool. The disk is claimed and empty; `source.wipe` lets
-    /// a second try overwrite what a first one has begun.
+    /// Returns a member's own config keys for the local pool. Its disk is already claimed and
+    /// erased; `source.wipe` lets a retry overwrite a partly created pool.
     Map<String, String> localKeys(CloudSpec.Member member) {
         return member.local()
                 .map(disk ->

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Finds what keeps the choices of a set-up from being built on the surveyed servers.
+/// Finds the errors that prevent a set-up's choices from being built on the surveyed servers.
 final class SpecRules {
     private final CloudSpec spec;
     private final Survey survey;
@@ -127,7 +127,9 @@ final class SpecRules {
                         found.add(Notice.error("plan.subnet.outside", text).about(report.name())));
     }
 
-    /// Pools and networks are created on all members at once, so none may be left out.
+    /// Reports members of the partly built cluster that the spec leaves out, since pools and
+    /// networks are created on all members at once. Also reports an existing cluster's pools that
+    /// are not fully created.
     private void absentMembers() {
         survey.begun().stream()
                 .flatMap(facts -> facts.members().stream())
@@ -151,7 +153,8 @@ final class SpecRules {
         }
     }
 
-    /// What an earlier run may have created cannot be chosen away.
+    /// Reports an error if the choices conflict with what an earlier run may have created: its
+    /// set-up id, local pool driver, Ceph subnets, or pools that lack a new member.
     private void sameAsBegun(ClusterFacts facts) {
         var earlier = survey.unfinished().orElse(spec);
         boolean otherPool =

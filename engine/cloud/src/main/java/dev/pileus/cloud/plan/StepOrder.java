@@ -34,7 +34,8 @@ final class StepOrder {
         return List.copyOf(order.steps);
     }
 
-    /// Returns the member that begins a new cluster, or has begun it.
+    /// Returns the name of the member that bootstraps the new cluster, or that an earlier run has
+    /// already put in it.
     static String founder(CloudSpec spec, Survey survey) {
         var begun =
                 survey.probes().stream()
@@ -71,7 +72,8 @@ final class StepOrder {
         add(BuildStep.Action.DEFAULTS, "");
     }
 
-    /// A joining daemon sets up the cluster's pools at once, so their disks and keys come first.
+    /// Adds the steps for joining an existing cluster. Disks and Ceph keys come before the join,
+    /// since a joining daemon sets up the cluster's pools at once.
     private void addServers() {
         if (spec.ceph().isPresent()) {
             each(BuildStep.Action.CEPH_CLIENT, spec.members());
@@ -103,7 +105,8 @@ final class StepOrder {
         }
     }
 
-    /// The service comes first: it marks the member, so that no check overlooks its daemons.
+    /// Adds the steps for Ceph's daemons and pools. `cloud serve` starts first: that step marks the
+    /// member as running Ceph, so that no check overlooks its daemons.
     private void cephDaemons() {
         each(BuildStep.Action.CEPH_SERVICE, spec.members());
         each(BuildStep.Action.CEPH_CONTROL, controlMembers());
@@ -119,7 +122,8 @@ final class StepOrder {
         add(BuildStep.Action.CEPH_POOLS, "");
     }
 
-    /// Returns the members that get the monitors still missing, in different failure domains first.
+    /// Returns the members that get the Ceph monitors still missing, preferring different failure
+    /// domains.
     private List<CloudSpec.Member> controlMembers() {
         long present =
                 survey.target().flatMap(Survey.Target::ceph).stream()

@@ -16,9 +16,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// The servers of a set-up as they were at one time, checked against each other. Immutable.
+/// A snapshot of the servers of a cluster set-up, each checked against the others. Immutable.
 public final class Survey {
-    /// Limits the members of an existing cluster to which each new server connects.
+    /// The maximum number of existing cluster members to which each new server tests its
+    /// connection.
     private static final int PROBED_MEMBERS = 20;
 
     private final List<ServerProbe> probes;
@@ -33,6 +34,8 @@ public final class Survey {
 
     record ManagedCeph(CephSetup.CephAccess access, CephStatus status) {}
 
+    /// Creates a survey by checking the probed servers against each other.
+    ///
     /// @param begun the clusters of unfinished set-ups, by fingerprint
     private Survey(
             List<ServerProbe> probes, Optional<Target> target, Map<String, ClusterFacts> begun) {
@@ -81,7 +84,8 @@ public final class Survey {
         return servers.stream().filter(server -> server.name().equals(name)).findFirst();
     }
 
-    /// Returns the survey of some servers, checked only against each other. Does not block.
+    /// Returns the survey restricted to the named servers, checked only against each other. Does
+    /// not block.
     public Survey only(Set<String> names) {
         return new Survey(
                 probes.stream().filter(one -> names.contains(one.name())).toList(), target, begun);
@@ -147,8 +151,8 @@ public final class Survey {
                             .cluster()
                             .ifPresent(facts -> clusters.put(fingerprint, facts));
                 } catch (CloudException noQuorum) {
-                    // another member may answer; else the build fails at its first step, with the
-                    // cause
+                    // Ignores the error: another member may answer, and otherwise the build fails
+                    // at its first step and reports the cause.
                 }
             }
         }

@@ -21,7 +21,7 @@ public record SurveyedServer(
         checks = List.copyOf(checks);
     }
 
-    /// Returns whether the server can take part.
+    /// Returns whether the server can take part in the set-up: none of its checks found an error.
     public boolean isReady() {
         return !Notice.anyError(checks);
     }

@@ -1,5 +1,6 @@
-/// From found servers to a cluster: [Survey] checks them, [CloudProposal] suggests the choices,
-/// [CloudPlan] judges the choices and lists the steps, and [CloudBuild] runs those.
+/// Turns discovered servers into a cluster: [Survey] checks the servers, [CloudProposal] suggests
+/// the choices, [CloudPlan] validates the choices and lists the steps, and [CloudBuild] runs the
+/// steps.
 @NullMarked
 package dev.pileus.cloud.plan;
 

@@ -27,10 +27,10 @@ public record CloudPreseed(
         String localDriver,
         Ceph ceph,
         Optional<CloudSpec.Network> network) {
-    /// The version of the format.
+    /// The version of the preseed file format.
     static final int VERSION = 1;
 
-    /// The local driver that stands for no local pool.
+    /// The `local_driver` value that stands for no local storage pool.
     static final String NO_POOL = "none";
 
     public CloudPreseed {
@@ -49,7 +49,7 @@ public record CloudPreseed(
         }
     }
 
-    /// Returns the YAML that repeats a set-up. The passphrase is left to be filled in.
+    /// Returns the preseed YAML that reproduces a set-up. The passphrase is left to be filled in.
     public static String write(CloudSpec spec, Survey survey) {
         return PreseedWriter.write(
                 spec, survey.servers().stream().flatMap(one -> one.report().stream()).toList());
@@ -59,8 +59,8 @@ public record CloudPreseed(
         return systems.stream().filter(one -> one.name().equalsIgnoreCase(name)).findFirst();
     }
 
-    /// Returns whether `cloud init` directs the set-up on that host, instead of joining it. Any
-    /// host does if the file names no initiator.
+    /// Returns whether a host is the initiator, on which `cloud init` directs the set-up instead of
+    /// joining it. True for any host if the preseed names no initiator.
     public boolean isInitiator(HostReport host) {
         if (!session.initiator().isEmpty()) {
             return session.initiator().equalsIgnoreCase(host.name());
@@ -68,8 +68,9 @@ public record CloudPreseed(
         return session.initiatorAddress().isEmpty() || has(host, session.initiatorAddress());
     }
 
-    /// Returns the address at which the other members are to reach a host: that of its entry, else
-    /// its address in `lookup_subnet`; empty if the file gives neither.
+    /// Returns the address at which the other members are to reach a host: that of its `systems`
+    /// entry, else `initiator_address` for the initiator, else its address in `lookup_subnet`;
+    /// empty if the preseed gives none of these.
     ///
     /// @throws CloudException if the host has no such address
     public Optional<String> addressOf(HostReport host) {
@@ -108,10 +109,10 @@ public record CloudPreseed(
                 .toList();
     }
 
-    /// How the servers find and trust each other.
+    /// The preseed settings with which the servers find and authenticate each other.
     ///
-    /// @param initiator the host name of the computer that directs
-    /// @param passphrase never log it
+    /// @param initiator the host name of the computer that directs the set-up
+    /// @param passphrase the shared secret; never log it
     /// @param lookupTimeout how long the initiator waits for the servers
     /// @param timeout how long a server waits for the initiator
     public record Session(
@@ -127,7 +128,8 @@ public record CloudPreseed(
         }
     }
 
-    /// An entry of `systems`.
+    /// One server's entry in the preseed's `systems` list: its address, failure domain, uplink and
+    /// disks.
     ///
     /// @param name its host name
     public record Server(
@@ -146,13 +148,14 @@ public record CloudPreseed(
         }
     }
 
-    /// A disk, or one loop file.
+    /// A disk or loop file that the preseed names explicitly for a server.
     ///
     /// @param path empty for a loop file
     /// @param size of the loop file, in bytes
     public record NamedDisk(String path, long size, boolean wipe) {}
 
-    /// The filters of `storage`, each list in the order in which it is applied.
+    /// The disk filters of the preseed's `storage` section, for the local pool and for Ceph, each
+    /// list in the order in which it is applied.
     public record Filters(List<DiskFilter> local, List<DiskFilter> ceph) {
         public Filters {
             local = List.copyOf(local);
@@ -160,15 +163,16 @@ public record CloudPreseed(
         }
     }
 
-    /// The section `ceph`.
+    /// The Ceph settings in the preseed's `ceph` section.
     ///
-    /// @param healAfter in seconds; 0 for never
+    /// @param healAfter seconds after which a dead member's instances restart elsewhere; 0 for
+    ///     never
     public record Ceph(
             Optional<Boolean> cephfs,
             String publicNetwork,
             String internalNetwork,
             Optional<Integer> healAfter) {
-        /// Returns whether the section asks for anything.
+        /// Returns whether the `ceph` section asks for CephFS, a subnet or automatic healing.
         boolean isGiven() {
             return cephfs.orElse(false)
                     || !publicNetwork.isEmpty()

@@ -11,12 +11,12 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/// Chooses disks by an expression such as `size > 100GiB && type == nvme`. What could be read in
-/// two ways is refused, since a wrong reading erases a disk.
+/// Chooses disks by an expression such as `size > 100GiB && type == nvme`. Ambiguous expressions
+/// are refused, since a wrong reading erases a disk.
 ///
 /// @param find the expression as it was written
 /// @param min the fewest disks that it must choose, on all servers together
-/// @param max the most
+/// @param max the most disks that it may choose, on all servers together
 /// @param wipe whether it also chooses disks that hold data
 public record DiskFilter(String find, Predicate<Disk> test, int min, int max, boolean wipe) {
     private static final List<String> TYPES = List.of("nvme", "ssd", "hdd", "loop");
@@ -87,14 +87,15 @@ public record DiskFilter(String find, Predicate<Disk> test, int min, int max, bo
         };
     }
 
-    /// Compares without regard to case. The value is a regular expression in which `%` stands for
-    /// any text; it also matches itself.
+    /// Returns a case-insensitive test of a disk's text field. The value matches literally, or as a
+    /// regular expression in which `%` stands for any text.
     private static Predicate<Disk> text(
             Function<Disk, String> field, String operator, String value, int line) {
         if (!operator.equals("==") && !operator.equals("!=")) {
             throw CloudException.of("preseed.filter.operator", line, operator);
         }
-        // "Samsung*" is meant as a wildcard, but would match as "Samsun" and any number of "g"
+        // Rejects a `*` that does not follow a dot: "Samsung*" is meant as a wildcard, but would
+        // match "Samsun" and any number of "g".
         if (value.replace(".*", "").contains("*")) {
             throw CloudException.of("preseed.filter.pattern", line, value);
         }

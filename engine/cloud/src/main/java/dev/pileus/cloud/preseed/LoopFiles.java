@@ -9,10 +9,11 @@ import java.util.regex.Pattern;
 public record LoopFiles(long size, int count) {
     private static final Pattern FORM = Pattern.compile("loop *,([^,]+)(?:, *([1-9]\\d?))?");
 
-    /// Rules out a size whose unit was forgotten.
+    /// The minimum size of a loop file, in bytes; rules out a size whose unit was forgotten.
     private static final long SMALLEST = 1L << 20;
 
-    /// Reads up to 99 files; one if the count is left out. Returns empty for any other text.
+    /// Parses `loop,SIZE,COUNT`, where the count is at most 99 and defaults to one. Returns empty
+    /// for any other text.
     public static Optional<LoopFiles> parse(String text) {
         var match = FORM.matcher(text);
         if (!match.matches()) {

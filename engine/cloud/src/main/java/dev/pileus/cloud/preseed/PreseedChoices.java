@@ -9,16 +9,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// What a preseed means for the servers that were found. Its disks are the ones that the preseed
-/// confirms for erasing.
+/// The set-up spec that results from applying a preseed to the discovered servers. The disks in the
+/// spec count as confirmed for erasing.
 ///
-/// @param notices an error forbids the set-up
+/// @param notices the problems found; an error forbids the set-up
 public record PreseedChoices(CloudSpec spec, List<Notice> notices) {
     public PreseedChoices {
         notices = List.copyOf(notices);
     }
 
-    /// Lays the preseed over the proposal, which also carries the id of an unfinished set-up.
+    /// Applies the preseed's values over the proposed defaults, which also carry the id of an
+    /// unfinished set-up.
     ///
     /// @param survey of servers that the preseed lists, and that have all answered
     public static PreseedChoices of(CloudPreseed preseed, Survey survey, String newId) {

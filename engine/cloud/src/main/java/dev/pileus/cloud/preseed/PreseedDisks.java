@@ -23,7 +23,9 @@ final class PreseedDisks {
     private final Map<DiskFilter, Integer> matches = new HashMap<>();
     private boolean filtered;
 
-    /// @param notices receives what is wrong, and the disks that a filter has left out
+    /// Creates a disk selector for the preseed's filters.
+    ///
+    /// @param notices receives the errors, and warnings about the disks that a filter has left out
     PreseedDisks(CloudPreseed.Filters filters, List<Notice> notices) {
         this.filters = filters;
         this.notices = notices;
@@ -44,7 +46,8 @@ final class PreseedDisks {
         return chosen;
     }
 
-    /// Checks `find_min` and `find_max`, once all servers have their disks.
+    /// Checks the number of disks that each filter matched against its `find_min` and `find_max`.
+    /// Call it after the disks of all servers are chosen.
     void checkCounts() {
         if (!filtered) {
             return;
@@ -65,7 +68,7 @@ final class PreseedDisks {
         return choices.stream().filter(choice -> choice.path().equals(disk.path())).findFirst();
     }
 
-    /// The disks of one server.
+    /// Selects the disks of one server, and tracks which are already taken.
     private final class Selection {
         private final HostReport host;
         private final CloudSpec.Member proposed;
@@ -104,7 +107,8 @@ final class PreseedDisks {
             return Optional.empty();
         }
 
-        /// Applies Ceph's filters first, as MicroCloud does.
+        /// Returns the member with the disks that the filters match. Applies Ceph's filters before
+        /// those of the local pool, as MicroCloud does.
         CloudSpec.Member matched() {
             filtered = true;
             var osds = new ArrayList<DiskChoice>();
@@ -125,6 +129,8 @@ final class PreseedDisks {
             return proposed.withDisks(local, osds);
         }
 
+        /// Takes up to `limit` of the server's remaining disks that match a filter.
+        ///
         /// @param earlier the disks that an unfinished run has chosen for the same purpose
         private List<DiskChoice> take(DiskFilter filter, List<DiskChoice> earlier, int limit) {
             var disks =
@@ -144,7 +150,8 @@ final class PreseedDisks {
                 case CLAIMED -> among(earlier, disk).isPresent();
                 case UNUSABLE -> false;
                 case HOLDS_DATA -> {
-                    // MicroCloud's filters spare them, so a file written for it must do so here
+                    // Skips partitioned disks even with `wipe`: MicroCloud's filters spare them,
+                    // and a preseed written for it must not erase them here.
                     boolean partitioned =
                             disk.reason()
                                     .filter(why -> why.key().contains("partition"))
@@ -163,7 +170,8 @@ final class PreseedDisks {
             };
         }
 
-        /// A claimed disk keeps its recorded choice, by which its server knows the claim.
+        /// Returns the choice for a disk. A disk claimed by an earlier run keeps its recorded
+        /// choice, by which its server recognizes the claim.
         private DiskChoice choice(Disk disk, boolean wipe) {
             return among(proposed.disks(), disk)
                     .filter(_ -> disk.state() == Disk.State.CLAIMED)

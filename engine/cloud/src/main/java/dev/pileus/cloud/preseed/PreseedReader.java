@@ -16,14 +16,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Turns a YAML document into a [CloudPreseed], and checks all that needs no server.
+/// Turns a YAML document into a [CloudPreseed], and runs all validation that needs no server.
 final class PreseedReader {
     private static final Pattern HOST_NAME = Pattern.compile("[\\w-]{1,63}");
 
     private PreseedReader() {}
 
     static CloudPreseed read(YamlNode document) {
-        // before the keys, since a later version may have others
+        // Checks the version before the keys, since a later version may have other keys.
         var version = document.get("version");
         if (!version.isNull() && version.number() != CloudPreseed.VERSION) {
             throw CloudException.of("preseed.version", version.line(), version.text());

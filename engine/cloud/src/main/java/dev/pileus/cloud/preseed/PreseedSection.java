@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/// One map of a preseed. Every method throws [CloudException] with the line for a wrong value, and
-/// returns an empty one for a missing key.
+/// Reads typed values from one YAML map of a preseed. A wrong value throws [CloudException] with
+/// its line number; a missing key gives an empty value, unless it is required.
 final class PreseedSection {
     private final YamlNode node;
 
-    /// Refuses other keys than the given ones, and those of MicroCloud's OVN and encryption with
-    /// the reason.
+    /// Wraps a YAML map, and rejects keys other than the given ones. MicroCloud's OVN and disk
+    /// encryption settings get errors that explain why they are unsupported.
     PreseedSection(YamlNode node, String... keys) {
         this.node = node;
         var known = List.of(keys);
@@ -52,7 +52,8 @@ final class PreseedSection {
         return text(key);
     }
 
-    /// Returns one of the choices, in lower case.
+    /// Returns the key's value in lower case, and fails unless it is empty or one of the allowed
+    /// choices.
     String choice(String key, List<String> choices) {
         var text = text(key).toLowerCase(Locale.ROOT);
         if (!text.isEmpty() && !choices.contains(text)) {
@@ -65,7 +66,7 @@ final class PreseedSection {
         return get(key).isNull() ? Optional.empty() : Optional.of(get(key).isTrue());
     }
 
-    /// Returns a number that is not negative.
+    /// Returns the key's value as a non-negative integer; empty if the key is missing.
     Optional<Integer> count(String key) {
         if (get(key).isNull()) {
             return Optional.empty();

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// Parses the sizes, addresses and subnets of a preseed. Never asks a resolver.
+/// Parses the sizes, addresses and subnets of a preseed. Makes no DNS lookup.
 final class PreseedValues {
     private static final String PREFIXES = "KMGTP";
     private static final Pattern SIZE =
@@ -19,7 +19,7 @@ final class PreseedValues {
 
     private PreseedValues() {}
 
-    /// Returns the bytes of `10GB` (powers of 1000), of `10GiB` or `10G` (powers of 1024), or of a
+    /// Parses a size into bytes: `10GB` (powers of 1000), `10GiB` or `10G` (powers of 1024), or a
     /// bare number.
     static Optional<Long> size(String text) {
         var match = SIZE.matcher(text.strip().toUpperCase(Locale.ROOT));
@@ -61,6 +61,8 @@ final class PreseedValues {
                 .map(bytes -> network(bytes, prefix) + "/" + prefix);
     }
 
+    /// Returns whether an IP address lies in a subnet.
+    ///
     /// @param subnet as [#subnet] returns it
     static boolean contains(String subnet, String address) {
         return subnet(address + subnet.substring(subnet.indexOf('/')))

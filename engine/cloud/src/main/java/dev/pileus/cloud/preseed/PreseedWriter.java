@@ -26,7 +26,8 @@ final class PreseedWriter {
 
     private PreseedWriter() {}
 
-    /// Names no initiator, so that the file serves from any computer, as the wizard did.
+    /// Returns the preseed YAML for a set-up. It names no initiator, so that the file can be run
+    /// from any computer, as the wizard can.
     static String write(CloudSpec spec, List<HostReport> reports) {
         var root = new LinkedHashMap<String, Object>();
         root.put(
@@ -74,7 +75,7 @@ final class PreseedWriter {
             return Map.of("path", new LoopFiles(choice.size(), 1).toString());
         }
         var disk = new LinkedHashMap<String, Object>();
-        // after a reboot, /dev/sdb may be another disk
+        // Prefers the `/dev/disk/by-id` path: after a reboot, `/dev/sdb` may be another disk.
         disk.put(
                 "path",
                 report.flatMap(host -> host.disk(choice.path())).stream()

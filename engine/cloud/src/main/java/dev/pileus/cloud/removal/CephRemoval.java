@@ -19,11 +19,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 
-/// Takes a member out of Ceph without losing data. Move its instances away first: they lose their
-/// way to Ceph. Afterwards the member can leave the cluster.
+/// Takes a member out of Ceph without losing data. Move its instances away first: they lose access
+/// to Ceph. Afterwards the member can leave the cluster.
 ///
-/// Nothing is remembered between calls: each asks Ceph what is left, so a removal that was cut off
-/// anywhere is finished by running it again. The marker goes last, and stands for "not finished".
+/// No state is kept between calls: each asks Ceph what is left, so a removal that was cut off
+/// anywhere is finished by running it again. The Ceph marker in the member's config is cleared
+/// last; while it is set, the removal is not finished.
 public final class CephRemoval {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
@@ -33,35 +34,37 @@ public final class CephRemoval {
     private final Runnable clearMarker;
     private final Duration pollInterval;
 
-    /// The parts of a removal, in order.
+    /// The steps of removing a member from Ceph, in order.
     public enum Step {
         /// Gives a spare member a monitor, a manager and a metadata server.
         HAND_OVER,
         /// Moves the data off the member's OSDs.
         DRAIN,
-        /// Deletes its daemons from Ceph's maps.
+        /// Deletes the member's daemons from Ceph's maps.
         PURGE,
-        /// Deletes Ceph's files on the member, and clears its marker.
+        /// Deletes Ceph's files on the member, and clears the Ceph marker in its config.
         CLEAN_UP
     }
 
     /// Receives the progress of a removal, on the thread that runs it.
     public interface Progress {
         default void started(Step step) {
-            // not shown
+            // Ignores the start of a step by default.
         }
 
-        /// Reports the placement groups that are still to be moved, of the most that were seen.
+        /// Reports how many placement groups are still to be moved; `total` is the highest count
+        /// seen during this drain.
         default void draining(int left, int total) {
-            // not shown
+            // Ignores the drain's progress by default.
         }
 
-        /// Reports something that is left to the administrator.
+        /// Reports a problem that the removal leaves for the administrator to resolve.
         default void warn(Notice notice) {
-            // not shown
+            // Ignores the warning by default.
         }
 
-        /// Returns whether the user has cancelled. A cancelled drain takes the OSDs back in.
+        /// Returns whether the user has cancelled the removal. Cancelling a drain marks the
+        /// member's OSDs `in` again.
         default boolean isStopped() {
             return false;
         }
@@ -84,7 +87,7 @@ public final class CephRemoval {
         this.pollInterval = pollInterval;
     }
 
-    /// Reads the cluster's members, and returns the removal of one.
+    /// Reads the cluster's members, and prepares the removal of the named member from Ceph.
     ///
     /// @throws CloudException if there is no such member
     /// @throws dev.pileus.client.ClientException if the cluster does not answer
@@ -104,7 +107,8 @@ public final class CephRemoval {
                 old.roles(), old.failureDomain(), old.description(), config, old.groups());
     }
 
-    /// Asks Ceph, and changes nothing. A Ceph that cannot be asked is an error among the notices.
+    /// Checks with Ceph whether the member can be removed and which steps that takes; changes
+    /// nothing. An unreachable Ceph is reported as an error among the notices.
     public RemovalCheck check() {
         if (!ServiceAddress.isMarked(leaving)) {
             return RemovalCheck.NOTHING;
@@ -146,7 +150,8 @@ public final class CephRemoval {
         return new RemovalCheck(notices, steps, names(successors(status)), osds);
     }
 
-    /// Checks, and runs all steps. Does nothing for a member without the marker.
+    /// Checks that the member can be removed, then runs all steps. Does nothing for a member whose
+    /// config has no Ceph marker.
     ///
     /// @throws CloudException if the removal is refused, fails or is cancelled
     public void run(Progress progress) {
@@ -155,7 +160,7 @@ public final class CephRemoval {
         check.steps().forEach(step -> run(step, progress));
     }
 
-    /// Runs one step, which refuses if those before it have not made it safe.
+    /// Runs one step of the removal, which is refused if the earlier steps have not made it safe.
     ///
     /// @throws CloudException if the step is refused, fails or is cancelled
     public void run(Step step, Progress progress) {
@@ -185,8 +190,9 @@ public final class CephRemoval {
         }
     }
 
-    /// Also visits the members that have a monitor already: one of them may be the successor of an
-    /// attempt that ended before the manager or the metadata server was added.
+    /// Starts a monitor, manager and metadata server on the leaving member's successors. Also does
+    /// so on members that have a monitor already, since an earlier attempt may have ended before
+    /// their manager or metadata server was added.
     private void handOver(CephAdmin ceph, Progress progress) {
         var status = ceph.status();
         if (!hasMonitor(status, leaving)) {
@@ -234,8 +240,9 @@ public final class CephRemoval {
         }
     }
 
-    /// A service that does not answer is no obstacle: the member is dead, or an earlier attempt has
-    /// ended the service.
+    /// Deletes Ceph's files on the leaving member and clears its Ceph marker. Only warns if its
+    /// `cloud serve` does not answer: the member is dead, or an earlier attempt has stopped the
+    /// service.
     private void cleanUp(CephAdmin ceph, Progress progress) {
         if (ceph.status().hasDaemons(name())) {
             throw CloudException.of("removal.unpurged", name());
@@ -261,8 +268,8 @@ public final class CephRemoval {
         }
     }
 
-    /// Returns the members that bring the other monitors back to their number. Those in a failure
-    /// domain without one come first.
+    /// Returns the online members that get a monitor to restore the monitor count after the
+    /// removal. Members in a failure domain without a monitor come first.
     private List<ClusterMember> successors(CephStatus status) {
         if (!hasMonitor(status, leaving)) {
             return List.of();

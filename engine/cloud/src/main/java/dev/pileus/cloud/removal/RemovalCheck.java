@@ -3,16 +3,18 @@ package dev.pileus.cloud.removal;
 import dev.pileus.cloud.Notice;
 import java.util.List;
 
-/// What it takes to remove a member from Ceph. It holds nothing that changes from moment to moment,
-/// so that two checks of an unchanged cluster are equal.
+/// The steps needed to remove a member from Ceph, and the obstacles to it. It holds no volatile
+/// values, so that two checks of an unchanged cluster are equal.
 ///
 /// @param notices an error forbids the removal
-/// @param steps in order; empty if the member has no marker, or Ceph could not be asked
+/// @param steps in order; empty if the member's config has no Ceph marker, or Ceph could not be
+///     asked
 /// @param successors the members that get a monitor, a manager and a metadata server
 /// @param osds the number of the member's OSDs
 public record RemovalCheck(
         List<Notice> notices, List<CephRemoval.Step> steps, List<String> successors, int osds) {
-    /// The check of a member that has no Ceph daemons of Pileus.
+    /// The result for a member that runs no Ceph daemons set up by Pileus: there is nothing to
+    /// remove.
     public static final RemovalCheck NOTHING = new RemovalCheck(List.of(), List.of(), List.of(), 0);
 
     public RemovalCheck {
@@ -21,7 +23,7 @@ public record RemovalCheck(
         successors = List.copyOf(successors);
     }
 
-    /// Returns the check of a removal that is forbidden for one reason.
+    /// Returns a check result that forbids the removal with the given error.
     public static RemovalCheck refused(Notice error) {
         return new RemovalCheck(List.of(error), List.of(), List.of(), 0);
     }

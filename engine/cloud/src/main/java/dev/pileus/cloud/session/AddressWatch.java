@@ -31,7 +31,7 @@ final class AddressWatch {
     private volatile boolean everAdmitted;
     private volatile boolean searching = true;
 
-    /// How far an address has come, from best to worst.
+    /// The state of the connection to the server at one address, from best to worst.
     enum Stage {
         CONNECTED,
         JOINED,
@@ -71,14 +71,15 @@ final class AddressWatch {
         return added;
     }
 
-    /// Tries the address at once, and from then on also after a refusal: no announcement may tell
-    /// of a new run.
+    /// Marks the address as typed by the administrator and connects at once. From then on it is
+    /// also retried after a refusal, since a restarted `cloud join` may not be announced by mDNS.
     synchronized void add() {
         added = true;
         wake();
     }
 
-    /// Tries the address, unless this announcement is known.
+    /// Connects to the address in response to an mDNS announcement, unless that announcement was
+    /// seen before.
     synchronized void announce(Announcement announcement) {
         if (!announcements.add(announcement.id())) {
             return;
@@ -95,12 +96,13 @@ final class AddressWatch {
         wake();
     }
 
-    /// Returns whether this announcement is the only reason to list the address.
+    /// Returns whether the address is listed only because of this mDNS announcement: it was not
+    /// typed, and has never been connected.
     synchronized boolean dependsOn(Announcement announcement) {
         return !added && !everAdmitted && latestAnnouncement.equals(announcement.id());
     }
 
-    /// Makes no further connection, and keeps the present one.
+    /// Stops reconnecting, but keeps the current connection open.
     void stopSearching() {
         searching = false;
         wakeUps.release();
@@ -142,9 +144,9 @@ final class AddressWatch {
         return state.stage() == Stage.DUPLICATE && dialer.isConnected(state.joiner().id());
     }
 
-    /// Connects, and returns when there is no connection any more.
+    /// Connects to the server, and blocks until the attempt fails or the connection ends.
     ///
-    /// @return whether to try again without being asked
+    /// @return whether to retry without a new announcement or a request by the administrator
     private boolean attempt() throws InterruptedException {
         try {
             return switch (dialer.dial(address)) {

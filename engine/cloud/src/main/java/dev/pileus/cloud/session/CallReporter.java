@@ -8,9 +8,11 @@ import dev.pileus.cloud.wire.CallDispatcher.Call;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// Describes the calls that change a waiting server, for its terminal. Shows no secret argument.
+/// Describes, for the terminal of a server in `cloud join`, the remote calls that change that
+/// server. Shows no secret argument.
 record CallReporter(Consumer<Notice> listener) implements CallDispatcher.Observer {
-    /// Any other call counts as a change.
+    /// The remote calls that do not change the server, and are not reported. Any other call counts
+    /// as a change.
     private static final Set<String> READS =
             Set.of(
                     "HostSetup.inspect",
@@ -69,7 +71,8 @@ record CallReporter(Consumer<Notice> listener) implements CallDispatcher.Observe
         };
     }
 
-    /// Returns the disk, pool or network among the arguments, else the first one, which is a name.
+    /// Returns the name to show for a call: that of the disk, pool or network among its arguments,
+    /// else its first argument.
     private static String subject(Call call) {
         for (var argument : call.arguments()) {
             if (argument instanceof DiskChoice disk) {

@@ -8,7 +8,8 @@ import java.util.Objects;
 final class ConnectionFailure {
     private ConnectionFailure() {}
 
-    /// Returns the system's English text, without control characters that a peer may have sent.
+    /// Returns the exception's message in English, without control characters that a peer may have
+    /// sent.
     static String reason(IOException failure) {
         return failure instanceof UnknownHostException
                 ? "unknown host"

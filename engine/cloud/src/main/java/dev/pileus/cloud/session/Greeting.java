@@ -4,11 +4,11 @@ import dev.pileus.client.ThisProgram;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// The first message of a server, and all that it tells a stranger. Keeps its form in all versions
-/// of the protocol.
+/// The first message that a server sends on a connection, and all that it reveals to an
+/// unauthenticated peer. Its format is the same in all versions of the protocol.
 ///
 /// @param service [#JOIN] or [#SERVE]
-/// @param version of Pileus
+/// @param version the server's version of Pileus
 record Greeting(int protocol, String service, String name, String version) {
     static final int PROTOCOL = 1;
     static final String JOIN = "join";
@@ -26,7 +26,7 @@ record Greeting(int protocol, String service, String name, String version) {
         return new Greeting(PROTOCOL, service, name, ThisProgram.VERSION);
     }
 
-    /// Makes a stranger's text safe for a terminal: short, and without control characters.
+    /// Makes an untrusted peer's text safe for a terminal: short, and without control characters.
     static String printable(@Nullable String text) {
         var plain = Objects.requireNonNullElse(text, "").replaceAll("[^\\p{L}\\p{N}._+~-]", "?");
         return plain.substring(0, Math.min(plain.length(), LONGEST_TEXT));

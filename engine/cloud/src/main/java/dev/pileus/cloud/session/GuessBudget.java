@@ -13,7 +13,8 @@ final class GuessBudget {
     private static final int PER_ADDRESS = 10;
     private static final int OF_JOINER = 50;
 
-    /// Higher, since each server of another set-up on the LAN costs one try.
+    /// The initiator's total limit of passphrase tries; higher than a joining server's, since each
+    /// server of another set-up on the LAN costs one try.
     private static final int OF_INITIATOR = 200;
 
     private final int total;
@@ -38,7 +39,8 @@ final class GuessBudget {
         return charged.size() < total && Collections.frequency(charged, peer) < perAddress;
     }
 
-    /// Charges a try; empty if a limit is reached.
+    /// Counts one passphrase try against the peer's limit and the total limit; empty if either is
+    /// reached.
     synchronized Optional<Try> charge(InetAddress peer) {
         if (!allows(peer)) {
             return Optional.empty();
@@ -47,7 +49,8 @@ final class GuessBudget {
         return Optional.of(new Try(peer));
     }
 
-    /// Returns whether no try will ever be allowed again.
+    /// Returns whether the failed tries have reached the total limit, so that no try will be
+    /// allowed again.
     synchronized boolean isExhausted() {
         return failed >= total;
     }
@@ -60,7 +63,7 @@ final class GuessBudget {
         }
     }
 
-    /// Counts as failed when it is closed without [#succeed].
+    /// One passphrase try. It counts as failed when it is closed without [#succeed].
     final class Try implements AutoCloseable {
         private final InetAddress peer;
         private boolean succeeded;

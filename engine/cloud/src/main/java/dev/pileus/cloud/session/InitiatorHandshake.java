@@ -13,11 +13,13 @@ import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.Optional;
 
-/// The initiator's side of the exchange, after the [Greeting]. Thread-safe.
+/// The initiator's side of the passphrase handshake with a joining server, after the [Greeting].
+/// Thread-safe.
 record InitiatorHandshake(
         Passphrase passphrase, ClientIdentity identity, GuessBudget budget, SecureRandom random) {
 
-    /// Runs the exchange.
+    /// Runs the passphrase handshake with a joining server, and returns the reason if it is
+    /// refused.
     ///
     /// @return empty only if the server has proved the passphrase and admits this initiator
     Optional<Refusal> prove(TlsConnection connection) throws IOException {
@@ -48,7 +50,8 @@ record InitiatorHandshake(
         }
     }
 
-    /// Charges the try first: with the response the server can test a guess, and need not answer.
+    /// Sends the initiator's response and reads the server's decision. Counts the passphrase try
+    /// first: with the response the server can test a guess, and need not answer.
     private Optional<Refusal> respond(
             TlsConnection connection, Response response, PassphraseProof proof) throws IOException {
         var charged = budget.charge(connection.address());

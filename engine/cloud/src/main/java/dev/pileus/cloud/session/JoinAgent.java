@@ -35,9 +35,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// `cloud join`: announces this server, and hands it to one initiator at a time that proves the
-/// passphrase. The limits of time and tries end the waiting, but never an admitted initiator's
-/// connection. Thread-safe.
+/// Implements `cloud join`: announces this server by mDNS, and gives control of it to one initiator
+/// at a time that proves the passphrase. The limits of time and tries end the waiting, but never an
+/// admitted initiator's connection. Thread-safe.
 public final class JoinAgent implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(JoinAgent.class);
     private static final Set<Class<?>> PARTS =
@@ -55,9 +55,9 @@ public final class JoinAgent implements AutoCloseable {
     private boolean occupied;
     private @Nullable Outcome outcome;
 
-    /// How a server waits.
+    /// The settings with which a server waits for an initiator.
     ///
-    /// @param name the host name that strangers see
+    /// @param name the host name that unauthenticated peers see
     /// @param address on which to listen, and the only one to announce; empty for all
     /// @param port 0 for any free one
     /// @param subnet in which to announce, in CIDR notation; empty for every interface
@@ -72,7 +72,8 @@ public final class JoinAgent implements AutoCloseable {
             String subnet,
             String initiatorAddress) {
 
-        /// Returns the defaults: port 9443, one hour, announced on every interface.
+        /// Returns the default settings: port 9443, a timeout of one hour, announced on every
+        /// interface.
         public static Settings of(Passphrase passphrase, String name) {
             return new Settings(
                     passphrase, name, "", Ports.JOIN, LanLookup.DEFAULT_TIMEOUT, true, "", "");
@@ -141,11 +142,11 @@ public final class JoinAgent implements AutoCloseable {
         multicast = MulticastDns.open(interfaces);
     }
 
-    /// Begins to wait, and returns at once.
+    /// Starts announcing this server and listening for an initiator, and returns at once.
     ///
     /// @param local this server; it is not closed
-    /// @param listener hears, on various threads, where the agent waits, of connections and
-    ///   refusals, and of each changing call and its failure; not of the [Outcome]
+    /// @param listener is told, on various threads, where the agent listens, of connections and
+    ///     refusals, and of each changing call and its failure; not of the [Outcome]
     /// @throws CloudException if the port is taken or a setting is malformed
     public static JoinAgent start(Settings settings, CloudHost local, Consumer<Notice> listener) {
         return start(settings, local, listener, GuessBudget.ofJoiner());
@@ -164,7 +165,8 @@ public final class JoinAgent implements AutoCloseable {
         return acceptor.port();
     }
 
-    /// Waits until the agent has ended, and no call runs any more.
+    /// Waits until the agent has ended and no call of an initiator is running, and returns why it
+    /// ended.
     public Outcome await() throws InterruptedException {
         ended.await();
         multicast.awaitClosed(WITHDRAWAL_TIME);
@@ -263,7 +265,8 @@ public final class JoinAgent implements AutoCloseable {
         return true;
     }
 
-    /// Returns whether the agent waits again.
+    /// Records that the initiator has disconnected, and returns whether the agent waits for another
+    /// one.
     private synchronized boolean release(boolean joined) {
         occupied = false;
         if (joined) {
@@ -274,7 +277,8 @@ public final class JoinAgent implements AutoCloseable {
         return outcome == null;
     }
 
-    /// Reports each wrong passphrase, and the refusals that cost no try once per address.
+    /// Reports a refused initiator: every wrong passphrase, but other refusals only once per
+    /// address.
     private void report(Refusal refusal, String peer) {
         var notice = refusal.forJoiner(peer);
         if (refusal == Refusal.WRONG_PASSPHRASE || isNew(notice)) {

@@ -26,23 +26,24 @@ final class JoinDialer {
     private final Set<String> connected = ConcurrentHashMap.newKeySet();
     private final Map<String, Notice> refusals = new ConcurrentHashMap<>();
 
-    /// A run of `cloud join`.
+    /// Identifies one `cloud join` process on a waiting server.
     ///
     /// @param address the IP address at which it was reached or announced; else as it was typed
     record Joiner(String id, String name, String address, String version) {}
 
-    /// The result of reaching a server.
+    /// The result of connecting to a waiting server.
     sealed interface Contact {
         Joiner joiner();
     }
 
-    /// Both sides have proved the passphrase. [#release] has to follow the end of the connection.
+    /// An open connection on which both sides have proved the passphrase. Call [#release] after it
+    /// ends.
     record Admitted(Joiner joiner, RemoteCloudHost host) implements Contact {}
 
     /// The server is connected, or being connected, at another of its addresses.
     record Duplicate(Joiner joiner) implements Contact {}
 
-    /// There is no connection.
+    /// A connection attempt that one side refused, with the reason.
     ///
     /// @param isFinal whether only a new run of `cloud join` can change that
     record Refused(Joiner joiner, Notice problem, boolean isFinal) implements Contact {}

@@ -5,14 +5,17 @@ import dev.pileus.cloud.session.PassphraseProof.FirstRound;
 import dev.pileus.cloud.session.PassphraseProof.Share;
 import java.util.Optional;
 
-/// The messages that follow the [Greeting] of `cloud join`, in their order.
+/// The messages of the passphrase handshake that follow the [Greeting] of `cloud join`, in their
+/// order.
 final class JoinMessages {
     private JoinMessages() {}
 
-    /// From the initiator.
+    /// The initiator's opening message: its protocol version and its first round of the passphrase
+    /// proof.
     record Offer(int protocol, FirstRound firstRound) {}
 
-    /// From the joiner: a refusal, or both rounds.
+    /// The joining server's reply to the offer: a refusal, or both of its rounds of the passphrase
+    /// proof.
     record Challenge(
             Optional<Refusal> refusal,
             Optional<FirstRound> firstRound,
@@ -22,10 +25,11 @@ final class JoinMessages {
         }
     }
 
-    /// From the initiator.
+    /// The initiator's reply to the challenge: its second round of the passphrase proof, and its
+    /// key confirmation.
     record Response(Share secondRound, String confirmation) {}
 
-    /// From the joiner.
+    /// The joining server's last handshake message, which admits or refuses the initiator.
     ///
     /// @param confirmation empty unless the initiator has proved the passphrase
     record Decision(Optional<Refusal> refusal, String confirmation) {
@@ -34,8 +38,8 @@ final class JoinMessages {
         }
     }
 
-    /// Why a joiner does not admit an initiator. A code, so that a stranger cannot choose the text
-    /// that the administrator reads.
+    /// Why a joining server does not admit an initiator. Sent as a code, so that an untrusted peer
+    /// cannot choose the text that the administrator reads.
     enum Refusal {
         WRONG_PASSPHRASE("session.refused.passphrase", "session.agent.passphrase"),
         INVALID_EXCHANGE("session.refused.exchange", "session.agent.exchange"),

@@ -16,7 +16,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// The waiting server's side of the exchange, up to its [Decision]. Thread-safe.
+/// The waiting server's side of the passphrase handshake with an initiator, up to its [Decision].
+/// Thread-safe.
 ///
 /// @param own the fingerprint of this server's certificate
 /// @param initiators the addresses that may try; empty for all
@@ -28,9 +29,9 @@ record JoinerHandshake(
         GuessBudget budget,
         SecureRandom random) {
 
-    /// Runs the exchange, and sends any refusal.
+    /// Runs the passphrase handshake with an initiator, and sends any refusal.
     ///
-    /// @param refused hears of a refusal before the peer does
+    /// @param refused is called with a refusal before it is sent to the peer
     /// @return this side's confirmation, not yet sent, if the peer has proved the passphrase
     Optional<String> verify(TlsConnection connection, Consumer<Refusal> refused)
             throws IOException {

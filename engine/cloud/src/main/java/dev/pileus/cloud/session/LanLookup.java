@@ -29,15 +29,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Finds waiting servers by mDNS and by address, and keeps those connected that know the
-/// passphrase. A server that is connected again has a new `host`.
+/// Finds servers that run `cloud join`, by mDNS and by address, and keeps those connected that know
+/// the passphrase. After a reconnection, the server's candidate has a new `host`.
 public final class LanLookup implements Lookup {
-    /// How long both sides wait by default.
+    /// How long the initiator and a joining server wait for each other by default.
     public static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(60);
 
     private static final Logger LOG = LoggerFactory.getLogger(LanLookup.class);
 
-    /// Bounds the threads and connections that forged announcements can cause.
+    /// The maximum number of addresses followed from mDNS announcements; bounds the threads and
+    /// connections that forged announcements can cause.
     static final int MOST_ANNOUNCED = 256;
 
     private final Passphrase passphrase;
@@ -49,12 +50,12 @@ public final class LanLookup implements Lookup {
     private final CountDownLatch closed = new CountDownLatch(1);
     private @Nullable Notice ended;
 
-    /// How to search.
+    /// The settings of the search for waiting servers.
     ///
     /// @param subnet in which to listen, in CIDR notation; empty for every interface
     public record Settings(
             Passphrase passphrase, Duration timeout, boolean multicast, String subnet) {
-        /// Returns the defaults: one hour, on every interface.
+        /// Returns the default settings: search for one hour, by mDNS on every interface.
         public static Settings of(Passphrase passphrase) {
             return new Settings(passphrase, DEFAULT_TIMEOUT, true, "");
         }
@@ -85,7 +86,8 @@ public final class LanLookup implements Lookup {
                         settings.multicast() ? LanInterface.usable(settings.subnet()) : List.of());
     }
 
-    /// Begins to search. Blocks for a moment, to make a key and open the sockets.
+    /// Starts searching for waiting servers. Blocks for a moment, to make a key and open the
+    /// sockets.
     ///
     /// @param changed runs, on various threads, when the candidates or [#ended] may have changed
     /// @throws CloudException if the subnet is malformed
@@ -134,7 +136,8 @@ public final class LanLookup implements Lookup {
                 .toList();
     }
 
-    /// Also fails, with the notice of [#ended], after the search has ended.
+    /// Adds an address at which to look for a waiting server. Fails if it is malformed or, with the
+    /// notice of [#ended], if the search has ended.
     @Override
     public void add(String address) {
         HostAddress parsed;
@@ -177,7 +180,7 @@ public final class LanLookup implements Lookup {
         };
     }
 
-    /// Returns whether the address is new.
+    /// Starts connecting to an announced address, and returns whether it was added to the list.
     private synchronized boolean follow(Announcement announcement) {
         boolean known = watches.containsKey(announcement.address());
         if (ended != null || (!known && watches.size() >= MOST_ANNOUNCED)) {
@@ -234,8 +237,9 @@ public final class LanLookup implements Lookup {
         }
     }
 
-    /// Merges the addresses of one server. Of those that have answered it names the typed one, else
-    /// the first in order, so that servers with several interfaces are listed in the same subnet.
+    /// Merges the states of one server's addresses into one candidate. Of the addresses that have
+    /// answered it picks the typed one, else the first in text order, so that servers with several
+    /// interfaces are listed in the same subnet.
     private Candidate candidate(List<Sighting> sightings) {
         var best =
                 Collections.min(sightings, Comparator.comparing(one -> one.state().stage()))

@@ -13,8 +13,8 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// Reaches `cloud serve` for a client of the daemon's unix socket, which has no certificate. This
-/// member's service passes the calls for other members on. Thread-safe.
+/// Connects to a member's `cloud serve` through the local unix socket, for a client that has no
+/// certificate. The local member's service relays the calls for other members. Thread-safe.
 public final class LocalCephServices implements CephServices {
     private final Path socket;
 

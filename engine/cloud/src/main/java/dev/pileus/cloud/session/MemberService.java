@@ -29,13 +29,14 @@ import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// `cloud serve`: offers a member's Ceph to the clients that have full access to its daemon.
-/// Thread-safe.
+/// Implements `cloud serve`: offers a member's Ceph set-up and administration calls to the clients
+/// that have full access to its daemon. Thread-safe.
 public final class MemberService implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MemberService.class);
     private static final Set<Class<?>> PARTS = Set.of(CephSetup.class, CephAdmin.class);
 
-    /// Where the packages of Incus that keep the socket in `/run` have the daemon's certificate.
+    /// The folder of the daemon's socket in some Incus packages, which keep the daemon's
+    /// certificate in `/var/lib/incus` instead of beside the socket.
     private static final Path INCUS_RUN = Path.of("/run/incus");
 
     private static final Path INCUS_STATE = Path.of("/var/lib/incus");
@@ -57,7 +58,7 @@ public final class MemberService implements AutoCloseable {
     /// @param port 0 for any free one
     public record Settings(
             String name, Path identityFolder, Path daemonSocket, String address, int port) {
-        /// Returns the defaults: port 9445 on all addresses.
+        /// Returns the default settings: port 9445 on all addresses.
         public static Settings of(String name, Path identityFolder, Path daemonSocket) {
             return new Settings(name, identityFolder, daemonSocket, "", Ports.SERVICE);
         }
@@ -72,7 +73,8 @@ public final class MemberService implements AutoCloseable {
         this.daemon = daemon;
         this.local = local;
         identity = ServiceIdentity.loadOrCreate(settings.identityFolder());
-        // the port first, so that a second service fails before it replaces the socket
+        // Binds the TCP port first, so that a second service fails before it replaces the unix
+        // socket.
         acceptor = TlsAcceptor.bind(settings.address(), settings.port(), identity);
         try {
             socket = ServiceSocket.bind(settings.daemonSocket());
@@ -82,7 +84,8 @@ public final class MemberService implements AutoCloseable {
         }
     }
 
-    /// Begins to serve, and returns at once. The daemon need not be up yet.
+    /// Starts serving on the TLS port and the unix socket, and returns at once. The daemon need not
+    /// be up yet.
     ///
     /// @param daemon over its unix socket; it is asked about the certificate of each connection
     /// @param local this server; it is not closed

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 /// The words that the initiator shows and the administrator types on each server. Only [#text]
 /// reveals them.
 public final class Passphrase {
-    /// The number of words that are drawn, and the least that are accepted.
+    /// The number of words in a generated passphrase, and the minimum that is accepted.
     public static final int WORDS = 4;
 
     private static final Pattern SEPARATOR = Pattern.compile("(?U)\\s+");
@@ -26,7 +26,7 @@ public final class Passphrase {
         this.words = words;
     }
 
-    /// Draws different words from the list.
+    /// Generates a passphrase of distinct random words from the built-in word list.
     public static Passphrase random(SecureRandom random) {
         return new Passphrase(
                 random.ints(0, VOCABULARY.size())
@@ -36,9 +36,10 @@ public final class Passphrase {
                         .toList());
     }
 
-    /// Reads any words. Ignores case, spacing and the full-width forms of a Japanese keyboard.
+    /// Parses a passphrase, whose words need not be in the word list. Ignores case, spacing and the
+    /// full-width forms of a Japanese keyboard.
     ///
-    /// @throws CloudException if there are fewer than [#WORDS]
+    /// @throws CloudException if there are fewer words than [#WORDS]
     public static Passphrase parse(String text) {
         var words =
                 split(Normalizer.normalize(text, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT));
@@ -48,8 +49,8 @@ public final class Passphrase {
         return new Passphrase(words);
     }
 
-    /// Returns the words that [#random] never draws. They are mistyped, unless a preseed has chosen
-    /// them.
+    /// Returns the passphrase's words that are not in the built-in word list. They are mistyped,
+    /// unless a preseed has chosen them.
     public List<String> typos() {
         return words.stream().filter(word -> !VOCABULARY.contains(word)).distinct().toList();
     }

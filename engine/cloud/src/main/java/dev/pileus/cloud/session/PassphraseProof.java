@@ -33,14 +33,15 @@ final class PassphraseProof {
         JOINER
     }
 
-    /// A point, and the proof that the sender knows its logarithm; all in hexadecimal.
+    /// An elliptic-curve point, with the zero-knowledge proof that the sender knows its discrete
+    /// logarithm; all in hexadecimal.
     record Share(String point, String commitment, String response) {}
 
-    /// The two shares of the first round.
+    /// The message of J-PAKE's first round: two curve points, each with its proof.
     record FirstRound(Share first, Share second) {}
 
-    /// Thrown for a message that was not made for this exchange. Reveals nothing about the
-    /// passphrase.
+    /// Thrown for a J-PAKE message that is malformed or was not made for this exchange. Reveals
+    /// nothing about the passphrase.
     static final class InvalidShareException extends Exception {
         InvalidShareException(Throwable cause) {
             super(cause);
@@ -71,7 +72,8 @@ final class PassphraseProof {
                 share(own.getGx2(), own.getKnowledgeProofForX2()));
     }
 
-    /// Checks the peer's first round, and returns this side's second.
+    /// Validates the peer's first-round J-PAKE message, and returns this side's second-round
+    /// message.
     Share secondRound(FirstRound peer) throws InvalidShareException {
         try {
             participant.validateRound1PayloadReceived(
@@ -88,8 +90,8 @@ final class PassphraseProof {
         }
     }
 
-    /// Checks the peer's second round, and returns this side's confirmation. Its receiver can test
-    /// one guess of the passphrase.
+    /// Validates the peer's second-round J-PAKE message, and returns this side's key confirmation.
+    /// Its receiver can test one guess of the passphrase.
     String confirmation(Share peer) throws InvalidShareException {
         try {
             participant.validateRound2PayloadReceived(
@@ -126,7 +128,8 @@ final class PassphraseProof {
         return CURVE.getCurve().decodePoint(HEX.parseHex(hex));
     }
 
-    /// Uses reflection, since Bouncy Castle has no public way to build a received proof.
+    /// Decodes the Schnorr proof of a received message. Uses reflection, since Bouncy Castle has no
+    /// public way to build one.
     private static ECSchnorrZKP proof(Share share) {
         var response = new BigInteger(1, HEX.parseHex(share.response())).mod(CURVE.getN());
         try {

@@ -9,19 +9,20 @@ import dev.pileus.cloud.wire.RemoteCloudHost;
 import java.io.IOException;
 import java.util.Optional;
 
-/// The messages that follow the [Greeting] of `cloud serve`, and the client's side of them.
+/// The handshake messages that follow the [Greeting] of `cloud serve`, and the client's side of
+/// that handshake.
 final class ServiceHandshake {
     private ServiceHandshake() {}
 
-    /// From the client.
+    /// The client's request for admission to `cloud serve`.
     ///
     /// @param target the member that a client of the unix socket wants; empty for the one that
-    ///   answers
+    ///     answers
     record Request(int protocol, Optional<Target> target) {}
 
     record Target(String member, ServiceAddress address) {}
 
-    /// From the service.
+    /// The reply of `cloud serve`, which admits the client or gives the reason for refusing it.
     record Answer(Optional<Notice> refusal, boolean connectionLost) {
         static final Answer ADMITTED = new Answer(Optional.empty(), false);
 

@@ -25,7 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The unix socket of `cloud serve`. It follows the group and mode of the daemon's socket, so that
-/// it admits the same users; until that one exists, it admits only its owner.
+/// it admits the same users; until the daemon's socket exists, it admits only its owner.
 final class ServiceSocket implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceSocket.class);
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
@@ -67,7 +67,7 @@ final class ServiceSocket implements AutoCloseable {
         }
     }
 
-    /// Begins to accept, and returns at once.
+    /// Starts accepting connections in the background, and returns at once.
     ///
     /// @param handler serves one connection on its own thread; the channel is closed afterwards
     void start(Consumer<FrameChannel> handler) {
@@ -90,7 +90,8 @@ final class ServiceSocket implements AutoCloseable {
         }
     }
 
-    /// Binds in a closed folder, since a new socket has whatever mode the umask leaves.
+    /// Binds the socket in a private folder and moves it into place with mode 0600, since a new
+    /// socket has whatever mode the umask leaves.
     private void bindPrivately() throws IOException {
         var folder = daemonSocket.resolveSibling(".cloud");
         var draft = folder.resolve("new");
@@ -157,7 +158,7 @@ final class ServiceSocket implements AutoCloseable {
         }
     }
 
-    /// Waits for one interval, and returns whether the socket is still open.
+    /// Waits for the check interval, and returns whether the socket is still open.
     private boolean pause() {
         try {
             return !closed.await(CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);

@@ -18,9 +18,9 @@ import java.util.Optional;
 public final class TlsCephServices implements CephServices {
     private final ClientIdentity identity;
 
-    /// Creates the client.
+    /// Creates a client that authenticates to `cloud serve` with the given certificate.
     ///
-    /// @param identity one that the cluster trusts without restriction
+    /// @param identity a certificate that the cluster trusts without restriction, with its key
     public TlsCephServices(ClientIdentity identity) {
         this.identity = identity;
     }

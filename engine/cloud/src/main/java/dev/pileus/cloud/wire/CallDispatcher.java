@@ -39,9 +39,9 @@ public final class CallDispatcher {
         }
     }
 
-    /// Follows the calls, on their threads.
+    /// Is notified when a remote call starts or fails, on that call's thread.
     public interface Observer {
-        /// Returns whether the server ends once this call has succeeded.
+        /// Returns whether this is the final call, after whose success the server stops serving.
         boolean isLast(Call call);
 
         default void started(Call call) {}
@@ -49,7 +49,7 @@ public final class CallDispatcher {
         default void failed(Call call, Notice failure) {}
     }
 
-    /// Prepares to serve.
+    /// Creates a dispatcher for a channel whose peer is already authenticated.
     ///
     /// @param parts the interfaces of the target that the peer may call
     public CallDispatcher(
@@ -64,10 +64,10 @@ public final class CallDispatcher {
         this.observer = observer;
     }
 
-    /// Serves until the connection ends. Then interrupts the calls that still run and waits for
-    /// them, so that they cannot overlap with their repetition.
+    /// Serves remote calls until the connection ends. Then interrupts the calls that still run and
+    /// waits for them, so that they cannot overlap with their retries.
     ///
-    /// @return whether the last call has succeeded
+    /// @return whether the call that the observer treats as final has succeeded
     public boolean serve() {
         try {
             var end = link.run(Request.class, this::receive);

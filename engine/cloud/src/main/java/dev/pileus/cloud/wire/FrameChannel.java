@@ -17,16 +17,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 
-/// Exchanges JSON documents, each after its length in four bytes. One thread may read while another
-/// writes.
+/// Exchanges JSON documents over a connection, each prefixed with its four-byte length. One thread
+/// may read while another writes.
 ///
-/// Until calls begin, the peer counts as a stranger: its frames are limited to [#HANDSHAKE_LIMIT],
+/// Until the handshake ends, the peer is untrusted: its frames are limited to [#HANDSHAKE_LIMIT],
 /// and the channel closes after [#HANDSHAKE_TIME].
 public final class FrameChannel implements AutoCloseable {
-    /// In bytes.
+    /// The maximum size of a frame during the handshake, in bytes.
     public static final int HANDSHAKE_LIMIT = 2048;
 
-    /// In bytes.
+    /// The maximum size of a frame after the handshake (a call or its reply), in bytes.
     static final int CALL_LIMIT = 8 << 20;
 
     static final Duration HANDSHAKE_TIME = Duration.ofSeconds(45);
@@ -38,7 +38,7 @@ public final class FrameChannel implements AutoCloseable {
     private final Closeable transport;
     private final CompletableFuture<Boolean> handshakeInTime = new CompletableFuture<>();
 
-    /// Starts the time for the handshake.
+    /// Creates a channel that closes itself unless the handshake ends within `handshakeTime`.
     ///
     /// @param transport ends blocked reads and writes when it is closed
     FrameChannel(InputStream in, OutputStream out, Closeable transport, Duration handshakeTime) {

@@ -14,9 +14,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A method of one of the parts of [CloudHost]. No other method can be called remotely.
+/// A method of one of the interfaces that [CloudHost] returns, such as `HostSetup`. No other method
+/// can be called remotely.
 ///
-/// @param part the method of [CloudHost] that returns the part
+/// @param part the method of [CloudHost] that returns the interface
 record HostMethod(Method part, Method method) {
     private static final Map<String, HostMethod> BY_SIGNATURE =
             instanceMethods(CloudHost.class)
@@ -41,7 +42,7 @@ record HostMethod(Method part, Method method) {
         return signature(part.getReturnType(), method);
     }
 
-    /// Calls the method, and throws what it throws.
+    /// Invokes the method on the given host, and rethrows its unchecked exception unwrapped.
     @Nullable Object invoke(CloudHost host, List<Object> arguments) {
         try {
             return method.invoke(part.invoke(host), arguments.toArray());

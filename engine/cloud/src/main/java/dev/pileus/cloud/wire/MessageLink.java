@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 
 /// An authenticated connection with heartbeats. Thread-safe.
 ///
-/// Only its own thread writes, since interrupting a thread in a write would close the socket under
-/// all other calls.
+/// Only a dedicated writer thread writes, since interrupting a caller in a write would close the
+/// socket for all other calls.
 final class MessageLink {
     private static final byte[] EMPTY_FRAME = {};
 
@@ -42,7 +42,7 @@ final class MessageLink {
         outgoing.add(frame);
     }
 
-    /// Sends and receives until the connection ends.
+    /// Sends queued messages and passes incoming ones to the receiver, until the connection ends.
     ///
     /// @return why it has ended
     <T> IOException run(Class<T> type, Consumer<T> receiver) {
@@ -63,7 +63,8 @@ final class MessageLink {
         }
     }
 
-    /// Leaves it to the peer to close first, so that no queued message is lost.
+    /// Waits up to the limit for the peer to close the connection, so that no queued message is
+    /// lost, then closes it.
     void closeWithin(Duration limit) {
         try {
             var _ = closed.await(limit.toMillis(), MILLISECONDS);

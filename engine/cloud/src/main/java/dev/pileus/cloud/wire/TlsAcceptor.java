@@ -33,8 +33,8 @@ public final class TlsAcceptor implements AutoCloseable {
 
     /// Authenticates a peer, on the connection's thread.
     public interface Gate {
-        /// Returns what serves the peer; empty if it is refused. The connection is closed
-        /// afterwards.
+        /// Authenticates the peer, and returns the task that serves it; empty if it is refused. The
+        /// connection is closed afterwards.
         Optional<Runnable> admit(TlsConnection connection) throws IOException;
     }
 
@@ -43,7 +43,7 @@ public final class TlsAcceptor implements AutoCloseable {
         this.identity = identity;
     }
 
-    /// Takes the port.
+    /// Binds the listening TCP port, without accepting connections yet.
     ///
     /// @param address empty for all of this computer's
     /// @param port 0 for any free one
@@ -73,17 +73,18 @@ public final class TlsAcceptor implements AutoCloseable {
         return listener.getLocalPort();
     }
 
-    /// Begins to accept, and returns at once.
+    /// Starts accepting connections in the background, and returns at once.
     public void start(Gate gate) {
         accepting = Thread.ofVirtual().name("cloud-acceptor").start(() -> accept(gate));
     }
 
-    /// Frees the port, and keeps the connections.
+    /// Closes the listening port, but keeps established connections open.
     public void stopListening() {
         closeQuietly(listener);
         var thread = accepting;
         try {
-            // the port is taken until a blocked accept has returned
+            // Waits for the accepting thread: the port stays bound until a blocked `accept` has
+            // returned.
             if (thread != null) {
                 thread.join();
             }

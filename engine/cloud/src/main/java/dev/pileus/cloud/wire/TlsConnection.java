@@ -26,7 +26,7 @@ public record TlsConnection(FrameChannel channel, Fingerprint peer, InetAddress 
     private static final String PROTOCOL = "TLSv1.3";
     private static final int CONNECT_MILLIS = 10_000;
 
-    /// Connects directly, without a proxy.
+    /// Opens a TLS connection to a server, bypassing any proxy.
     public static TlsConnection connect(HostAddress server, ClientIdentity identity)
             throws IOException {
         var socket = new Socket(Proxy.NO_PROXY);
@@ -57,7 +57,8 @@ public record TlsConnection(FrameChannel channel, Fingerprint peer, InetAddress 
             tls.setUseClientMode(asClient);
             tls.setNeedClientAuth(true);
             tls.setEnabledProtocols(new String[] {PROTOCOL});
-            // closes the plain socket, since closing the TLS socket waits for a blocked write
+            // Makes the channel close the plain socket, since closing the TLS socket waits for a
+            // blocked write.
             var channel =
                     new FrameChannel(
                             tls.getInputStream(),
@@ -73,7 +74,7 @@ public record TlsConnection(FrameChannel channel, Fingerprint peer, InetAddress 
         }
     }
 
-    /// Returns a new context, so that no session is resumed.
+    /// Creates a new `SSLContext` for each connection, so that no TLS session is resumed.
     private static SSLContext context(ClientIdentity identity) {
         try {
             var context = SSLContext.getInstance(PROTOCOL);
@@ -87,7 +88,8 @@ public record TlsConnection(FrameChannel channel, Fingerprint peer, InetAddress 
         }
     }
 
-    /// Leaves the decision to the caller, which knows the fingerprint after the handshake.
+    /// Accepts every certificate; the caller decides on trust by the peer's fingerprint after the
+    /// handshake.
     private static final class DeferringTrustManager extends X509ExtendedTrustManager {
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String type) {}

@@ -28,12 +28,12 @@ final class WireJson {
         return MAPPER.treeToValue(value, MAPPER.constructType(type));
     }
 
-    /// Starts a call, or cancels the one with that id.
+    /// The message that starts a remote call, or cancels the call with that id.
     ///
     /// @param method as in [HostMethod#signature]
     record Request(long id, String method, List<JsonNode> arguments, boolean cancel) {}
 
-    /// Ends a call.
+    /// The message that returns the result or failure of a remote call.
     ///
     /// @param connectionLost whether the failure is that of a connection beyond the server
     /// @param last whether the server ends with this reply
@@ -44,13 +44,14 @@ final class WireJson {
             boolean connectionLost,
             boolean last) {}
 
-    /// Adds to the JSON form of a [Notice].
+    /// The Jackson mix-in that sets how the arguments of a [Notice] are serialized.
     interface NoticeForm {
         @JsonSerialize(contentUsing = ArgumentWriter.class)
         List<Object> arguments();
     }
 
-    /// Writes arguments other than numbers as the text that a message would show for them.
+    /// Serializes a notice's arguments: numbers as numbers, anything else as the text that the
+    /// message would show.
     static final class ArgumentWriter extends ValueSerializer<Object> {
         @Override
         public void serialize(Object argument, JsonGenerator out, SerializationContext context) {

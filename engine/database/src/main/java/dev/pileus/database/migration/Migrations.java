@@ -146,7 +146,7 @@ public final class Migrations {
         }
     }
 
-    /// One step of a schema.
+    /// One schema migration: the SQL that leads to a version from the previous one.
     ///
     /// @param version counts from 1 without gaps
     /// @param name says what changes, such as `members`

@@ -40,6 +40,8 @@ final class AppliedIndex {
         }
     }
 
+    /// Waits until the replica has applied the log entry with the given index.
+    ///
     /// @throws NoLeaderException if the replica does not reach the index in time, or closes first
     void await(long wanted, Deadline deadline) {
         if (!tryAwait(wanted, deadline)) {
@@ -49,7 +51,8 @@ final class AppliedIndex {
         }
     }
 
-    /// Returns whether the replica has reached an entry by the deadline.
+    /// Waits until the replica has applied a log entry, and returns false if the deadline passes or
+    /// the replica closes first.
     boolean tryAwait(long wanted, Deadline deadline) {
         if (index >= wanted) {
             return true;

@@ -26,8 +26,10 @@ final class ApplyGroup {
         this.proposers = proposers;
     }
 
-    /// @param old whether the file already contains it: Ratis replays the log from the last
-    ///   snapshot
+    /// Adds a log entry to the transaction.
+    ///
+    /// @param old whether the SQLite file already contains the entry: Ratis replays the log from
+    ///     the last snapshot
     void add(TermIndex at, Entry entry, boolean old) {
         if (old) {
             places.add(new Place.Known(NOTHING));
@@ -95,7 +97,8 @@ final class ApplyGroup {
 
     private record Call(long proposer, long call) {}
 
-    /// Where an entry's outcome comes from.
+    /// The source of a log entry's outcome: either known already, or the result of a batch in this
+    /// transaction.
     private sealed interface Place {
         record Known(WriteOutcome outcome) implements Place {}
 

@@ -15,7 +15,8 @@ import org.slf4j.LoggerFactory;
 
 /// Publishes table changes: directly to local listeners, and to other members when they poll.
 final class ChangeFeed {
-    /// Stands for every table, as after a snapshot was restored or the history has overflowed.
+    /// The wildcard that marks every table as changed, as after a snapshot was restored or the
+    /// change history has overflowed.
     static final Set<String> EVERYTHING = Set.of("*");
 
     private static final Logger LOG = LoggerFactory.getLogger(ChangeFeed.class);

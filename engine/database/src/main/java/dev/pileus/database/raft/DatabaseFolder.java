@@ -16,7 +16,8 @@ import org.apache.ratis.util.FileUtils;
 record DatabaseFolder(Path root) {
     private static final String UNFINISHED = "unfinished";
 
-    /// The free bytes needed to resume after a halt: enough for two log segments.
+    /// The free disk space, in bytes, that a halted replica needs to resume: enough for two Raft
+    /// log segments.
     private static final long ROOM = 16L << 20;
 
     /// Returns the folder of the live file, creating it if necessary.
@@ -108,6 +109,8 @@ record DatabaseFolder(Path root) {
             this.channel = channel;
         }
 
+        /// Takes the exclusive lock on a database folder.
+        ///
         /// @throws DatabaseException if a daemon or an offline repair holds the lock
         static FolderLock take(Path folder) {
             try {

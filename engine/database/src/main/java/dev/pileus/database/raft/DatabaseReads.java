@@ -103,7 +103,7 @@ final class DatabaseReads {
             return replica.read(query);
         } catch (DatabaseException e) {
             if (lifecycle.readable().isEmpty()) {
-                // this member became a spare during the read
+                // Retries on another member's replica: this member became a spare during the read.
                 return readElsewhere(query, deadline);
             }
             throw e;

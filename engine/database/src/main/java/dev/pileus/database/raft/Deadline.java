@@ -21,7 +21,7 @@ record Deadline(long nanos) {
         return nanos - System.nanoTime() <= 0;
     }
 
-    /// The time left, but no more than this.
+    /// Returns the time left until the deadline, capped at the given limit.
     Duration atMost(Duration limit) {
         var left = left();
         return left.compareTo(limit) < 0 ? left : limit;

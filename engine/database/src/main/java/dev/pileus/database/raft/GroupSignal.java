@@ -36,8 +36,8 @@ final class GroupSignal {
         }
     }
 
-    /// Waits until there has been a signal since [#count] returned the given number, at most for
-    /// the given duration.
+    /// Waits, at most for the given duration, until the signal count differs from `seen`, an
+    /// earlier result of [#count].
     void awaitAfter(long seen, Duration duration) {
         lock.lock();
         try {

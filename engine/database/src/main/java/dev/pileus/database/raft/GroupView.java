@@ -35,7 +35,8 @@ record GroupView(RaftPeerId self, CheckedSupplier<RaftServer.Division, IOExcepti
         try {
             var present = division.get();
             var term = present.getInfo().getCurrentTerm();
-            // terms only increase, so an unchanged term is the one in which it was leader
+            // Reads the term again after checking leadership: terms only increase, so an unchanged
+            // term is the one in which this member was leader.
             if (!leads() || present.getInfo().getCurrentTerm() != term) {
                 return Optional.empty();
             }

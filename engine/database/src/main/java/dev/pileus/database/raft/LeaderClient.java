@@ -28,6 +28,8 @@ final class LeaderClient {
     private final RequestTimeout timeout;
     private volatile OptionalLong hint = OptionalLong.empty();
 
+    /// Creates a client that finds the leader through the local replica or the other members.
+    ///
     /// @param health throws if this member has halted
     LeaderClient(
             RaftSettings settings,
@@ -49,6 +51,8 @@ final class LeaderClient {
         return known().isPresent() ? Deadline.in(settings.timing().timeout()) : timeout.begin();
     }
 
+    /// Sends a request to the leader, and retries until it succeeds or the deadline passes.
+    ///
     /// @param request called again for each attempt
     /// @throws NoLeaderException after the deadline
     Submission.Done ask(RequestKind kind, Supplier<byte[]> request, Deadline deadline) {
@@ -97,7 +101,8 @@ final class LeaderClient {
             return List.of(known.getAsLong());
         }
         if (readableReplica().isPresent()) {
-            // the local Raft server will be the first to learn of a new leader
+            // Asks no other member: the local Raft server will be the first to learn of a new
+            // leader.
             return List.of();
         }
         var others = new ArrayList<>(settings.peers().databaseMembers());

@@ -41,7 +41,8 @@ final class LocalReplica implements AutoCloseable {
         neededIndex = Math.max(neededIndex, index);
     }
 
-    /// Returns the highest index given to [#lagsBehind].
+    /// Returns the log index that a lagging replica must apply before it serves reads again: the
+    /// highest given to [#lagsBehind].
     long neededIndex() {
         return neededIndex;
     }
@@ -56,26 +57,30 @@ final class LocalReplica implements AutoCloseable {
                 : new Submission.NotNow("this member does not lead", null);
     }
 
-    /// Returns the request for the read index of a read that has begun.
+    /// Builds the read index request for the leader, with this replica's applied index and its
+    /// latest Raft term.
     ReadRequest readRequest() {
         var applied = replica.applied().index();
         try {
             return new ReadRequest(applied, OptionalLong.of(node.newestTerm()));
         } catch (IOException e) {
-            // the server is being rebuilt: the leader asks other voters
+            // Omits this member's term while its Raft server is being rebuilt; the leader then asks
+            // other voters.
             return new ReadRequest(applied, OptionalLong.empty());
         }
     }
 
     /// Returns the log index that a read must wait for to see every write acknowledged so far.
     ///
-    /// @param terms those that are known already, by member
+    /// @param terms the voters' Raft terms that are known already, by member
     Submission readIndex(Map<Long, Long> terms, Duration timeout) {
         if (!node.view().leads()) {
             return new Submission.NotNow("this member does not lead", null);
         }
         if (node.view().isOnlyVoter()) {
-            // no other member can have acknowledged a write, but after a start some may be queued
+            // Skips confirming leadership: with a single voter, no other member can have
+            // acknowledged a write. Uses the last committed entry passed to the state machine,
+            // since after a start some entries may still be queued.
             return new Submission.Done(node.view().lastHandedOver(), new byte[0]);
         }
         return readIndex.await(terms, timeout);

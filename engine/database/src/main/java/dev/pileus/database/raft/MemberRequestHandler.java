@@ -19,7 +19,8 @@ import java.util.OptionalLong;
 
 /// Handles the database requests of other members.
 final class MemberRequestHandler implements RequestHandler {
-    /// Slightly shorter than the caller's timeout, so that the caller receives the reason.
+    /// How long handling a request may wait; slightly shorter than the caller's timeout, so that
+    /// the caller receives the reason for a failure.
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     static final Duration LONG_POLL = Duration.ofSeconds(8);
@@ -111,7 +112,8 @@ final class MemberRequestHandler implements RequestHandler {
     private byte[] lead(long from, RequestKind kind, byte[] content) throws WireException {
         var local = local();
         if (kind == RequestKind.PROPOSE) {
-            // validate first: an undecodable entry in the log would halt every replica
+            // Validates the entry before proposing it: an undecodable entry in the log would halt
+            // every replica.
             EntryCodec.decode(content);
         }
         var submission = LeaderClient.perform(local, from, kind, content, TIMEOUT);
@@ -144,7 +146,8 @@ final class MemberRequestHandler implements RequestHandler {
         }
         var answer = out.toBytes();
         return answer.length > ChannelServer.LARGEST_ANSWER
-                // an error result, not a refusal, which would be retried on the next member
+                // Returns an error result instead of a refusal, which would be retried on the next
+                // member.
                 ? new ByteWriter().flag(false).text("the answer is too large").toBytes()
                 : answer;
     }
