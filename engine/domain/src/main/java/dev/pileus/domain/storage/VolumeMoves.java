@@ -102,7 +102,7 @@ public final class VolumeMoves {
         }
     }
 
-    /// Deletes the database row and the volume of an instance or custom volume. The volume gets a
+    /// Deletes the database row and the files of a custom volume. The volume gets a
     /// temporary name before the row is deleted, so a new volume of the same name is not affected.
     ///
     /// @param deletion deletes the row

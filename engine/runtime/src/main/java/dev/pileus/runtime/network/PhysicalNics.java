@@ -21,9 +21,13 @@ final class PhysicalNics {
 
     private final Map<Key, Moved> moved = new HashMap<>();
 
+    /// Identifies a physical NIC by its container and interface name.
+    ///
     /// @param name the interface's name in the container
     private record Key(String handle, String name) {}
 
+    /// A host interface that was moved into a container's network namespace.
+    ///
     /// @param original the arguments of `ip link set` that restore the interface on the host
     private record Moved(NetworkNamespace namespace, List<String> original) {}
 
@@ -55,7 +59,8 @@ final class PhysicalNics {
                         List.of("link", "set", "dev", nic.parent(), "name", nic.name(), "up"));
         words.addAll(properties);
         try {
-            // the kernel moves an interface before it renames it, so the name must be free
+            // Checks that the name is free in the container first, since the kernel moves an
+            // interface before it renames it.
             if (has(one, nic.name())) {
                 forget(key);
                 throw host.problem("the container has an interface of that name");
@@ -67,7 +72,8 @@ final class PhysicalNics {
         }
     }
 
-    /// Takes back an interface that may have arrived in the container under either name.
+    /// Returns an interface to the host after a failed move, which may have left it in the
+    /// container under its old or new name.
     private void undo(Key key, String parent) {
         var one = moved.get(key);
         if (one == null) {
@@ -96,7 +102,7 @@ final class PhysicalNics {
                                 List.of("name", nic.parent())));
     }
 
-    /// Returns a NIC to the host.
+    /// Moves a NIC from a container back to the host, under its original name.
     ///
     /// @return false if it is not tracked
     synchronized boolean remove(String handle, String name) {
@@ -114,7 +120,8 @@ final class PhysicalNics {
         return true;
     }
 
-    /// Returns the NICs of a stopped container, except those that liblxc has returned.
+    /// Moves the NICs of a stopped container back to the host, except those that liblxc has already
+    /// moved back.
     synchronized void release(String handle) {
         Map.copyOf(moved)
                 .forEach((key, one) -> {

@@ -40,7 +40,7 @@ public final class BtrfsDirectory implements AutoCloseable {
     private static final long QUOTA_RESCAN_WAIT = 0x942EL;
     private static final long SNAP_DESTROY_V2 = 0x5000943FL;
 
-    /// The size of the largest argument structure.
+    /// The size in bytes of the largest ioctl argument structure.
     private static final int ARGUMENTS = 4096;
 
     /// Offsets in `btrfs_ioctl_vol_args_v2`; the name shares its place with a subvolume's ID.
@@ -75,7 +75,7 @@ public final class BtrfsDirectory implements AutoCloseable {
         }
     }
 
-    /// Opens a directory of the same file system by its numbers.
+    /// Opens a directory of the same file system by subvolume ID and inode number.
     ///
     /// @throws ErrnoException if it has been deleted
     public BtrfsDirectory open(long subvolume, long inode) throws IOException {
@@ -86,7 +86,8 @@ public final class BtrfsDirectory implements AutoCloseable {
         var generation = (int) found.getFirst().content().getLong(0);
         return new BtrfsDirectory(
                 directory.whileOpen(arena -> {
-                    // struct file_handle with a btrfs_fid of type FILEID_BTRFS_WITHOUT_PARENT
+                    // Builds a struct file_handle with a btrfs_fid of type
+                    // FILEID_BTRFS_WITHOUT_PARENT.
                     var handle = arena.allocate(32, Long.BYTES);
                     handle.set(JAVA_INT, 0, 20);
                     handle.set(JAVA_INT, 4, 0x4d);
@@ -119,7 +120,8 @@ public final class BtrfsDirectory implements AutoCloseable {
         return ask(INO_LOOKUP, lookup -> lookup.set(JAVA_LONG, 8, ROOT_INODE)).getLong(0);
     }
 
-    /// Returns the ID of a subvolume in this directory, which no container may control.
+    /// Returns the ID of the subvolume with this name in the directory. The name is resolved by
+    /// path, so no container may control it.
     public long subvolumeNamed(byte[] name) throws IOException {
         try (var found =
                 new BtrfsDirectory(
@@ -146,7 +148,7 @@ public final class BtrfsDirectory implements AutoCloseable {
     public List<Nested> nested(long subvolume) throws IOException {
         var found = new ArrayList<Nested>();
         for (var item : search(ROOT_TREE, subvolume, ROOT_REF)) {
-            // struct btrfs_root_ref, followed by the name
+            // Parses a struct btrfs_root_ref, which is followed by the subvolume's name.
             var name = new byte[Short.toUnsignedInt(item.content().getShort(16))];
             item.content().get(18, name);
             found.add(
@@ -240,7 +242,8 @@ public final class BtrfsDirectory implements AutoCloseable {
 
     private record Item(long offset, ByteBuffer content) {}
 
-    /// Returns the items of one object and type in a tree.
+    /// Returns the items with one object ID and item type from a btrfs metadata tree, using the
+    /// ioctl `TREE_SEARCH`.
     private List<Item> search(long tree, long object, int type) throws IOException {
         var found = new ArrayList<Item>();
         while (true) {
@@ -249,8 +252,8 @@ public final class BtrfsDirectory implements AutoCloseable {
                     ask(
                             TREE_SEARCH,
                             key -> {
-                                // struct btrfs_ioctl_search_key: ranges of objects, offsets,
-                                // transactions and types
+                                // Fills a btrfs_ioctl_search_key: the ranges of objects, offsets,
+                                // transactions and types.
                                 long[] ranges = {tree, object, object, from, -1, 0, -1};
                                 MemorySegment.copy(ranges, 0, key, JAVA_LONG, 0, ranges.length);
                                 key.set(JAVA_INT, 56, type);
@@ -261,7 +264,8 @@ public final class BtrfsDirectory implements AutoCloseable {
             if (count == 0) {
                 return found;
             }
-            // each item follows a btrfs_ioctl_search_header, in the byte order of the disk
+            // Parses the search results: each item follows a btrfs_ioctl_search_header and is
+            // little-endian, as on disk.
             for (int i = 0, at = 104; i < count; i++) {
                 var length = answer.getInt(at + 28);
                 found.add(
@@ -273,7 +277,8 @@ public final class BtrfsDirectory implements AutoCloseable {
         }
     }
 
-    /// Makes a call that may wait for the disk, which must not pin a virtual thread's carrier.
+    /// Runs an ioctl that may wait for the disk on its own platform thread, so that it does not pin
+    /// a virtual thread's carrier.
     private void change(long request, Consumer<MemorySegment> arguments) throws IOException {
         DedicatedThread.call("btrfs", () -> ask(request, arguments));
     }

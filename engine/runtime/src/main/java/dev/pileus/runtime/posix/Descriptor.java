@@ -12,7 +12,7 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 /// An open file descriptor. Closing waits for the calls in progress, which are all short, so that
 /// none uses a descriptor number that has been reused. Thread-safe.
 public final class Descriptor implements AutoCloseable {
-    /// `struct pollfd`.
+    /// The layout of `struct pollfd`, the argument of `poll(2)`.
     private static final MemoryLayout WAITING =
             MemoryLayout.structLayout(
                     ValueLayout.JAVA_INT, ValueLayout.JAVA_SHORT, ValueLayout.JAVA_SHORT);
@@ -132,7 +132,7 @@ public final class Descriptor implements AutoCloseable {
                 Libc.CLOSE.call(number);
             }
         } catch (ErrnoException e) {
-            // the kernel releases the descriptor even if close fails
+            // Ignores the error: the kernel releases the descriptor even if close fails.
         } finally {
             use.writeLock().unlock();
         }

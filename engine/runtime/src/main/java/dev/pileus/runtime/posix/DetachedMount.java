@@ -21,7 +21,8 @@ final class DetachedMount {
     private static final int OPEN_TREE_CLONE = 1;
     private static final long MS_PRIVATE = 1 << 18;
 
-    /// `struct mount_attr`: what to set, what to clear, propagation, the user namespace's file.
+    /// The layout of `struct mount_attr`: attributes to set, attributes to clear, propagation, and
+    /// the user namespace's descriptor.
     private static final MemoryLayout ATTRIBUTES =
             MemoryLayout.sequenceLayout(4, ValueLayout.JAVA_LONG);
 

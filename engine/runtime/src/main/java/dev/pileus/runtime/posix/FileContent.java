@@ -8,7 +8,7 @@ import java.lang.foreign.MemorySegment;
 public final class FileContent implements AutoCloseable {
     private static final int SEEK_DATA = 3;
 
-    /// `FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE`.
+    /// The `fallocate(2)` mode that punches a hole: `FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE`.
     private static final int PUNCH_HOLE = 3;
 
     private final Descriptor file;

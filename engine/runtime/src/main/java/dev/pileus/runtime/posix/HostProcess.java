@@ -172,8 +172,9 @@ public final class HostProcess implements AutoCloseable {
         carry(streams.output(), sink);
     }
 
-    /// Copies standard error like [#carryOutput]. Returns at once for a terminal, which merges
-    /// both.
+    /// Copies standard error to the sink until the process has exited or all writers have closed
+    /// it. Blocks in system calls. Returns at once for a terminal, which merges it into standard
+    /// output.
     public void carryErrors(Sink sink) throws IOException, InterruptedException {
         carry(streams.errors(), sink);
     }
@@ -183,7 +184,8 @@ public final class HostProcess implements AutoCloseable {
         if (stream.isEmpty()) {
             return;
         }
-        // not a confined arena: the sink may pass the buffer to other threads, and be interrupted
+        // Avoids a confined arena: the sink may pass the buffer to other threads, and be
+        // interrupted.
         var buffer = Arena.ofAuto().allocate(CHUNK);
         try {
             while (true) {
@@ -202,7 +204,7 @@ public final class HostProcess implements AutoCloseable {
             if (e.errno() != ErrnoException.EIO) {
                 throw e;
             }
-            // EIO is the end of file of a terminal that no process has open
+            // Treats EIO as end of file: a terminal reports it once no process has it open.
         }
     }
 

@@ -100,7 +100,8 @@ enum Libc {
     private final String function;
     private final MethodHandle handle;
 
-    /// The handle as `(MemorySegment, Object[])long`. Adapted at the first call, not at startup.
+    /// The function's method handle, adapted to `(MemorySegment, Object[])long`. Created at the
+    /// first call, not at startup.
     @SuppressWarnings("ImmutableEnumChecker") // a cache; racing threads store equivalent handles
     private volatile @Nullable MethodHandle spreader;
 
@@ -108,6 +109,8 @@ enum Libc {
         this(function, result, -1, parameters);
     }
 
+    /// Links a function of the C library, which may be variadic.
+    ///
     /// @param fixed how many parameters come before `...`, -1 when there is none
     @SuppressWarnings("restricted") // to call into the C library is what this class is for
     Libc(String function, MemoryLayout result, int fixed, MemoryLayout... parameters) {

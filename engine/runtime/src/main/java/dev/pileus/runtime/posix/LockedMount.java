@@ -77,7 +77,7 @@ final class LockedMount {
                                             "cat"))
                             .redirectErrorStream(true)
                             .start();
-            // cat echoes the line once the namespace has been created
+            // Waits until the namespace exists, by sending a line that cat echoes only then.
             process.getOutputStream().write('\n');
             process.getOutputStream().flush();
             if (process.getInputStream().read() != '\n') {

@@ -129,7 +129,7 @@ public final class PathHandle implements AutoCloseable {
             if (e.errno() != ErrnoException.EPERM) {
                 throw e;
             }
-            // only root and the owner may keep the access time
+            // Retries without O_NOATIME, which only root and the file's owner may use.
             return reopen(access);
         }
     }
@@ -214,7 +214,8 @@ public final class PathHandle implements AutoCloseable {
         return arena.allocateFrom(file.path().toString());
     }
 
-    /// Rejects the names that would lead out of the directory.
+    /// Converts an entry's name to a C string. Fails with `EINVAL` if it is empty, `.` or `..`, or
+    /// contains a slash or NUL, so that it cannot lead out of the directory.
     private static MemorySegment entry(Arena arena, String name) throws ErrnoException {
         if (name.isEmpty()
                 || name.equals(".")

@@ -27,7 +27,7 @@ public final class RootDirectory implements AutoCloseable {
     /// Estimated memory overhead of one listed name, counted in addition to its characters.
     private static final int NAME_OVERHEAD = 48;
 
-    /// Linux's `PATH_MAX`.
+    /// The maximum length of a path, Linux's `PATH_MAX`.
     private static final int LONGEST_PATH = 4096;
 
     private static final long OPENAT2 = 437;
@@ -46,7 +46,7 @@ public final class RootDirectory implements AutoCloseable {
     private static final int O_CLOEXEC = 02000000;
     private static final int O_PATH = 010000000;
 
-    /// Differs between CPU architectures.
+    /// The open flag `O_NOFOLLOW`, whose value differs between CPU architectures.
     private static final int O_NOFOLLOW =
             System.getProperty("os.arch").equals("aarch64") ? 0100000 : 0400000;
 
@@ -60,7 +60,7 @@ public final class RootDirectory implements AutoCloseable {
 
     private static final int LISTING = 1 << 15;
 
-    /// `struct open_how`: flags, mode, resolve.
+    /// The layout of `struct open_how`, the argument of `openat2(2)`: flags, mode, resolve.
     private static final MemoryLayout HOW = MemoryLayout.sequenceLayout(3, ValueLayout.JAVA_LONG);
 
     private final Descriptor directory;

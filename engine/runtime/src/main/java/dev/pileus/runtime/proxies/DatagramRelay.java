@@ -19,7 +19,8 @@ import org.slf4j.LoggerFactory;
 final class DatagramRelay implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(DatagramRelay.class);
 
-    /// Beyond this number, the client that has been silent the longest loses its socket.
+    /// The maximum number of UDP clients. Beyond it, the client that has been silent the longest
+    /// loses its socket.
     private static final int MOST_CLIENTS = 1024;
 
     private static final int LARGEST_DATAGRAM = 65_535;
@@ -33,7 +34,7 @@ final class DatagramRelay implements Closeable {
     private final Thread thread =
             Thread.ofPlatform().daemon().name("proxy-udp").unstarted(this::run);
 
-    /// A sender, and the socket on which its datagrams arrive.
+    /// A UDP client: its address, and the listening socket on which its datagrams arrive.
     private record Client(DatagramChannel listener, SocketAddress address) {}
 
     private DatagramRelay(Selector selector, Ports target, ProxySide connecting) {
@@ -42,7 +43,8 @@ final class DatagramRelay implements Closeable {
         this.connecting = connecting;
     }
 
-    /// Listens on all of the ports, or on none.
+    /// Starts a relay that listens on all of the ports; if one cannot be bound, closes the others
+    /// and throws.
     static DatagramRelay open(Ports ports, ProxySide listening, Ports target, ProxySide connecting)
             throws IOException {
         var relay = new DatagramRelay(Selector.open(), target, connecting);
@@ -113,7 +115,7 @@ final class DatagramRelay implements Closeable {
         ProxySide.closeQuietly(selector);
     }
 
-    /// Returns when the ports are free.
+    /// Stops the relay, and waits up to 10 seconds until its ports are free.
     @Override
     public void close() {
         thread.interrupt();

@@ -62,7 +62,8 @@ public final class ProxyServers {
 
     private ProxySide container(String handle) throws IOException {
         var process = pids.pid(handle).orElseThrow(ProxyServers::stopped);
-        // unlike a PID, a handle does not match a later process
+        // Tracks the container's init by ProcessHandle, which unlike a PID cannot match a later
+        // process.
         var init = ProcessHandle.of(process).orElseThrow(ProxyServers::stopped);
         var files =
                 SocketFiles.of(
@@ -96,17 +97,17 @@ public final class ProxyServers {
                 : StreamRelay.open(device, listening, connecting);
     }
 
-    /// Ends one device, if it is open.
+    /// Closes one proxy device of a container, if it is open.
     public void close(String handle, String device) {
         close(new Key(handle, device)::equals);
     }
 
-    /// Ends the devices of one container.
+    /// Closes all proxy devices of one container.
     public void close(String handle) {
         close(key -> key.handle.equals(handle));
     }
 
-    /// Ends all devices, and those that are still being opened.
+    /// Closes all proxy devices, including those that are still being opened.
     public void shutDown() {
         shutDown = true;
         close(key -> true);

@@ -41,7 +41,9 @@ final class ProxySide implements Closeable {
     private final @Nullable NetworkNamespace network;
     private final Semaphore threads = new Semaphore(MOST_THREADS);
 
-    /// @param network null for the host's
+    /// Creates the host's or a container's side of a proxy device.
+    ///
+    /// @param network the container's network namespace; null for the host's
     ProxySide(SocketFiles files, @Nullable NetworkNamespace network) {
         this.files = files;
         this.network = network;
@@ -98,7 +100,8 @@ final class ProxySide implements Closeable {
                 channel -> channel.connect(remote(ports, index)).configureBlocking(false));
     }
 
-    /// A wildcard listens for both IPv4 and IPv6, as with Incus.
+    /// Returns whether the address is a wildcard, which listens on both IPv4 and IPv6, as with
+    /// Incus.
     private static boolean isAny(Ports ports) {
         return ports.address().isAnyLocalAddress();
     }
@@ -114,7 +117,8 @@ final class ProxySide implements Closeable {
                 ports.address(), ports.numbers().get(ports.count() == 1 ? 0 : index));
     }
 
-    /// Replaces a wildcard with loopback, as the kernel does. Java would look up the host's name.
+    /// Returns the socket address to connect to. Replaces a wildcard with loopback, as the kernel
+    /// does; Java would look up the host's name.
     private static InetSocketAddress remote(Ports ports, int index) {
         var loopback =
                 InetAddress.ofLiteral(

@@ -24,7 +24,8 @@ import org.slf4j.LoggerFactory;
 final class StreamRelay implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(StreamRelay.class);
 
-    /// Bounds the daemon's memory and file descriptors; further connections wait.
+    /// The maximum number of concurrent connections of one proxy device, which bounds the daemon's
+    /// memory and file descriptors; further connections wait.
     private static final int MOST_CONNECTIONS = 1024;
 
     private static final int BUFFER_BYTES = 8192;
@@ -41,7 +42,8 @@ final class StreamRelay implements Closeable {
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Semaphore connections = new Semaphore(MOST_CONNECTIONS);
 
-    /// Interrupting these threads closes the channels that they use.
+    /// The threads that accept and serve connections. Interrupting them closes the channels that
+    /// they use.
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
     private StreamRelay(ProxyDevice device, ProxySide listening, ProxySide connecting) {
@@ -50,7 +52,8 @@ final class StreamRelay implements Closeable {
         this.connecting = connecting;
     }
 
-    /// Listens on all of the device's sockets, or on none.
+    /// Starts a relay that listens on all of the device's sockets; if one cannot be bound, closes
+    /// the others and throws.
     static StreamRelay open(ProxyDevice device, ProxySide listening, ProxySide connecting)
             throws IOException {
         var relay = new StreamRelay(device, listening, connecting);
@@ -100,7 +103,8 @@ final class StreamRelay implements Closeable {
                 var server = connecting.connect(device.connect(), index)) {
             if (client.supportedOptions().contains(StandardSocketOptions.TCP_NODELAY)) {
                 client.setOption(StandardSocketOptions.TCP_NODELAY, true);
-                // a client that has vanished would otherwise keep its place for ever
+                // Enables keep-alive, or a client that has vanished would hold its connection slot
+                // forever.
                 client.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
             }
             var answers = Thread.startVirtualThread(() -> copy(server, client));
@@ -113,13 +117,15 @@ final class StreamRelay implements Closeable {
         }
     }
 
-    /// Copies until the end of input, and passes that on; the other direction stays open.
+    /// Copies one direction of a connection until end of input, then half-closes the destination;
+    /// the other direction stays open.
     private static void copy(SocketChannel from, SocketChannel to) {
         var buffer = ByteBuffer.allocate(BUFFER_BYTES);
         try {
             while (from.read(buffer.clear()) >= 0) {
                 if (!write(buffer.flip(), to)) {
-                    // the other direction still delivers what that peer sent before it closed
+                    // Stops only this direction after a failed write, so that data which the peer
+                    // sent before it closed is still delivered.
                     return;
                 }
             }
@@ -141,8 +147,8 @@ final class StreamRelay implements Closeable {
         }
     }
 
-    /// Ends the connections too. The kernel frees a port only when the thread that accepts on it
-    /// has returned, so this waits for the threads.
+    /// Closes the listeners and all connections. Waits for the threads, since the kernel frees a
+    /// port only when the thread that accepts on it has returned.
     @Override
     public void close() {
         closed.countDown();

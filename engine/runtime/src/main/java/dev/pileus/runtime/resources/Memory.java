@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 
 /// Reads the host's memory usage, in total and per NUMA node.
 final class Memory {
-    /// `MemTotal: 24684084 kB`, `Node 0 MemTotal: 24684084 kB`, `HugePages_Total: 0`.
+    /// Matches a line of a `meminfo` file, such as `MemTotal: 24684084 kB`, `Node 0 MemTotal:
+    /// 24684084 kB` or `HugePages_Total: 0`.
     private static final Pattern LINE =
             Pattern.compile("(?:Node \\d+ )?(\\w+)(?:\\(\\w+\\))?:\\s+(\\d+)( kB)?");
 

@@ -58,7 +58,8 @@ public enum BlockFileSystem {
             MKFS_XFS.run("-q", "-K", device.toString());
             return;
         }
-        // small file systems would get blocks of 1 KiB, and keep them when they grow
+        // Fixes the block size at 4 KiB: small file systems would get 1 KiB, and keep that when
+        // they grow.
         var common =
                 List.of(
                         "-q",
@@ -76,7 +77,7 @@ public enum BlockFileSystem {
         } else if (!MKFS_EXT4
                 .attempt(with(common, "nodiscard,assume_storage_prezeroed=1"))
                 .well()) {
-            // e2fsprogs before 1.47
+            // Retries without assume_storage_prezeroed, which e2fsprogs before 1.47 lacks.
             MKFS_EXT4.run(with(common, "nodiscard,lazy_journal_init=1"));
         }
     }
@@ -85,7 +86,8 @@ public enum BlockFileSystem {
         return Stream.concat(words.stream(), Stream.of(last)).toArray(String[]::new);
     }
 
-    /// Adds what the file system needs to the chosen options. Clones share their origin's UUID.
+    /// Returns the chosen mount options, plus `nouuid` for XFS, since clones share their origin's
+    /// UUID.
     public String mountOptions(String chosen) {
         return this == XFS ? chosen + ",nouuid" : chosen;
     }
@@ -109,7 +111,8 @@ public enum BlockFileSystem {
     /// Resizes an ext4 that is not mounted; 400 if its files do not fit.
     public static void resizeExt4(Path device, long bytes) {
         var check = E2FSCK.attempt("-f", "-p", device.toString());
-        // 1 reports that it has corrected something, such as a missing lost+found
+        // Accepts exit code 1, with which e2fsck reports a correction, such as of a missing
+        // lost+found.
         if (check.code() > 1) {
             throw new ApiException(
                     500,

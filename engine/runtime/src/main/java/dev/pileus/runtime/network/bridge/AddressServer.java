@@ -40,6 +40,8 @@ final class AddressServer {
     private final DhcpHosts hosts;
     private final LeaseFile leaseFile;
 
+    /// Creates the manager of one network's dnsmasq, without starting it.
+    ///
     /// @param folder the directory for dnsmasq's configuration, leases and PID file
     AddressServer(HostCommand host, Path folder, String network) {
         this.host = host;
@@ -135,7 +137,8 @@ final class AddressServer {
         }
     }
 
-    /// IPv6 leases name no MAC address, so all that have a static address count.
+    /// Returns whether a DHCP lease holds a static address that is reserved for another MAC
+    /// address. IPv6 leases name no MAC address, so every IPv6 lease of a static address counts.
     private static boolean isInTheWay(LeaseFile.Entry held, List<StaticLease> leases) {
         var address = NicAddresses.address(Map.of("address", held.address()), "address");
         return leases.stream()
@@ -174,7 +177,7 @@ final class AddressServer {
                 }
             }
             reloadWithout(isIpv4.or(lease -> !lease.isIpv4() && gone.contains(lease.hostName())));
-            // last, so that a release that fails half-way is repeated
+            // Removes the reservations last, so that a release that fails half-way is repeated.
             hosts.release(hardwareAddresses);
             reload();
         } catch (IOException e) {
@@ -236,8 +239,8 @@ final class AddressServer {
                 });
     }
 
-    /// Returns the running dnsmasq. PIDs are reused, so its arguments must name this network's
-    /// file.
+    /// Returns the running dnsmasq. PIDs are reused, so the process counts only if its arguments
+    /// name this network's configuration file.
     private Optional<ProcessHandle> process() {
         try {
             var pid = Long.parseLong(Files.readString(pidFile()).strip());

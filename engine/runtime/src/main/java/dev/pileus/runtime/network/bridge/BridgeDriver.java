@@ -108,7 +108,7 @@ public final class BridgeDriver implements NetworkDriver {
         if (!link.exists()) {
             ports(name).demandPresent(wanted.ports());
             if (!link.create()) {
-                // another member on this host created it first
+                // Leaves the bridge alone: another member on this host created it first.
                 return;
             }
             folder(name).forgetApplied();

@@ -43,7 +43,7 @@ final class BridgeFolder {
         try {
             for (var one : List.of(parent, path)) {
                 Files.createDirectories(one);
-                // dnsmasq reads its files as another user
+                // Makes the directory traversable, since dnsmasq reads its files as another user.
                 Files.setPosixFilePermissions(one, PASSABLE);
             }
             Files.deleteIfExists(path.resolve(APPLIED));

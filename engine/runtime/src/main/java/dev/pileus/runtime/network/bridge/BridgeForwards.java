@@ -25,7 +25,8 @@ final class BridgeForwards {
         applied.put(network.name(), chains);
     }
 
-    /// Makes the next [#set] apply its rules, whatever they are.
+    /// Forgets which forwarding rules were applied to a network, so that the next [#set] writes
+    /// them even if they are unchanged.
     void forget(String network) {
         applied.remove(network);
     }

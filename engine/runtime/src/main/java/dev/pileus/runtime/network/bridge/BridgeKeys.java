@@ -13,7 +13,7 @@ import dev.pileus.domain.options.ValueRule;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// The keys of bridges (contract 14).
+/// The configuration keys of bridge networks, with their validation rules (contract 14).
 final class BridgeKeys {
     private static final String ADDRESS =
             "((25[0-5]|2[0-4]\\d|1?\\d?\\d)\\.){3}(25[0-5]|2[0-4]\\d|1?\\d?\\d)";

@@ -16,6 +16,8 @@ final class BridgeLink {
     private final String mark;
     private final HostCommand host;
 
+    /// Refers to the host interface of a bridge, which need not exist yet.
+    ///
     /// @param mark the interface alias that marks a bridge as owned by this member
     BridgeLink(HostFiles files, String name, String mark) {
         this.files = files;
@@ -51,7 +53,8 @@ final class BridgeLink {
     ///
     /// @return false if an interface of that name was created concurrently
     boolean create() {
-        // set the alias under a temporary name: an unmarked bridge would stay foreign forever
+        // Creates the bridge under a temporary name until it has its ownership alias: after a
+        // crash, a bridge without the alias would never be recognized as this member's.
         var draft = "pnew" + Integer.toHexString((mark + name).hashCode());
         if (files.exists(NET + draft)) {
             host.ip("link", "delete", "dev", draft);

@@ -88,7 +88,8 @@ final class BridgePorts {
                     host.ip("link", "set", "dev", port, "type", "bridge_slave", "hairpin", "on");
                 }
             } catch (ApiException e) {
-                // the instance may have stopped meanwhile
+                // Only logs the failure to enable hairpin mode, since the instance may have stopped
+                // meanwhile.
                 LOG.debug("No hairpin mode on {}: {}", port, e.text());
             }
         }

@@ -18,16 +18,19 @@ import java.util.stream.Stream;
 
 /// The files that tell dnsmasq the host names and static addresses of MAC addresses.
 final class DhcpHosts {
-    /// Lines of `MAC,address…`, which dnsmasq reads if instances choose their own names.
+    /// The hosts file with lines of `MAC,address…`, which dnsmasq reads if instances choose their
+    /// own names.
     static final String ADDRESSES = "dnsmasq.addresses";
 
-    /// Addresses and names together, since dnsmasq uses only one line for a MAC address.
+    /// The hosts file with both the static addresses and the name of each MAC address, since
+    /// dnsmasq uses only one line per MAC address.
     static final String MERGED = "dnsmasq.merged";
 
-    /// Lines of `MAC,hostname`, oldest first.
+    /// The file of reserved host names, with lines of `MAC,hostname`, oldest first.
     private static final String NAMES = "dnsmasq.hosts";
 
-    /// The MAC addresses of the instances' NICs, also of those without a reserved name.
+    /// The file that lists the MAC addresses of the instances' NICs, including those without a
+    /// reserved name.
     private static final String NICS = "nics";
 
     /// Matches `MAC,hostname`, except for names that dnsmasq would parse as a keyword or lease
@@ -37,11 +40,11 @@ final class DhcpHosts {
                     "[0-9a-f:]+,(?!(?:ignore|infinite|\\d+[smhdw]?)$)[a-z0-9-]+",
                     Pattern.CASE_INSENSITIVE);
 
-    /// Clients can write any text to `volatile.NIC.hwaddr`.
+    /// Matches a valid MAC address; clients can write any text to `volatile.NIC.hwaddr`.
     private static final Pattern MAC = Pattern.compile("[0-9a-f]{2}(:[0-9a-f]{2}){5}");
 
-    /// Number of names kept. Older ones belong to deleted instances, since dnsmasq holds at most
-    /// 1,000 leases.
+    /// The maximum number of reserved host names that are kept. Older ones belong to deleted
+    /// instances, since dnsmasq holds at most 1,000 leases.
     private static final int MAX_NAMES = 2_000;
 
     private final Path folder;
@@ -117,7 +120,8 @@ final class DhcpHosts {
         return true;
     }
 
-    /// Writes both files that dnsmasq may read.
+    /// Writes the hosts file that merges static addresses and names, and creates the addresses-only
+    /// file if it is missing.
     void merge() throws IOException {
         var addresses = read(ADDRESSES);
         var byMac = byMac(addresses);

@@ -16,7 +16,7 @@ final class DhcpRelease {
     private static final int HARDWARE_ADDRESS_AT = 28;
     private static final int OPTIONS_AT = 236;
 
-    /// A request, from an Ethernet address of six bytes.
+    /// The first bytes of the DHCP message: BOOTREQUEST, hardware type Ethernet, address length 6.
     private static final byte[] HEADER = {1, 1, 6};
 
     private static final int MAGIC_COOKIE = 0x6382_5363;
@@ -26,7 +26,7 @@ final class DhcpRelease {
 
     private DhcpRelease() {}
 
-    /// Sends the message; the server does not answer it.
+    /// Sends a DHCPRELEASE for a lease to dnsmasq, which does not answer it.
     ///
     /// @param server the IPv4 address of the bridge
     static void send(InetAddress server, LeaseFile.Entry lease) throws IOException {

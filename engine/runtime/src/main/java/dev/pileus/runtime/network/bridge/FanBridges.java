@@ -27,22 +27,24 @@ import org.slf4j.LoggerFactory;
 final class FanBridges implements FanDriver {
     private static final Logger LOG = LoggerFactory.getLogger(FanBridges.class);
 
-    /// The file with this member's address in the underlay. It is written first and emptied last,
-    /// and marks the tunnel and the table as this member's.
+    /// The file with this member's address in the underlay. It marks the tunnel and the nftables
+    /// table as this member's, so it is written before they are created and emptied after they are
+    /// deleted.
     private static final String ADDRESS = "fan.address";
 
-    /// The file with the settings of a tunnel that is complete.
+    /// The file with the tunnel's settings, written once the tunnel is completely set up.
     private static final String APPLIED = "fan.applied";
 
     private static final String HOSTS = "fan.hosts";
 
-    /// The headers of IPv4, UDP, VXLAN and Ethernet, in bytes.
+    /// The tunnel's overhead per packet in bytes: the headers of IPv4, UDP, VXLAN and Ethernet.
     private static final int OVERHEAD = 50;
 
     private final HostFiles files;
     private final Path stateDir;
 
-    /// The firewall chains of each network, which name its peers, as of its last routing.
+    /// The nftables chains last applied to each fan network. They list its peers, so unchanged
+    /// chains mean unchanged routes.
     private final Map<String, String> routed = new HashMap<>();
 
     FanBridges(HostFiles files, Path stateDir) {
@@ -72,9 +74,10 @@ final class FanBridges implements FanDriver {
         }
     }
 
-    /// Returns this member's place in the underlay; empty if the network is no fan.
+    /// Returns this member's interface and address in the fan's underlay; empty if the network is
+    /// not a fan.
     ///
-    /// @throws ApiException 400 if it has none
+    /// @throws ApiException 400 if the member has no address in the underlay
     Optional<Underlay> locate(LocalNetwork network) {
         if (!Fan.isFan(network.config())) {
             return Optional.empty();
@@ -131,8 +134,8 @@ final class FanBridges implements FanDriver {
                 : network.number("bridge.mtu");
     }
 
-    /// Creates the tunnel, without peers, unless it is as wanted; removes it from a standard
-    /// bridge.
+    /// Creates a fan's VXLAN tunnel, without peers, unless it is already up with the wanted
+    /// settings. Removes the tunnel if the network is not a fan.
     synchronized void bringUp(LocalNetwork network, Optional<Underlay> underlay) {
         var name = network.name();
         if (underlay.isEmpty()) {
@@ -190,7 +193,8 @@ final class FanBridges implements FanDriver {
     public synchronized void connect(LocalNetwork network, FanPeers peers) {
         var name = network.name();
         var own = address(name);
-        // a tunnel for another address plan is about to be replaced
+        // Skips a tunnel that is down, or that was made for other underlay or overlay subnets and
+        // is about to be replaced.
         if (own.isEmpty() || !folder(name).read(APPLIED).startsWith(plan(network) + " ")) {
             return;
         }
@@ -209,7 +213,8 @@ final class FanBridges implements FanDriver {
         setNames(network, peers.names());
     }
 
-    /// Writes the names only with the domain: a guest could otherwise claim a name of `/etc/hosts`.
+    /// Writes the names of other members' instances to a hosts file of dnsmasq. Only fully
+    /// qualified names are written: a guest could otherwise claim a name of `/etc/hosts`.
     private void setNames(LocalNetwork network, Map<String, String> names) {
         var host = HostCommand.network(network.name());
         var folder = folder(network.name());
@@ -222,7 +227,8 @@ final class FanBridges implements FanDriver {
             return;
         }
         try {
-            // replaced at once and world-readable, since dnsmasq reads it as another user
+            // Replaces the hosts file atomically and makes it world-readable, since dnsmasq reads
+            // it as another user.
             var draft = Files.writeString(folder.path().resolve(HOSTS + ".new"), text);
             Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rw-r--r--"));
             Files.move(draft, folder.path().resolve(HOSTS), StandardCopyOption.ATOMIC_MOVE);

@@ -12,8 +12,9 @@ import java.util.TreeSet;
 final class FanFirewall {
     private FanFirewall() {}
 
-    /// Returns the chains. The forward chain keeps instances from sending tunnel packets, which NAT
-    /// would give a member's address. Other VXLANs on the same port have other identifiers.
+    /// Returns the nftables chains of a fan. The forward chain keeps instances from sending tunnel
+    /// packets, to which NAT would give a member's address. The rules match the fan's VNI, so other
+    /// VXLANs on the same port are unaffected.
     ///
     /// @param own this member's address in the underlay
     static String chains(LocalNetwork network, String own, Set<String> peers) {

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 /// permanent neighbour and a forwarding entry, so nothing is flooded or learned. The kernel removes
 /// all three with the interface.
 final class FanTunnel {
-    /// The UDP port, which is the default of Linux.
+    /// The UDP port of the VXLAN tunnel, which is the default of Linux.
     static final int PORT = 8472;
 
     private static final String BATCH = "fan.batch";
@@ -72,7 +72,8 @@ final class FanTunnel {
         host.ip("route", "add", fan.overlay().toString(), "dev", name);
     }
 
-    /// Makes the peers the only ones that the tunnel reaches, without interrupting those that stay.
+    /// Updates the tunnel's routes, neighbours and forwarding entries to exactly these peers,
+    /// without interrupting traffic to those that stay.
     ///
     /// @param peers addresses in the underlay
     void route(Fan fan, Set<String> peers) {
@@ -101,7 +102,8 @@ final class FanTunnel {
         host.ip("-batch", batch(ip));
     }
 
-    /// Returns the first words of the listed lines that belong to no peer.
+    /// Returns the subnets or addresses in an `ip` or `bridge` listing (the first word of each
+    /// line) that belong to no peer.
     private static List<String> unwanted(
             String listing, Set<String> peers, Function<String, String> word) {
         var wanted = peers.stream().map(word).collect(Collectors.toSet());

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 final class ForwardChains {
     private ForwardChains() {}
 
-    /// Returns the chains; empty if there are no rules. Source translation comes before that of
-    /// [BridgeFirewall], since the first one that matches applies.
+    /// Returns the NAT chains for a network's forwards; empty if there are no rules. Their source
+    /// NAT has priority over that of [BridgeFirewall], since only the first match applies.
     static String render(LocalNetwork network, List<ForwardRule> rules) {
         if (rules.isEmpty()) {
             return "";
@@ -68,7 +68,7 @@ final class ForwardChains {
                 rule.listenPorts());
     }
 
-    /// Returns one rule for all ports, which the kernel looks up in a set or map.
+    /// Returns one NAT rule for all ports of a forward, which the kernel looks up in a set or map.
     ///
     /// @param field the port that is matched, such as `tcp dport`
     private static String translation(
@@ -89,8 +89,8 @@ final class ForwardChains {
                 .collect(Collectors.joining(", ", "%s : %s map { ".formatted(rule, field), " }"));
     }
 
-    /// Lets instances use the forwards of their own network: the target must answer through the
-    /// host, not across the bridge.
+    /// Returns the masquerade rule that lets instances use the forwards of their own network: the
+    /// target must answer through the host, not across the bridge.
     private static String masquerade(LocalNetwork network, InetAddress listen) {
         var subnet =
                 network.setting(listen instanceof Inet6Address ? "ipv6.address" : "ipv4.address");

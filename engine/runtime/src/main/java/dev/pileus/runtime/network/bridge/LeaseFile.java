@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 
 /// The lease file of dnsmasq, which may be changed only while dnsmasq is stopped.
 record LeaseFile(Path path) {
-    /// A lease.
+    /// One DHCP lease in dnsmasq's lease file.
     ///
     /// @param client the MAC address; for IPv6, a number that the client chose
     /// @param hostName empty if the client has none

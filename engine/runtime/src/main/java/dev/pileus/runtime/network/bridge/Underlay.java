@@ -11,7 +11,7 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// This host's place in the underlay of a fan.
+/// This host's interface and address in the underlay subnet of a fan network.
 ///
 /// @param address without a prefix length
 /// @param mtu that of the device, in bytes
