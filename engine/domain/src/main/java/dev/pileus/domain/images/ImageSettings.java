@@ -34,7 +34,8 @@ final class ImageSettings {
         return Flags.isOn(cluster.value(own, "images.auto_update_cached"));
     }
 
-    /// Returns the time between two checks for a newer image; not positive if there are none.
+    /// Returns the time between two checks for a newer image; zero or negative if automatic updates
+    /// are disabled.
     Duration updateInterval() {
         return Duration.ofHours(cluster.number(own, "images.auto_update_interval"));
     }

@@ -30,11 +30,11 @@ public final class ImageUpdates {
     private final ConfigValues settings;
     private final InstantSource time;
 
-    /// The time of the last attempt by image ID, which keeps a failing server from being asked in
-    /// every round. Only successful checks are stored in the database.
+    /// The time of the last update check by image ID, so that a failing image server is not queried
+    /// on every periodic run. Only successful checks are stored in the database.
     private final Map<Long, Instant> asked = new HashMap<>();
 
-    /// Creates the service.
+    /// Creates the service that updates images from their source servers.
     ///
     /// @param settings the cluster's configuration
     public ImageUpdates(
@@ -86,7 +86,8 @@ public final class ImageUpdates {
             try {
                 update(followed, progress);
             } catch (RuntimeException e) {
-                // one failing server must not block the updates from other servers
+                // Logs the failure and continues: one failing image server must not block the
+                // updates from the others.
                 LOG.warn(
                         "Image {} stays as it is: {}",
                         followed.image().fingerprint(),

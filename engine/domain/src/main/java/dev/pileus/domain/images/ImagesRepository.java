@@ -32,12 +32,14 @@ final class ImagesRepository {
 
     /// Returns the images of all projects, sorted by project and then by insertion order.
     static List<StoredImage> all(Reader reader) {
-        // read before the details, so that a concurrent change leaves the revision outdated
+        // Reads the image rows before their details, so that a concurrent change leaves the
+        // revision outdated and a write based on it conflicts.
         var images = reader.select(IMAGES);
         return images.list(new ImageDetails(reader)::image);
     }
 
-    /// The properties, aliases, profiles and holders of all images, loaded with one query each.
+    /// The properties, aliases and profiles of all images, and the members that store their files,
+    /// loaded with one query each.
     private static final class ImageDetails {
         private final Map<Long, Map<String, String>> properties = new HashMap<>();
         private final Map<Long, List<Image.Alias>> aliases = new HashMap<>();
@@ -107,7 +109,8 @@ final class ImagesRepository {
         }
     }
 
-    /// Inserts an image with its properties and profiles, held by one member.
+    /// Inserts an image with its properties and profiles, and records the one member that stores
+    /// its files.
     ///
     /// @param project the row ID of its project
     /// @param profiles the row ID of the project that owns its profiles

@@ -198,8 +198,8 @@ public final class ImagesService {
         events.publish(event("image-deleted", gone.image()));
     }
 
-    /// Merges the old image's settings with the new one's properties and expiry, which take
-    /// precedence. Requirements describe one build, so the old ones are dropped.
+    /// Merges the old image's settings with the new image's properties and expiry, which take
+    /// precedence. Drops the old `requirements.*` properties, since they describe only that build.
     private static ImageUpdate mergeSettings(Image old, Image next) {
         var properties = new TreeMap<>(old.properties());
         properties.keySet().removeIf(key -> key.startsWith("requirements."));
@@ -247,6 +247,8 @@ public final class ImagesService {
         events.publish(event("image-deleted", gone.image()));
     }
 
+    /// Throws 404 unless all the named profiles exist.
+    ///
     /// @param owner the row ID of the project that owns the profiles
     static void demandProfiles(Reader reader, long owner, List<String> names) {
         for (var name : names) {

@@ -38,15 +38,15 @@ public final class RemoteImages {
     /// Queries remote image servers.
     @FunctionalInterface
     public interface Servers {
-        /// Looks up the container image that the source names.
+        /// Looks up the container image that the source names on a remote image server.
         ///
-        /// @param architectures those that an alias may stand for, best first
+        /// @param architectures the architectures that an alias may resolve to, best first
         /// @throws ApiException 404 if the server answers that it has no such image, 500 if it
-        ///   fails or is unreachable
+        ///     fails or is unreachable
         Offer find(NewImage.Source source, List<String> architectures);
     }
 
-    /// An image that another server has.
+    /// An image that was found on a remote image server and can be downloaded.
     public interface Offer {
         /// Returns the full fingerprint.
         String fingerprint();
@@ -64,7 +64,7 @@ public final class RemoteImages {
         ImageUpload fetch(ImageUpload upload, Progress progress);
     }
 
-    /// Creates the service.
+    /// Creates the service that downloads remote images.
     ///
     /// @param settings the cluster's configuration
     /// @param host this member's architecture
@@ -117,7 +117,8 @@ public final class RemoteImages {
                 offer.fetch(upload, progress), request.offered(offer), false, updateSource);
     }
 
-    /// Returns where to look for newer versions; empty for a fingerprint or a private image.
+    /// Returns the server and alias to check for newer versions of a downloaded image; empty if the
+    /// image is private or was requested by fingerprint.
     static Optional<Origin> updateSource(NewImage.Source source, Offer offer) {
         return offer.isFoundByAlias() && source.secret().isEmpty()
                 ? Optional.of(Origin.of(source))
@@ -147,7 +148,7 @@ public final class RemoteImages {
         return servers.find(source, architectures);
     }
 
-    /// Downloads an offer as a private, cached image, unless the project already has it.
+    /// Downloads a remote image as a private, cached image, unless the project already has it.
     void cache(
             String project,
             Offer offer,
@@ -169,14 +170,14 @@ public final class RemoteImages {
                                     updateSource),
                     progress);
         } catch (ApiException e) {
-            // a concurrent request may have imported it first
+            // Ignores a 409 conflict: a concurrent request has imported the same image first.
             if (e.status() != HttpURLConnection.HTTP_CONFLICT) {
                 throw e;
             }
         }
     }
 
-    /// Records that a public name on a remote server stands for one of the project's images.
+    /// Records that a public alias on a remote server resolves to one of the project's images.
     void remember(String project, NewImage.Source source, String fingerprint) {
         var origin = Origin.of(source);
         if (!source.secret().isEmpty() || origin.alias().equals(fingerprint)) {

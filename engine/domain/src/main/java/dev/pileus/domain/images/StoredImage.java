@@ -17,7 +17,8 @@ record StoredImage(long id, Image image, Set<Long> members, long revision) {
         return image.fingerprint();
     }
 
-    /// Returns when an instance was last created from an image or, if none was, when it arrived.
+    /// Returns when an instance was last created from an image or, if none was, the image's upload
+    /// time.
     static Instant idleSince(Image image) {
         return image.lastUsedAt().equals(Image.NEVER) ? image.uploadedAt() : image.lastUsedAt();
     }

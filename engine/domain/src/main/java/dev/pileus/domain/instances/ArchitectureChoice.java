@@ -16,9 +16,10 @@ import java.util.stream.Stream;
 final class ArchitectureChoice {
     private ArchitectureChoice() {}
 
-    /// Returns the architectures that the eligible members run, best first: the preferred one, the
-    /// members' own in the order in which placement would choose them, and then their predecessors.
-    /// Empty if no eligible member has announced an architecture.
+    /// Returns the architectures that the eligible members can run, best first: the preferred one,
+    /// the members' native ones in the order in which placement would choose the members, and then
+    /// the older ones that those can also run. Empty if no eligible member has announced an
+    /// architecture.
     ///
     /// @param groups the cluster groups that the project is restricted to; empty for all
     /// @param preferred the value of `images.default_architecture`, or empty
@@ -43,7 +44,8 @@ final class ArchitectureChoice {
         return ranked.stream().distinct().toList();
     }
 
-    /// Returns the member's own architecture, which runs all its others.
+    /// Returns the member's native architecture: the one that can run all the architectures that
+    /// the member has announced.
     private static Stream<Architecture> own(PlacementCandidate member) {
         return member.architectures().stream()
                 .map(Architecture::named)

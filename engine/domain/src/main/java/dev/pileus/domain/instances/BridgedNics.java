@@ -67,9 +67,10 @@ public final class BridgedNics {
                 .collect(Collectors.toSet());
     }
 
-    /// Checks the NICs of a new instance, also those from its profiles.
+    /// Checks the addresses of a new instance's NICs, including those from its profiles.
     ///
-    /// @param isCopy whether it may have the addresses of its source until it is started
+    /// @param isCopy whether the instance is a copy, which may share addresses with its source
+    ///     until it is started
     /// @throws ApiException 400 if a network cannot serve a NIC, 409 if an address is taken
     static void checkNew(
             Reader reader, String project, long member, Expansion wanted, boolean isCopy) {
@@ -89,8 +90,9 @@ public final class BridgedNics {
         demandDistinct(reader, now.member(), changed, nics, other -> other.id() != now.id());
     }
 
-    /// Checks an instance against the running ones. Copies, moves and profiles can give two
-    /// instances one address, and a network may have changed its subnet.
+    /// Checks before a start that the instance's NIC addresses fit their networks and are not used
+    /// by a running instance. Copies, moves and profiles can give two instances one address, and a
+    /// network may have changed its subnet.
     static void checkStart(Reader reader, StoredInstance instance, Predicate<StoredInstance> isUp) {
         var nics = nics(expansion(instance));
         var fixed = nics.stream().filter(nic -> !nic.addresses.isEmpty()).toList();
@@ -115,10 +117,12 @@ public final class BridgedNics {
         }
     }
 
-    /// Rejects an address of the checked NICs that another NIC has.
+    /// Rejects with 409 a MAC or IP address of the checked NICs that another NIC on the same bridge
+    /// has.
     ///
-    /// @param own all NICs of their instance
-    /// @param counts selects the member's other instances; asked only about those with a conflict
+    /// @param own all NICs of the instance that is checked
+    /// @param counts selects which other instances of the member count as conflicts; called only
+    ///     for those that share an address
     private static void demandDistinct(
             Reader reader,
             long member,
@@ -152,7 +156,8 @@ public final class BridgedNics {
         }
     }
 
-    /// An address on a bridge, in the words of an error message.
+    /// A MAC or IP address in use on a bridge, formatted as it appears in the error message for a
+    /// conflict.
     private record Claim(String bridge, String address) {}
 
     private static List<Claim> claims(List<Nic> nics) {

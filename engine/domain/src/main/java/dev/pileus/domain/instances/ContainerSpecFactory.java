@@ -23,7 +23,7 @@ public final class ContainerSpecFactory {
     private final NicNetworks networks;
     private final LongSupplier hostMemory;
 
-    /// Creates the factory for this member.
+    /// Creates the factory for the container specifications of this member's instances.
     ///
     /// @param disks resolves the sources of disk devices
     /// @param hostMemory supplies the host's memory size in bytes
@@ -97,7 +97,8 @@ public final class ContainerSpecFactory {
                         networks.connect(instance.project(), network, reservation));
     }
 
-    /// Returns a NIC that the running container has.
+    /// Returns the specification of a NIC that is already attached to the running container,
+    /// without preparing its network.
     ContainerSpec.Nic attachedNic(StoredInstance instance, String nic) {
         return nic(instance, nic, (network, _) -> networks.link(instance.project(), network));
     }
@@ -111,7 +112,8 @@ public final class ContainerSpecFactory {
         return instance.expandedDevices().getOrDefault(name, Map.of());
     }
 
-    /// Returns the expanded keys that begin with the prefix, without it.
+    /// Returns the entries of the instance's expanded configuration whose keys begin with the
+    /// prefix, with the prefix removed.
     static Map<String, String> family(StoredInstance instance, String prefix) {
         return instance.expandedConfig().entrySet().stream()
                 .filter(entry -> entry.getKey().startsWith(prefix))
@@ -139,7 +141,8 @@ public final class ContainerSpecFactory {
         var reservation = new Reservation(hardwareAddress, instance.name());
         var mtu = "";
         if (network.isEmpty() && kind.equals("bridged")) {
-            // the parent may be a managed network even though `network` is not set
+            // Also reserves the NIC on the parent bridge, which may be a managed network even
+            // though `network` is not set.
             var _ = links.apply(parent, reservation);
         }
         if (!network.isEmpty()) {
@@ -150,7 +153,8 @@ public final class ContainerSpecFactory {
             parent = found.parent();
             mtu = Integer.toString(found.mtu());
             if (kind.equals("physical")) {
-                // a network card keeps its own address
+                // Ignores the generated MAC address: a physical NIC keeps its own unless `hwaddr`
+                // is set.
                 hardwareAddress = keys.getOrDefault("hwaddr", "");
             }
         }

@@ -34,10 +34,11 @@ public final class Contents {
         this.roots = roots;
     }
 
-    /// Fills an instance's volume. The files are written to a temporary volume that is then
-    /// renamed, so that no client can plant a symbolic link while root is still writing.
+    /// Fills a new instance's volume from its source. The files are written to a temporary volume
+    /// that is then renamed, so that no client can plant a symbolic link while root is still
+    /// writing.
     ///
-    /// @return what the caller adds to its next write, as for [#stage]
+    /// @return the statements that record the image's use, which the caller adds to its next write
     Batch fill(StoredInstance instance, InstanceSource source, Progress progress)
             throws InterruptedException {
         var pending =
@@ -49,7 +50,8 @@ public final class Contents {
                     }
                     default -> stage(instance, Optional.empty(), progress);
                 };
-        // fails if the instance was abandoned: a new one may own its name and volume
+        // Fails if the instance's row was deleted meanwhile: a new instance may own its name and
+        // volume.
         database.readLatest(reader -> Instances.latest(reader, instance));
         incoming(instance).moveTo(volumes.of(instance));
         return pending;
@@ -60,10 +62,11 @@ public final class Contents {
                 .orElseThrow(() -> new ApiException(404, "The image is no longer there"));
     }
 
-    /// Prepares new files for an instance beside its present ones.
+    /// Prepares new files for an instance in a temporary volume, leaving its current volume
+    /// untouched.
     ///
-    /// @param image empty for an empty root file system
-    /// @return the record of the image's use, which the caller adds to its next write
+    /// @param image the image to unpack; empty for an empty root file system
+    /// @return the statements that record the image's use, which the caller adds to its next write
     Batch stage(StoredInstance instance, Optional<BaseImage> image, Progress progress)
             throws InterruptedException {
         var incoming = incoming(instance);
@@ -93,19 +96,20 @@ public final class Contents {
         }
     }
 
-    /// Decides that the staged files replace the instance's. From then on [#swap], the next start
-    /// or [InstanceRecovery] puts them in place.
+    /// Commits a rebuild by renaming the staged volume to mark it as the replacement of the
+    /// instance's volume. [#swap], the next start or [InstanceRecovery] then puts it in place.
     void commit(Held held, StoredInstance instance) {
         var incoming = incoming(instance);
         incoming.moveTo(incoming.temporary(VolumeName.Purpose.RESTORED, held.row()));
     }
 
-    /// Replaces the instance's files with the committed ones.
+    /// Replaces the instance's volume with the staged volume that [#commit] has marked as its
+    /// replacement.
     void swap(StoredInstance instance) {
         var _ = volumes.whole(instance);
     }
 
-    /// Deletes what [#stage] has prepared.
+    /// Deletes the temporary volume that [#stage] has prepared for an instance.
     void discard(StoredInstance instance) {
         incoming(instance).delete();
     }
@@ -179,10 +183,10 @@ public final class Contents {
 
     /// Creates and finds the root directories of instances in their mounted volumes.
     public interface RootFolders {
-        /// Creates an empty directory that every user may read.
+        /// Creates an empty `rootfs` directory that every user may read.
         void create(Path rootfs);
 
-        /// Returns whether there is an entry of that name, without following a symbolic link.
+        /// Returns whether the `rootfs` path exists, without following a symbolic link.
         boolean exists(Path rootfs);
     }
 }

@@ -76,7 +76,8 @@ public final class CreationService {
     /// @throws ApiException 400 if the request is invalid, 403 if the project forbids it or the
     ///   building member is evacuated, 404 if the source is missing, 409 if the name is taken
     public PlacedInstance place(String project, NewInstance wanted, String target) {
-        // the request for a copy repeats the stored keys of its source
+        // Validates the snapshot schedule except for a copy, whose request repeats the stored keys
+        // of its source.
         if (!wanted.source().type().equals("copy")) {
             SnapshotSchedule.checkChange(Map.of(), wanted.config());
         }
@@ -225,8 +226,8 @@ public final class CreationService {
                             if (!pending.isEmpty()) {
                                 database.change(reader -> pending);
                             }
-                            // marked complete only by the transfer, so an interruption leaves
-                            // nothing
+                            // Transfers the instance to its destination. Only the transfer marks it
+                            // complete, so that recovery deletes it here after an interruption.
                             delivery.take(held, instance, placed.destination(), progress);
                         }
                     } catch (RuntimeException | InterruptedException e) {
@@ -239,7 +240,8 @@ public final class CreationService {
                     }
                 });
         if (wanted.start() && !placed.destination().isEmpty()) {
-            // outside the lock: the destination may be moving it back and waiting for the lock
+            // Starts the instance on its destination without holding its lock: the destination may
+            // be moving it back and waiting for that lock.
             delivery.start(instance, placed.destination());
         }
     }

@@ -36,7 +36,7 @@ public final class DeviceChecks {
     private final Devices devices;
     private final DiskSources disks;
 
-    /// Creates the checks for this member.
+    /// Creates the device validator for this member's instances.
     ///
     /// @param disks resolves the sources of disk devices
     public DeviceChecks(Devices devices, DiskSources disks) {
@@ -51,7 +51,8 @@ public final class DeviceChecks {
         Devices.demandDistinct(expansion.devices());
     }
 
-    /// Returns the guards for the custom volumes that an instance update attaches.
+    /// Returns the statements that make an instance update conflict with a concurrent deletion of
+    /// the custom volumes that it attaches.
     ///
     /// @param now the instance before the update
     static Batch claimVolumes(Reader reader, StoredInstance now, Expansion expansion) {
@@ -59,8 +60,8 @@ public final class DeviceChecks {
                 reader, now.project(), now.member(), now.expandedDevices(), expansion.devices());
     }
 
-    /// Returns the guards for a write that moves an instance to another member: its custom volumes
-    /// must exist there and must not be deleted concurrently.
+    /// Checks that an instance's custom volumes exist on the member that it moves to, and returns
+    /// the statements that make the move conflict with their concurrent deletion.
     ///
     /// @throws ApiException 400 if a volume is missing
     public static Batch claimVolumesOn(Reader reader, StoredInstance instance, long member) {

@@ -51,7 +51,9 @@ public final class DiskLimits {
         }
     }
 
-    /// @param config the project's keys, present or wanted
+    /// Creates a checker for the disk limits in a project's configuration.
+    ///
+    /// @param config the project's current or proposed configuration
     DiskLimits(Reader reader, StoredProject project, Map<String, String> config) {
         this.reader = reader;
         this.project = project;
@@ -66,32 +68,34 @@ public final class DiskLimits {
         return new DiskLimits(reader, project, project.config());
     }
 
-    /// Checks the project as it is.
+    /// Checks the project's current disk usage against its limits.
     void check() {
         check(() -> roots(""), 0, List.of(), 0);
     }
 
-    /// Checks the project with a new or changed instance.
+    /// Checks that the project stays within its disk limits with the root disk of a new or changed
+    /// instance.
     void checkInstance(String name, Map<String, Map<String, String>> devices) {
         check(() -> roots(name), 0, List.of(Claim.root(name, devices)), 0);
     }
 
-    /// Checks the project with other root disks in the place of all present ones.
+    /// Checks that the project stays within its disk limits if the given root disks replace all
+    /// current ones.
     void checkRoots(List<Claim> roots) {
         check(() -> roots, 0, List.of(), 0);
     }
 
-    /// Checks the project with a new or changed custom volume.
+    /// Checks that the project stays within its disk limits with a new or changed custom volume.
     ///
     /// @param replaced the row ID of the volume before the change; 0 for a new one
-    /// @param size empty if it has none
-    /// @return the guard against concurrent claims, to write with the volume
+    /// @param size the volume's size; empty if it has none
+    /// @return the statements to write with the volume, so that a concurrent allocation conflicts
     public Batch checkVolume(long replaced, String name, String pool, String size) {
         check(() -> roots(""), replaced, List.of(Claim.volume(name, pool, size)), 0);
         return limits.isEmpty() ? Batch.empty() : Batch.builder().add(project.claimRoom()).build();
     }
 
-    /// Checks the project with one more image.
+    /// Checks that the project stays within `limits.disk` with one more image of the given size.
     public void checkImage(long bytes) {
         check(() -> roots(""), 0, List.of(), bytes);
     }

@@ -21,10 +21,10 @@ public final class DiskSources {
     private final BiPredicate<Path, Path> exists;
     private final Function<PoolVolume, Path> mounter;
 
-    /// Creates the resolver for this member.
+    /// Creates a resolver for disk sources that mounts custom volumes directly on this member.
     ///
     /// @param exists tests whether a path (second argument) exists in a host directory (first
-    ///   argument) that symbolic links must not leave
+    ///     argument) that symbolic links must not leave
     public DiskSources(Database database, InstanceVolumes volumes, BiPredicate<Path, Path> exists) {
         this(database, volumes, exists, PoolVolume::mount);
     }
@@ -121,6 +121,8 @@ public final class DiskSources {
         return exists.test(within, path) ? Optional.of(new Source(within, path)) : Optional.empty();
     }
 
+    /// The resolved host path of a disk device's source.
+    ///
     /// @param within the directory that symbolic links in `path` must not leave
     private record Source(Path within, Path path) {}
 

@@ -27,9 +27,10 @@ final class HotPlug {
         this.live = live;
     }
 
-    /// Opens the proxies of a container that has just started with this instance's other devices.
+    /// Opens the proxy devices of a container that has just started, and records the instance's
+    /// devices as applied.
     ///
-    /// @throws ApiException if one cannot be opened; none is open then
+    /// @throws ApiException if a proxy cannot be opened; all are closed then
     void started(StoredInstance instance) {
         forget(instance.handle());
         try {
@@ -60,8 +61,9 @@ final class HotPlug {
         }
     }
 
-    /// Tracks an instance that this daemon did not start, and opens its proxies, which ended with
-    /// the previous daemon. An existing record is kept.
+    /// Starts tracking the devices of a running instance that this daemon did not start, and opens
+    /// its proxy devices, which ended with the previous daemon. Does nothing if the instance is
+    /// already tracked.
     void adopt(StoredInstance instance) {
         if (inStep.putIfAbsent(instance.handle(), instance) != null) {
             return;
@@ -112,7 +114,8 @@ final class HotPlug {
     /// Detaches removed devices and attaches new ones; changed devices are replaced. Rolls back on
     /// failure.
     void follow(StoredInstance instance) {
-        // a change may arrive before the startup has adopted the instance
+        // Adopts the instance first: a device change may arrive before the daemon's startup has
+        // done so.
         adopt(instance);
         var before = before(instance);
         var undo = new ArrayDeque<Runnable>();

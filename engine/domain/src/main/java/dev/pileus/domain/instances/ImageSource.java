@@ -19,7 +19,8 @@ public interface ImageSource {
     /// Downloads a remote image into a project, unless the project already has it.
     ///
     /// @param wanted names the remote server and the image
-    /// @param architectures those that an alias may stand for, best first; empty for the default
+    /// @param architectures the architectures that an alias may resolve to, best first; empty for
+    ///     the default
     /// @return a source that names the local copy
     /// @throws dev.pileus.api.ApiException if the download fails
     InstanceSource fetch(
@@ -42,7 +43,7 @@ public interface ImageSource {
     /// Returns the batch that postpones the expiry of a cached image, as [#unpack] does.
     Batch use(String fingerprint);
 
-    /// What instances inherit from their image.
+    /// The image metadata that a new instance inherits.
     ///
     /// @param architecture as the REST API names it
     /// @param type `container` or `virtual-machine`

@@ -39,7 +39,9 @@ public final class ImageVolumes {
     private final Map<PoolVolume, ReentrantLock> locks = new ConcurrentHashMap<>();
     private final Set<String> seen = ConcurrentHashMap.newKeySet();
 
-    /// @param work the locks of instances
+    /// Creates the manager of the unpacked image volumes in this member's storage pools.
+    ///
+    /// @param work the per-instance locks
     public ImageVolumes(Database database, ThisMember here, LocalPools pools, KeyedLocks work) {
         this.database = database;
         this.here = here;
@@ -64,7 +66,8 @@ public final class ImageVolumes {
             try {
                 return clone(target, fingerprint, settings, unpacking);
             } catch (ApiException e) {
-                // a block volume may be too small for the image, or too large to shrink to the size
+                // Falls back to unpacking into the target if it has a size limit: a cloned block
+                // volume may be too small for the image, or too large to shrink to that size.
                 if (settings.size() == 0) {
                     throw e;
                 }
@@ -114,7 +117,8 @@ public final class ImageVolumes {
                 pools.volumes(image.pool()).rename(draft.name(), image.name());
             }
         } catch (ApiException e) {
-            // another member of a shared pool may have been faster
+            // Ignores the failure if the image volume exists: another member of a shared pool may
+            // have created it first.
             if (!image.exists()) {
                 throw e;
             }
@@ -186,7 +190,8 @@ public final class ImageVolumes {
         }
     }
 
-    /// Returns whether another member has the instance, and so may be unpacking for it.
+    /// Returns whether the instance is located on another member, which may still be unpacking an
+    /// image into its temporary volume.
     private boolean isElsewhere(long row) {
         return database.readLatest(reader -> Instances.find(reader, row))
                 .filter(instance -> instance.member() != here.id())

@@ -4,7 +4,8 @@ import dev.pileus.api.InstanceUpdate;
 import java.time.Instant;
 import java.util.List;
 
-/// An instance from outside the cluster. Nothing in it has been validated.
+/// The definition of an instance that is imported from outside the cluster. Nothing in it has been
+/// validated.
 ///
 /// @param pool the pool that the client asked for; empty if it named none
 /// @param formerPool the pool that the instance was in

@@ -26,7 +26,7 @@ public final class InstanceDraftFactory {
     private final RandomGenerator random;
     private final NicNames nics;
 
-    /// Creates the factory for this server.
+    /// Creates the factory that resolves creation requests into instance drafts.
     ///
     /// @param architecture the default for instances without a source
     public InstanceDraftFactory(
@@ -41,9 +41,11 @@ public final class InstanceDraftFactory {
         this.nics = new NicNames(random);
     }
 
-    /// Returns the draft for a request, generating a name if it has none.
+    /// Resolves a creation request into the new instance's name, configuration and source,
+    /// generating a name if the request has none.
     ///
-    /// @param architectures supplies those for an instance without a source, best first
+    /// @param architectures supplies the candidate architectures for an instance without a source,
+    ///     best first
     InstanceDraft of(
             Reader reader,
             String project,

@@ -40,7 +40,7 @@ public final class InstanceImport {
     private final InstanceVolumes volumes;
     private final InstanceDelivery delivery;
 
-    /// Creates the service.
+    /// Creates the service that imports instances.
     ///
     /// @param delivery transfers an instance that is placed on another member
     public InstanceImport(
@@ -99,7 +99,8 @@ public final class InstanceImport {
                     var staged = volume.temporary(Purpose.INCOMING, instance.id());
                     staged.create(volumes.settings(instance));
                     files.fill(staged);
-                    // fails if the instance was abandoned: a new one may own its name and volume
+                    // Stores the imported UUID and MAC addresses. Fails if the instance's row was
+                    // deleted meanwhile: a new instance may own its name and volume.
                     database.change(reader ->
                             InstanceStatements.set(
                                     Instances.latest(reader, instance),
@@ -112,7 +113,8 @@ public final class InstanceImport {
                 });
     }
 
-    /// Validates the instance and its snapshots, and returns it with its root disk.
+    /// Validates the imported instance and its snapshots, and returns its local configuration with
+    /// the root disk assigned to a storage pool.
     private InstanceUpdate checked(
             Reader reader, StoredProject project, ImportedInstance imported) {
         InstanceReservation.demandFree(reader, project.name(), imported.name());
@@ -122,8 +124,8 @@ public final class InstanceImport {
         return own;
     }
 
-    /// Validates the snapshots that a refresh offers to an instance, and returns them as it would
-    /// store them, without row IDs.
+    /// Validates the source's snapshots for a refresh of an existing instance, and returns them in
+    /// the form in which they would be stored, without row IDs.
     public List<StoredInstanceSnapshot> adopt(
             StoredInstance instance, List<ImportedSnapshot> snapshots) {
         var pool = InstanceVolumes.rootPool(instance.expandedDevices());
@@ -176,8 +178,9 @@ public final class InstanceImport {
         }
     }
 
-    /// Puts the root disk in the requested pool, or else in the former one if the project can use
-    /// it here, or else in that of the profiles.
+    /// Returns the imported configuration with its root disk in the requested storage pool; without
+    /// one, in the instance's original pool if that exists and the project may use it, or else in
+    /// the pool of the profiles' root disk.
     private static InstanceUpdate rooted(
             Reader reader, StoredProject project, ImportedInstance imported) {
         var own = imported.own();
@@ -217,7 +220,8 @@ public final class InstanceImport {
         return own.withDevices(devices);
     }
 
-    /// Rejects a requested pool before the devices are checked, which would blame the instance.
+    /// Rejects a requested storage pool that is missing or forbidden. Runs before the device
+    /// checks, whose error message would attribute the problem to the imported instance.
     private static void demandPool(Reader reader, StoredProject project, String pool) {
         project.demandPool(pool);
         if (!isPool(reader, pool)) {
@@ -278,7 +282,8 @@ public final class InstanceImport {
                 .anyMatch(row -> values.contains(row.text("value")));
     }
 
-    /// Returns the imported values of the keys that every new instance gets afresh.
+    /// Returns the imported UUID, MAC addresses and pending template trigger, which replace the
+    /// values generated for the new instance.
     private static Map<String, String> identity(
             Map<String, String> imported, StoredInstance instance) {
         var keys = new TreeMap<>(imported);
@@ -288,7 +293,11 @@ public final class InstanceImport {
         return keys;
     }
 
-    /// @param isCopy whether to replace the snapshot's identity, which a restore would bring back
+    /// Returns the batch that inserts an imported snapshot, with its root disk in the instance's
+    /// pool.
+    ///
+    /// @param isCopy whether to replace the snapshot's UUID and MAC addresses with the instance's,
+    ///     since a restore would bring the old ones back
     private static Batch insert(
             StoredInstance instance, ImportedSnapshot snapshot, boolean isCopy) {
         var config = new TreeMap<>(snapshot.content().config());

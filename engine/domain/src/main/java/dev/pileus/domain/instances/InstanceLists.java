@@ -83,7 +83,8 @@ public final class InstanceLists {
                         : snapshots.stream().map(StoredInstanceSnapshot::shown).toList());
     }
 
-    /// Returns what the database has of an instance whose member is unreachable.
+    /// Returns the API representation of an instance from the database alone, with status `Error`,
+    /// for when its member is unreachable.
     public Instance showStored(StoredInstance instance) {
         return instance.shown(PowerState.UNKNOWN, null, null);
     }
@@ -200,9 +201,9 @@ public final class InstanceLists {
 
     /// The level of detail of an instance listing.
     public enum RecursionDepth {
-        /// The stored data and the status.
+        /// Lists each instance's stored data and status.
         OBJECTS,
-        /// Also the resource usage and the snapshots.
+        /// Lists each instance's stored data, status, resource usage and snapshots.
         EVERYTHING
     }
 }

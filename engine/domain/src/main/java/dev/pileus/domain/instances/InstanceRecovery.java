@@ -75,7 +75,10 @@ public final class InstanceRecovery {
         }
     }
 
-    /// @param temporary the row IDs that own a temporary volume
+    /// Returns whether an interrupted operation has left the instance a temporary volume, or a
+    /// snapshot without a database row.
+    ///
+    /// @param temporary the row IDs of the instances that own a temporary volume
     private boolean isInterrupted(StoredInstance instance, Inventory pools, Set<Long> temporary) {
         var pool = InstanceVolumes.rootPool(instance.expandedDevices());
         return pools.covers(pool)
@@ -83,7 +86,8 @@ public final class InstanceRecovery {
                         || !strays(instance, pools.snapshots(pool, instance.handle())).isEmpty());
     }
 
-    /// Returns the found snapshots that have no matching row: being renamed, or never stored.
+    /// Returns those of the volume's snapshots that have no database row, because they are being
+    /// renamed or were never stored.
     private List<String> strays(StoredInstance instance, List<String> found) {
         if (found.isEmpty()) {
             return found;
@@ -134,7 +138,7 @@ public final class InstanceRecovery {
         }
         var aside = volume.temporary(Purpose.ASIDE, instance.id());
         if (!volume.exists()) {
-            // a restore stopped between its two renames: put the original back
+            // Puts the original volume back: a restore was interrupted between its two renames.
             volume.replaceWith(aside);
         }
         aside.delete();

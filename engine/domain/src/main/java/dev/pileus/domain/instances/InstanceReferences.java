@@ -73,7 +73,8 @@ public final class InstanceReferences implements PoolUse, NetworkUse, ProjectCon
 
     @Override
     public Batch checkLimits(Reader reader, StoredProject project, Map<String, String> config) {
-        // read first, so that the guard below detects any concurrent change
+        // Reads the version of the instances and profiles before checking them, so that the
+        // returned batch fails after any concurrent change.
         var version =
                 reader.select("SELECT " + VERSION + " AS version", project.id())
                         .list(row -> row.text("version"))

@@ -62,7 +62,8 @@ public final class InstanceRefresh {
         this.procedure = new RefreshProcedure<>(pulls, work, this::target);
     }
 
-    /// Lets members read this member's instances.
+    /// Registers this member's instance volumes and their snapshots as sources from which members
+    /// can pull differences for a refresh.
     public void offer() {
         pulls.offer(
                 VolumeName.Kind.CONTAINER,
@@ -79,7 +80,8 @@ public final class InstanceRefresh {
                 });
     }
 
-    /// Returns the instance that a request refreshes; empty if it creates one.
+    /// Returns the existing instance that a creation request with `refresh` targets; empty if the
+    /// request creates a new instance.
     ///
     /// @param target a member, `@GROUP`, or empty
     /// @throws ApiException 400 if the instance is on another member than the target
@@ -195,8 +197,8 @@ public final class InstanceRefresh {
         return database.readLatest(reader -> SnapshotsRepository.all(reader, instance));
     }
 
-    /// Writes a snapshot's files before its row, and deletes them after it: [InstanceRecovery]
-    /// removes files that have no row.
+    /// The instance that a refresh overwrites. A snapshot's files are written before its database
+    /// row and deleted after it, since [InstanceRecovery] removes files that have no row.
     private final class Target implements RefreshTarget<StoredInstanceSnapshot> {
         private final StoredInstance instance;
         private final PoolVolume volume;

@@ -42,19 +42,21 @@ public final class InstanceRelocation {
         this.events = events;
     }
 
-    /// Returns the instance as the request would leave it, and changes nothing.
+    /// Validates a move request and returns the instance as it would be afterwards, without
+    /// changing anything.
     ///
-    /// @param staying false if it goes to another member afterwards, so that this member need not
-    ///   have the sources of its disks
+    /// @param staying false if the instance goes to another member afterwards, so that this member
+    ///     need not have the sources of its disks
     /// @throws ApiException 400 if the result is invalid, 403 if the project or the caller's trust
-    ///   forbids it, 404 if the project does not exist, 409 if the name is taken
+    ///     forbids it, 404 if the project does not exist, 409 if the name is taken
     public StoredInstance plan(StoredInstance instance, InstancePost wanted, boolean staying) {
         return database.readLatest(
                         reader -> plan(reader, Instances.latest(reader, instance), wanted, staying))
                 .result();
     }
 
-    /// Carries out what [#plan] describes. The originals in another pool are deleted last.
+    /// Applies the requested project, name, storage pool and configuration to the instance. If the
+    /// pool changes, the volume in the old pool is deleted last.
     ///
     /// @return the instance afterwards
     public StoredInstance move(
@@ -77,7 +79,8 @@ public final class InstanceRelocation {
                 });
     }
 
-    /// Reverts a [#move].
+    /// Reverts a [#move], restoring the instance's original project, name, storage pool and
+    /// configuration.
     public void moveBack(Held held, StoredInstance moved, StoredInstance original)
             throws InterruptedException {
         if (differ(moved, original)) {
@@ -85,7 +88,7 @@ public final class InstanceRelocation {
         }
     }
 
-    /// Returns whether the two differ in project, name or local configuration.
+    /// Returns whether two versions of an instance differ in project, name or local configuration.
     public static boolean differ(StoredInstance one, StoredInstance other) {
         return !one.handle().equals(other.handle()) || !one.own().equals(other.own());
     }
@@ -171,8 +174,8 @@ public final class InstanceRelocation {
                 present.restore());
     }
 
-    /// Returns the pool of a root disk in the request, or else the present one: other profiles do
-    /// not move the files.
+    /// Returns the pool of the root disk in the request's devices, or else the instance's current
+    /// pool: a change of profiles alone does not move the volume.
     private static String requestedPool(StoredInstance now, InstancePost wanted) {
         var devices = wanted.devices();
         return devices == null || InstanceVolumes.rootDevice(devices).isEmpty()
@@ -180,7 +183,8 @@ public final class InstanceRelocation {
                 : InstanceVolumes.rootPool(devices);
     }
 
-    /// Checks the disks that are new, or that name volumes of another project from now on.
+    /// Checks the sources of the added or changed disks, or of all disks if the project changes,
+    /// and returns the statements that guard their custom volumes against concurrent deletion.
     private Batch claimDisks(Reader reader, StoredInstance now, StoredInstance result) {
         var expansion = new Expansion(result.expandedConfig(), result.expandedDevices());
         var before = now.project().equals(result.project()) ? now : result.reference();
@@ -205,8 +209,8 @@ public final class InstanceRelocation {
                 InstanceRules.profiles(reader, project, original.own().profiles()));
     }
 
-    /// Reports a change of project as a deletion and a creation, since a listener may see only one
-    /// of the two projects.
+    /// Publishes the lifecycle events of a move. A change of project is reported as a deletion and
+    /// a creation, since a listener may see only one of the two projects.
     private void publish(StoredInstance from, StoredInstance to) {
         if (!from.project().equals(to.project())) {
             events.publish(event("instance-deleted", from));

@@ -45,13 +45,15 @@ public final class InstanceRemoval {
         var now = database.readLatest(reader -> Instances.find(reader, instance.id()));
         if (now.filter(found -> found.member() != instance.member()).isPresent()
                 && volumes.of(instance).has(PoolFeature.SHARED)) {
-            // the files are those of the member that has it now
+            // Deletes nothing: the instance has moved to another member, which uses the same volume
+            // on the shared pool.
             return;
         }
         if (now.isPresent()) {
             clear(instance);
         } else {
-            // it was abandoned, so its name may belong to another instance
+            // Deletes only the temporary volumes: the instance's row is gone, so its name may
+            // belong to another instance.
             clearUnfinished(instance, volumes.of(instance));
         }
         database.change(reader -> InstanceStatements.delete(instance));

@@ -53,15 +53,22 @@ final class InstanceReservation {
         this.time = time;
     }
 
-    /// The new instance's name and its final member; the latter is empty if it also builds it.
+    /// The result of placing a new instance: its name, and the member that it is transferred to
+    /// after the build, which is empty if it stays on the member that builds it.
     private record Choice(String name, String destination) {}
 
-    /// @param asked the request as the client sent it, before a remote image became a local one
+    /// Validates a new instance, chooses its member and stores it as incomplete.
+    ///
+    /// @param asked the request as the client sent it, before a remote image source was replaced by
+    ///     the downloaded local image
     PlacedInstance place(String project, NewInstance asked, NewInstance wanted, String target) {
         return place(project, asked, wanted, target, false);
     }
 
-    /// @param filesHere whether this member has the files, and so builds the instance
+    /// Validates a new instance, chooses its member, consulting the placement scriptlet if there is
+    /// one, and stores it as incomplete.
+    ///
+    /// @param filesHere whether this member has the instance's files, and so builds it
     PlacedInstance place(
             String project,
             NewInstance asked,
@@ -114,7 +121,10 @@ final class InstanceReservation {
                 placement.offer(reader, online, need));
     }
 
-    /// @param wish the target, or the member that the scriptlet chose for it
+    /// Validates a new instance, chooses a member that matches `wish`, and inserts the instance's
+    /// row as incomplete.
+    ///
+    /// @param wish the requested target, or the member that the placement scriptlet chose
     private PlacedInstance store(
             String project,
             NewInstance wanted,
@@ -183,7 +193,8 @@ final class InstanceReservation {
                 placed.destination);
     }
 
-    /// Drafts the instance, if the project allows the target.
+    /// Resolves a creation request into an instance draft, after checking that the project allows
+    /// member targeting if a target is given.
     private InstanceDraft draft(
             Reader reader,
             Set<Long> online,
@@ -236,7 +247,8 @@ final class InstanceReservation {
         return placement.choose(reader, online, need);
     }
 
-    /// Turns the wish for any member into one for this member, if that can take the instance.
+    /// Returns the local member as the placement target if none was requested and it is eligible
+    /// for the instance; otherwise returns the requested target.
     private PlacementTarget preferHere(
             Reader reader,
             Set<Long> online,

@@ -70,8 +70,8 @@ final class InstanceRules {
         return check(reader, project, own).replace(reader, devices, now);
     }
 
-    /// Validates an instance that moves, and gives it a root disk of its own unless its profiles
-    /// have one in the pool.
+    /// Validates an instance for a move to a project and storage pool, and adds a local root disk
+    /// device unless its profiles provide one in that pool.
     ///
     /// @param project the project after the move
     /// @throws ApiException 400, or 403 where the project does not allow it
@@ -104,7 +104,8 @@ final class InstanceRules {
         if (project.name().equals(now.project())) {
             checkChanged(reader, project, now.name(), checked.expansion);
         } else {
-            // qualified, since an instance of the old name in that project must still be counted
+            // Checks the target project's limits under a project-qualified name, so that an
+            // instance of the same name in that project is still counted.
             checkNew(reader, project, now.project() + "/" + now.name(), checked.expansion);
             if (!SnapshotsRepository.all(reader, now).isEmpty()) {
                 Restrictions.of(project).checkSnapshots();

@@ -120,7 +120,8 @@ public final class InstanceRunner {
     }
 
     private void launch(StoredInstance instance) {
-        // a container that rebooted from inside may still hold physical NICs
+        // Releases the devices of the previous run: a container that rebooted from inside may still
+        // hold physical NICs.
         plugs.forget(instance.handle());
 
         demandAccess(instance);
@@ -157,8 +158,8 @@ public final class InstanceRunner {
                         .build());
     }
 
-    /// Checks with the leader that an instance on a shared pool has not been taken from this
-    /// member, whose own replica may be outdated.
+    /// Checks with the leader that an instance on a shared pool has not been reassigned to another
+    /// member, since this member's database replica may be outdated.
     private void demandAccess(StoredInstance instance) {
         if (volumes.of(instance).has(PoolFeature.SHARED)) {
             database.readLatest(reader -> {
@@ -279,14 +280,15 @@ public final class InstanceRunner {
         return instance.ownSetting(Instance.LAST_POWER).equals(RUNNING);
     }
 
-    /// Returns the handles that are tracked as running but missing from the given set.
+    /// Returns the handles of the instances that are tracked as running but are missing from the
+    /// given set of running containers.
     Set<String> ended(Set<String> upNow) {
         var ended = new HashSet<>(up);
         ended.removeAll(upNow);
         return ended;
     }
 
-    /// Returns the given handles that are not tracked as running.
+    /// Returns the handles of those running containers that are not yet tracked as running.
     Set<String> unknown(Set<String> upNow) {
         var unknown = new HashSet<>(upNow);
         unknown.removeAll(up);

@@ -73,7 +73,8 @@ final class InstanceStatements {
         return batch.build();
     }
 
-    /// Replaces the project and name as well as all that [#update] replaces.
+    /// Replaces an instance's project, name, description, ephemeral flag, configuration, devices
+    /// and profiles.
     ///
     /// @param project the row ID of the new project
     static Batch relocate(
@@ -118,6 +119,8 @@ final class InstanceStatements {
         }
     }
 
+    /// Adds to the batch the statements that insert the devices of an instance or snapshot.
+    ///
     /// @param table `instances` or `instances_snapshots`
     /// @param owner the table name in the singular, as used in foreign key columns
     private static void devices(

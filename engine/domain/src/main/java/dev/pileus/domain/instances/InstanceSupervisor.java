@@ -96,8 +96,8 @@ public final class InstanceSupervisor {
                 .values();
     }
 
-    /// Runs the startup recovery. Only database errors abort the autostart; [#tidy] retries the
-    /// rest.
+    /// Runs the startup recovery of interrupted instance operations. Only database errors abort the
+    /// autostart; other failures are logged, and [#tidy] retries the recovery.
     private void recover() throws InterruptedException {
         try {
             recovery.begin();
@@ -139,7 +139,8 @@ public final class InstanceSupervisor {
     }
 
     private void follow(Held held) {
-        // before the read, so that a later change marks it as outdated again
+        // Clears the outdated mark before reading the instance, so that a later profile change sets
+        // it again.
         outdated.remove(held.row());
         var instance = database.read(reader -> InstancesRepository.find(reader, held.row()));
         try {
@@ -203,7 +204,8 @@ public final class InstanceSupervisor {
             return;
         }
         var own = byHandle(database.read(reader -> Instances.on(reader, here.id())));
-        // in parallel, so that a slow restart does not delay the others
+        // Handles the exited instances in parallel, so that a slow restart does not delay the
+        // others.
         Parallel.each(
                 ended,
                 MOST_AT_ONCE,
@@ -250,7 +252,8 @@ public final class InstanceSupervisor {
             return;
         }
         power.stopped(held, now.get(), true);
-        // only after the write, so that the next pass retries if it fails
+        // Stops tracking the instance only after its stop is recorded, so that the next pass
+        // retries if that write fails.
         power.forget(instance.handle());
         if (containers.takeReboot(instance.handle())) {
             power.restarting(held);
@@ -277,7 +280,8 @@ public final class InstanceSupervisor {
         try {
             snapshots.deleteExpired(here.id());
             recovery.run();
-            // after the recovery, which has put their files back in place
+            // Completes pending restarts after the recovery, which has put those instances' volumes
+            // back in place.
             for (var row : power.restarting()) {
                 work.unlessBusy(row, this::restart);
             }

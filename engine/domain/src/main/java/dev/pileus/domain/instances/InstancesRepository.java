@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Reads instances.
+/// Reads instances from the database, with their configuration, devices and profiles.
 final class InstancesRepository {
     private static final String ROWS =
             """
@@ -41,6 +41,8 @@ final class InstancesRepository {
         return load(reader, "node_id = ?", member);
     }
 
+    /// Returns the URLs of a project's instances, sorted by project and name.
+    ///
     /// @param project empty for all projects
     static List<String> urls(Reader reader, String project) {
         return reader.select(

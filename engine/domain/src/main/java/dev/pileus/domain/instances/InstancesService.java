@@ -150,7 +150,8 @@ public final class InstancesService {
 
     /// Starts an operation that runs [#update].
     public Operation updating(StoredInstance instance, UnaryOperator<InstanceUpdate> edit) {
-        // trial run, so that a failing edit rejects the request instead of the operation
+        // Runs the edit once as a trial, so that an invalid one fails the request instead of the
+        // background operation.
         var _ = edit.apply(instance.own());
         return operations.start(
                 BackgroundTask.of("Updating instance", progress -> update(instance, edit))

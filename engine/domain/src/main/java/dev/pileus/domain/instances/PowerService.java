@@ -63,7 +63,8 @@ public final class PowerService {
                         "Starting instance",
                         instance,
                         held -> {
-                            // check again: an evacuation may have held the lock meanwhile
+                            // Checks again that the member is not evacuated: an evacuation may have
+                            // held the instance lock meanwhile.
                             demandAtWork(instance);
                             start(held, instance);
                         });
@@ -118,7 +119,10 @@ public final class PowerService {
         return true;
     }
 
-    /// @param hurried whether it was already killed while another operation held its lock
+    /// Stops an instance for a client request, and deletes it if it is ephemeral.
+    ///
+    /// @param hurried whether it was already killed while another operation held its lock; nothing
+    ///     is done then
     private void stop(
             Held held, StoredInstance instance, InstanceStateChange change, boolean hurried)
             throws InterruptedException {

@@ -94,7 +94,8 @@ public final class RebuildService {
         former.replaceAll((key, _) -> instance.ownSetting(key));
         try {
             var use = contents.stage(instance, image, progress);
-            // before the commit: if the daemon dies in between, the old files are still in place
+            // Stores the new image keys before committing the staged volume: if the daemon dies in
+            // between, the old files are still in place.
             database.change(reader -> {
                 ProjectRoom.demand(reader, instance.project());
                 return Batch.builder()
@@ -148,7 +149,8 @@ public final class RebuildService {
         return Optional.of(image);
     }
 
-    /// Returns the keys that describe the new image; those of the old one have empty values.
+    /// Returns the `image.*` and `volatile.*` keys to set for a rebuild. The old image's properties
+    /// get empty values, which removes them.
     private static Map<String, String> keys(StoredInstance instance, Optional<BaseImage> image) {
         var keys = new TreeMap<String, String>();
         instance.own().config().keySet().stream()

@@ -18,6 +18,8 @@ final class ResourceLimits {
 
     private ResourceLimits() {}
 
+    /// Returns the CPU, memory, swap and process limits that an instance's configuration sets.
+    ///
     /// @param hostMemory supplies the host's memory size in bytes
     static ContainerSpec.Limits of(Map<String, String> config, LongSupplier hostMemory) {
         var processes = config.getOrDefault("limits.processes", "");
@@ -32,7 +34,8 @@ final class ResourceLimits {
                         : OptionalInt.of(Integer.parseInt(processes)));
     }
 
-    /// Reads a percentage as a weight, and `25ms/100ms` as a quota.
+    /// Parses `limits.cpu.allowance`: a percentage as a CPU weight, and a value such as
+    /// `25ms/100ms` as a quota and period.
     private static CpuShare share(String allowance) {
         var all = CpuShare.ALL;
         var percent = PERCENT.matcher(allowance);
@@ -55,8 +58,8 @@ final class ResourceLimits {
                 : Sizes.parse(limit);
     }
 
-    /// Allows swap beyond a memory limit only if a size is given. Without a memory limit, only
-    /// `false` restricts swap.
+    /// Returns the swap limit in bytes for `limits.memory.swap`. With a memory limit, swap is
+    /// allowed only if the value is a size; without one, only `false` restricts swap.
     private static OptionalLong swap(String value, boolean memoryLimited) {
         var isFlag = ValueRule.bool().complaint(value).isEmpty();
         if (memoryLimited) {

@@ -129,7 +129,8 @@ public final class Restrictions {
     private void checkPath(String name, Map<String, String> keys) {
         if (keys.getOrDefault("pool", "").isEmpty()) {
             if (Flags.isOn(keys.getOrDefault("shift", ""))) {
-                // setuid programs would then belong to the host's root
+                // Rejects `shift`: setuid programs written by the container would belong to the
+                // host's root.
                 throw refused(name, "Shifting the owners of the host's files is forbidden");
             }
             within(name, Path.of(keys.getOrDefault("source", "")));
@@ -147,7 +148,8 @@ public final class Restrictions {
         return Arrays.stream(paths.split(",", -1))
                 .map(path -> Path.of(path.strip()))
                 .filter(path -> path.isAbsolute() && source.normalize().startsWith(path))
-                // the outermost match, since users can plant symbolic links inside it
+                // Chooses the outermost allowed directory, since users can plant symbolic links
+                // inside it.
                 .min(Comparator.comparingInt(Path::getNameCount))
                 .orElseThrow(() ->
                         refused(disk, "Disk source path \"%s\" is forbidden".formatted(source)));

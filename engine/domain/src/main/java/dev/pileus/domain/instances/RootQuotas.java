@@ -12,19 +12,21 @@ import org.slf4j.LoggerFactory;
 final class RootQuotas {
     private static final Logger LOG = LoggerFactory.getLogger(RootQuotas.class);
 
-    /// Stands for a size that an earlier run of the daemon may or may not have applied.
+    /// The placeholder for a root disk size that an earlier run of the daemon may or may not have
+    /// applied.
     private static final String UNCERTAIN = "?";
 
     private final InstanceVolumes volumes;
 
-    /// The sizes of the root disks that have one, by row ID.
+    /// The size last applied to each root disk that has one, by the instance's row ID.
     private final Map<Long, String> applied = new ConcurrentHashMap<>();
 
     RootQuotas(InstanceVolumes volumes) {
         this.volumes = volumes;
     }
 
-    /// Notes that a root disk has a size before an update, so that its removal is noticed.
+    /// Records, before an instance update, that its root disk has a `size`, so that the removal of
+    /// that key is detected and applied.
     void adopt(StoredInstance instance) {
         if (!InstanceVolumes.rootSize(instance.expandedDevices()).isEmpty()) {
             applied.putIfAbsent(instance.id(), UNCERTAIN);
@@ -43,7 +45,8 @@ final class RootQuotas {
         }
     }
 
-    /// Applies a size that a profile or snapshot has brought. A failure does not prevent the start.
+    /// Applies a root disk size that was changed by a profile update or snapshot restore. A failure
+    /// is only logged and does not prevent the start.
     void applyBeforeStart(StoredInstance instance) {
         try {
             apply(instance);

@@ -8,12 +8,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The question to the placement scriptlet about a new instance.
+/// The input of the placement scriptlet for a new instance.
 ///
 /// @param candidates the members that it may choose, the preferred one first
 record ScriptedCreation(PlacementRequest request, List<PlacementCandidate> candidates) {
-    /// Describes the request as the client sent it, with its name and its profiles applied. The
-    /// keys that the server adds later are left out, since Incus has not added them at this point.
+    /// Builds the placement scriptlet's request from the client's creation request, with the final
+    /// name and the profiles applied. Omits the keys that the server adds later, since Incus has
+    /// not added them at this point.
     static PlacementRequest request(
             String project,
             NewInstance asked,

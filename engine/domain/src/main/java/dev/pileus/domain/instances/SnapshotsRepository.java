@@ -61,6 +61,8 @@ final class SnapshotsRepository {
         return found;
     }
 
+    /// Loads the matching snapshots with their configuration and devices, oldest first.
+    ///
     /// @param where a condition on the table `instances_snapshots` alone
     private static List<StoredInstanceSnapshot> load(
             Reader reader, String where, @Nullable Object... arguments) {

@@ -108,8 +108,8 @@ public final class SnapshotsService {
         }
     }
 
-    /// Takes the snapshot that the schedule `@startup` asks for. The caller holds the instance's
-    /// lock.
+    /// Takes a snapshot before an instance starts, if its `snapshots.schedule` includes `@startup`.
+    /// The caller holds the instance's lock.
     public void takeAtStartup(StoredInstance instance) {
         if (!SnapshotSchedule.includesStartup(instance.setting("snapshots.schedule"))) {
             return;
@@ -150,7 +150,8 @@ public final class SnapshotsService {
 
     private void take(StoredInstance instance, String name, NewSnapshot wanted)
             throws InterruptedException {
-        // another snapshot may have taken the name while this one waited for the lock
+        // Checks the name again: another snapshot may have taken it during the wait for the
+        // instance lock.
         database.read(reader -> {
             demandFree(reader, instance, name);
             return name;
@@ -178,8 +179,9 @@ public final class SnapshotsService {
         publish("instance-snapshot-created", instance, name);
     }
 
-    /// Freezes the instance so that the copied files are consistent. A marker tells
-    /// [InstanceRecovery] to resume it if the daemon dies meanwhile.
+    /// Takes a snapshot with the instance frozen, so that the copied files are consistent. A
+    /// temporary marker volume tells [InstanceRecovery] to resume the instance if the daemon dies
+    /// meanwhile.
     private void snapshotFrozen(StoredInstance instance, PoolVolume volume, String name)
             throws InterruptedException {
         var marker = volume.temporary(Purpose.SNAPSHOT, instance.id());
@@ -271,7 +273,8 @@ public final class SnapshotsService {
 
     private void delete(StoredInstance instance, StoredInstanceSnapshot snapshot) {
         database.change(reader -> InstanceStatements.deleteSnapshot(snapshot));
-        // row first: orphaned files are cleaned up later, but lost files cannot be restored
+        // Deletes the snapshot's files after its row: orphaned files are cleaned up later, but lost
+        // files cannot be restored.
         volumes.of(instance).deleteSnapshot(snapshot.name());
         publish("instance-snapshot-deleted", instance, snapshot.name());
     }
@@ -288,7 +291,7 @@ public final class SnapshotsService {
     private void restore(Held held, StoredInstance instance, String name)
             throws InterruptedException {
         var snapshot = database.read(reader -> known(reader, instance, name));
-        // validate before any file is changed
+        // Validates the snapshot's configuration before any file is changed.
         database.read(reader -> restored(reader, instance, snapshot));
         var volume = volumes.whole(instance);
         var incoming = volume.temporary(Purpose.INCOMING, instance.id());
@@ -304,7 +307,8 @@ public final class SnapshotsService {
             incoming.delete();
             throw e;
         }
-        // under this name, recovery completes the replacement if the daemon dies
+        // Renames the new volume to its `RESTORED` temporary name, so that recovery completes the
+        // replacement if the daemon dies.
         var restored = volume.temporary(Purpose.RESTORED, instance.id());
         incoming.moveTo(restored);
         volume.replaceWith(restored);
@@ -331,7 +335,8 @@ public final class SnapshotsService {
         }
     }
 
-    /// Reloads the snapshot first, since it may have been renamed or extended after it was listed.
+    /// Deletes a snapshot if it is still expired. Reloads it first, since it may have been renamed
+    /// or its expiry extended after it was listed.
     private void deleteIfExpired(long member, long id) {
         database.readLatest(reader -> expired(reader, member)).stream()
                 .filter(snapshot -> snapshot.id() == id)
@@ -361,7 +366,8 @@ public final class SnapshotsService {
         return database.read(reader -> Instances.latest(reader, instance));
     }
 
-    /// Work that receives the instance as reloaded after its lock was acquired.
+    /// The body of a snapshot operation, which runs under the instance's lock and receives the
+    /// reloaded instance.
     @FunctionalInterface
     private interface Job {
         void run(Held held, StoredInstance now) throws InterruptedException;

@@ -111,7 +111,7 @@ public record StoredInstance(
         return Flags.isOn(setting(key));
     }
 
-    /// Returns what a placement scriptlet is told when this instance is to move.
+    /// Returns the request that the placement scriptlet receives when this instance is to be moved.
     public PlacementRequest placementRequest(PlacementRequest.Reason reason) {
         return new PlacementRequest(
                 reason,
@@ -130,7 +130,8 @@ public record StoredInstance(
                         false));
     }
 
-    /// Returns the record of the API without asking the instance's member; its status is Stopped.
+    /// Returns the API representation without querying the instance's member; its status is always
+    /// `Stopped`.
     public Instance withoutState() {
         return shown(PowerState.STOPPED, null, null);
     }

@@ -60,13 +60,14 @@ public enum Architecture {
         return names.getFirst();
     }
 
-    /// Returns the REST API's name, followed by those that distributions use.
+    /// Returns all names of the architecture: that of the REST API, followed by the aliases that
+    /// distributions use.
     public List<String> names() {
         return names;
     }
 
-    /// Returns the REST API's names of the architectures that such a host runs: its own, then its
-    /// predecessors, newest first. Empty for `UNKNOWN`.
+    /// Returns the REST API's names of the architectures that a host of this architecture can run:
+    /// its own, then its predecessors, newest first. Empty for `UNKNOWN`.
     public List<String> runnable() {
         return switch (this) {
             case UNKNOWN -> List.of();

@@ -8,10 +8,12 @@ import java.time.Instant;
 
 /// The cluster configuration keys that affect membership (contract 12.1).
 public interface ClusterSettings {
-    /// `cluster.max_voters` and `cluster.max_standby`.
+    /// Returns the maximum numbers of database voters and stand-bys, from `cluster.max_voters` and
+    /// `cluster.max_standby`.
     RoleLimits roleLimits();
 
-    /// `cluster.offline_threshold`.
+    /// Returns `cluster.offline_threshold`, the time without a response after which a member counts
+    /// as offline.
     Duration offlineThreshold();
 
     /// Returns when a token issued at the given instant expires, per `cluster.join_token_expiry`.

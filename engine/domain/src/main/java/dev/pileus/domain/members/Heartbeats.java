@@ -85,8 +85,9 @@ public final class Heartbeats {
         recordTransitions(others, now);
     }
 
-    /// Drops members that left. A member new to this leader starts with the later of the time
-    /// reported by the previous leader and its stored heartbeat, initially its join time.
+    /// Updates the leader's table of last response times to the current members. A member that is
+    /// new to this leader starts with the later of the time reported by the previous leader and its
+    /// stored heartbeat, which is initially its join time.
     private void remember(List<Member> others) {
         var ids = others.stream().map(Member::id).toList();
         heard.keySet().retainAll(ids);

@@ -36,7 +36,8 @@ public final class JoinService {
     /// slow disk.
     public static final Duration TIMEOUT = Duration.ofMinutes(15);
 
-    /// The time allowed between trust and reservation for a server that holds no token.
+    /// The time that a joining server without a join token has to reserve its membership after its
+    /// certificate was trusted.
     private static final Duration WITHOUT_TOKEN = Duration.ofMinutes(1);
 
     private final Database database;
@@ -261,13 +262,14 @@ public final class JoinService {
     /// @param id the joining server's id in the members' table and in the database's membership
     public record JoinReservation(long id, String name, String address) {}
 
-    /// A server that presents a join token.
+    /// A joining server that presents a join token.
     ///
     /// @param address its future cluster address; may be empty
     /// @param fingerprint the fingerprint of the certificate to be trusted
     public record Newcomer(String name, String address, String fingerprint) {}
 
-    /// Trust entries of type `server`: each member has one under its name.
+    /// Reads and changes the trust store's certificates of type `server`; each member has one under
+    /// its name.
     public interface NewcomerTrust {
         /// Returns the name under which a server certificate is trusted.
         Optional<String> nameOf(Reader reader, String fingerprint);

@@ -40,7 +40,8 @@ public final class JoinTokensService {
     private static final String SECRET = "secret";
     private static final String EXPIRES_AT = "expiresAt";
 
-    /// The fingerprint of the certificate that has redeemed it.
+    /// The token metadata key for the fingerprint of the certificate that has redeemed the join
+    /// token.
     private static final String HOLDER = "holder";
 
     private final Database database;
@@ -137,12 +138,13 @@ public final class JoinTokensService {
                 || trust.nameOf(reader, holder).isEmpty();
     }
 
-    /// The open tokens for a name.
+    /// Returns the open join tokens for a member name.
     List<Token> openFor(Reader reader, String name) {
         return open(reader).stream().filter(token -> token.text(NAME).equals(name)).toList();
     }
 
-    /// Fingerprints of the certificates that hold a token.
+    /// Returns the fingerprints of the certificates that have redeemed a join token that is still
+    /// open.
     Set<String> holders(Reader reader) {
         return open(reader).stream()
                 .map(token -> token.text(HOLDER))

@@ -36,7 +36,8 @@ public final class MaintenanceService {
         change(name, MemberPhase.EVACUATED, now -> {});
     }
 
-    /// Sets the phase to EVACUATED together with other changes, unless it is already.
+    /// Sets the member's phase to EVACUATED and writes the caller's batch in the same transaction.
+    /// Writes neither if the member is already evacuated.
     public void evacuated(String name, Function<Reader, Batch> along) {
         database.change(reader -> {
             var phase = transition(reader, name, MemberPhase.EVACUATED, _ -> {});

@@ -44,7 +44,7 @@ public record Member(
         groups = List.copyOf(groups);
     }
 
-    /// Returns whether the member takes part in a Ceph that Pileus has set up.
+    /// Returns whether the member is part of a Ceph cluster that Pileus has set up.
     boolean hasManagedCeph() {
         return !config.getOrDefault(CEPH_MARKER, "").isEmpty();
     }

@@ -39,11 +39,12 @@ public interface MemberHooks {
         return Batch.empty();
     }
 
-    /// Transfers what other members can take over, before a removal without force. Runs outside any
-    /// transaction.
+    /// Transfers a member's data to other members where possible, before that member is removed
+    /// without force. Runs outside any transaction.
     default void rescue(Member member) {}
 
-    /// Returns what prevents a removal without force, such as `instances: i1, i2`.
+    /// Returns a description of the member's remaining resources that prevent its removal without
+    /// force, such as `instances: i1, i2`.
     default Optional<String> remains(Reader reader, long member) {
         return Optional.empty();
     }

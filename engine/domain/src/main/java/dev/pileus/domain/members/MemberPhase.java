@@ -5,7 +5,7 @@ import java.util.Arrays;
 /// The lifecycle state of a member, stored in `nodes.state`.
 public enum MemberPhase {
     CREATED(0),
-    /// Still joining: omitted from member lists, and deleted if the join fails.
+    /// The member is still joining. It is omitted from member lists, and deleted if the join fails.
     PENDING(1),
     EVACUATED(2),
     EVACUATING(3),

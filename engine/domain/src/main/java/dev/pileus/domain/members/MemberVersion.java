@@ -4,7 +4,8 @@ import dev.pileus.domain.Schema;
 
 /// A member's version: the newest database schema it supports and its number of API extensions.
 public record MemberVersion(int schema, int apiExtensions) {
-    /// Returns whether a member of this version waits for an upgrade while this program serves.
+    /// Returns whether this version has a newer database schema than the running program, so that a
+    /// member with it waits for the cluster upgrade instead of serving requests.
     public boolean isAheadOfThisProgram() {
         return schema > Schema.version();
     }

@@ -79,7 +79,8 @@ record MemberView(
             };
         }
 
-        /// Reports Blocked only for members that serve no requests.
+        /// Returns the status of a member that responds to heartbeats: Blocked if a schema version
+        /// mismatch keeps it from serving requests, otherwise Online.
         private static MemberCondition ofAnswering(Member member, UpgradeProgress upgrade) {
             if (upgrade.isWaiting(member)) {
                 return new MemberCondition(

@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// The members' SQL.
+/// Reads and writes the cluster members in the table `nodes` and its related tables.
 final class MembersRepository {
-    /// The roles that admins give, by their number in `nodes_roles`.
+    /// The member roles that administrators can assign, by their number in `nodes_roles`.
     static final Map<Long, String> ROLES =
             Map.of(1L, MemberRole.EVENT_HUB, 2L, MemberRole.OVN_CHASSIS);
 
@@ -161,8 +161,8 @@ final class MembersRepository {
                 .build();
     }
 
-    /// Undoes [#closeForRemoval], unless the leave request may have been sent: the member may then
-    /// have left, regardless of its response.
+    /// Clears a member's removal mark and restores its previous state, unless the leave request may
+    /// have been sent: the member may then have left, regardless of its response.
     static Batch reopen(long member) {
         return Batch.builder()
                 .run(
@@ -239,7 +239,7 @@ final class MembersRepository {
                 .build();
     }
 
-    /// An id that no member ever had.
+    /// Returns the next member id, which no member has ever had.
     static long nextId(Reader reader) {
         return reader.select("SELECT seq FROM sqlite_sequence WHERE name = 'nodes'")
                         .only()

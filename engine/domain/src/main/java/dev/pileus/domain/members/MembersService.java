@@ -96,7 +96,8 @@ public final class MembersService {
     ///   again after a concurrent write
     /// @throws ApiException 400 if a value is invalid, 404 if there is no such member
     public void update(String name, Function<ClusterMember, MemberUpdate> change) {
-        // read beforehand, since a transaction must not block
+        // Reads the database roles and the offline threshold before the transaction, which must not
+        // block.
         var roles = databaseRoles.get();
         var threshold = settings.offlineThreshold();
         database.change(reader -> {

@@ -6,6 +6,6 @@ public interface RemoteMember {
 
     String name();
 
-    /// `host:port`.
+    /// Returns the member's cluster address as `host:port`.
     String address();
 }

@@ -22,13 +22,13 @@ public final class RemovalService {
         this.hooks = List.copyOf(hooks);
     }
 
-    /// Checks that a member can be removed and returns it. Unless forced, first has other members
-    /// take over what they can.
+    /// Checks that a member can be removed and returns it. Unless forced, first transfers its data
+    /// to other members where possible.
     ///
     /// @param force whether to accept the loss of the member's data; the last member still cannot
-    ///   be removed
+    ///     be removed
     /// @throws ApiException 400 if the server is not clustered, or the member is not empty, is part
-    ///   of Ceph or is the last one; 404 if there is no such member
+    ///     of Ceph or is the last one; 404 if there is no such member
     public Member check(String name, boolean force) {
         if (!force) {
             database.readLatest(reader -> MembersRepository.find(reader, name))
@@ -68,8 +68,8 @@ public final class RemovalService {
         }
     }
 
-    /// Records that a closed member is about to receive the leave request. From then on its removal
-    /// completes even if the leader changes.
+    /// Records that a member that is being removed is about to receive the leave request. From then
+    /// on its removal completes even if the leader changes.
     public void beginFarewell(Member member) {
         database.change(_ -> MembersRepository.toldToLeave(member.id()));
     }
@@ -92,7 +92,8 @@ public final class RemovalService {
                 });
     }
 
-    /// Deletes the member and what belongs to it.
+    /// Deletes the member's row, and the rows that other features keep for it, from the cluster
+    /// database.
     public void remove(String name, boolean force) {
         database.change(reader -> {
             var member = removable(reader, name, force);

@@ -69,7 +69,8 @@ public final class RolesService {
         stopping.put(member, time.instant());
     }
 
-    /// Records that a member is back.
+    /// Records that a member has started again after announcing its shutdown, so that it can be
+    /// given database roles.
     public void started(long member) {
         stopping.remove(member);
     }
@@ -102,7 +103,8 @@ public final class RolesService {
                 return false;
             }
             LOG.warn("Member {} loses its part in the database, as an administrator asks", member);
-            // it may still count as online, and must not be promoted again at once
+            // Marks the member as stopping: it may still count as online, and must not be promoted
+            // again at once.
             stopping.put(member, time.instant());
             raft.apply(new RoleStep(Map.of(member, DatabaseRole.SPARE)));
             return true;

@@ -21,12 +21,12 @@ public record UpgradeProgress(int schema, List<Member> members) {
         return new UpgradeProgress(schema(reader), MembersRepository.all(reader));
     }
 
-    /// Returns the version that the database has.
+    /// Returns the schema version of the cluster database.
     public static int schema(Reader reader) {
         return Math.toIntExact(reader.select("PRAGMA user_version").only().number("user_version"));
     }
 
-    /// Returns the newest schema of each member's program, by id.
+    /// Returns the newest schema version that each member's program supports, by member id.
     public Map<Long, Integer> announced() {
         return members.stream().collect(Collectors.toMap(Member::id, UpgradeProgress::schemaOf));
     }
@@ -57,12 +57,13 @@ public record UpgradeProgress(int schema, List<Member> members) {
         return schemaOf(member) > schema;
     }
 
-    /// Returns whether another member's program has a newer schema.
+    /// Returns whether another member's program supports a newer schema version than this member's.
     boolean isBehind(Member member) {
         return members.stream().anyMatch(other -> schemaOf(other) > schemaOf(member));
     }
 
-    /// Returns whether the database has been migrated past the member's program.
+    /// Returns whether the database has been migrated to a newer schema than the member's program
+    /// supports.
     boolean isLeftBehind(Member member) {
         return schemaOf(member) < schema && isBehind(member);
     }

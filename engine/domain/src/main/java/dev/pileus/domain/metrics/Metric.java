@@ -67,6 +67,8 @@ public enum Metric {
         this.help = help;
     }
 
+    /// Returns the metric's name with the product prefix, such as `incus_procs_total`.
+    ///
     /// @param product `incus` or `lxd`
     String fullName(String product) {
         return product + "_" + suffix;

@@ -10,6 +10,8 @@ public final class MetricsReport {
     private final List<Sample> samples;
     private final Predicate<Sample> visible;
 
+    /// Creates a report of the samples that match the `visible` filter.
+    ///
     /// @param samples sorted by metric
     MetricsReport(List<Sample> samples, Predicate<Sample> visible) {
         this.samples = samples;

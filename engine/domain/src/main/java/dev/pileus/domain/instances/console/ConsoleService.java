@@ -31,9 +31,9 @@ public final class ConsoleService {
     /// The attached sessions, by instance handle.
     private final Map<String, ExecSession> taken = new ConcurrentHashMap<>();
 
-    /// Creates the service.
+    /// Creates the service that attaches clients to instance consoles.
     ///
-    /// @param secrets generates an unguessable secret on each call
+    /// @param secrets generates an unguessable WebSocket secret on each call
     public ConsoleService(
             Pids pids,
             Consoles consoles,
@@ -101,10 +101,13 @@ public final class ConsoleService {
     }
 
     private void leave(HostedInstance guest, ExecSession session) {
-        // unless another session has taken over the console
+        // Releases the console, unless another session has taken it over.
         taken.remove(guest.handle(), session);
     }
 
+    /// Returns the background task that connects a session to the instance's console, and releases
+    /// the console when the session ends.
+    ///
     /// @param first the PID of the instance's init process at the time of the request
     private BackgroundTask task(
             HostedInstance guest,

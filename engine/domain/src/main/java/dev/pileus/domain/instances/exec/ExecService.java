@@ -41,9 +41,9 @@ public final class ExecService {
     private final Supplier<UUID> ids;
     private final Supplier<String> secrets;
 
-    /// Creates the service.
+    /// Creates the service that runs commands in this member's instances.
     ///
-    /// @param secrets generates an unguessable secret on each call
+    /// @param secrets generates an unguessable WebSocket secret on each call
     public ExecService(
             Pids pids,
             Commands commands,
@@ -69,9 +69,12 @@ public final class ExecService {
         return start(guest, wanted, false);
     }
 
-    /// Works like [#start(HostedInstance, InstanceExec)].
+    /// Starts an operation that runs a command in an instance. With `wait-for-websocket`, the
+    /// command starts once the client has connected.
     ///
-    /// @param withControl whether the client is known to connect the optional control channel
+    /// @param withControl whether the client is known to connect the optional control channel, so
+    ///     that the command briefly waits for it too
+    /// @throws ApiException 400 if the request is invalid, or the instance is stopped or frozen
     public Operation start(HostedInstance guest, InstanceExec wanted, boolean withControl) {
         var first = pids.pid(guest.handle());
         if (first.isEmpty()) {
@@ -95,6 +98,9 @@ public final class ExecService {
         return operation;
     }
 
+    /// Returns the background task that runs a command with its standard streams connected to the
+    /// client's WebSockets.
+    ///
     /// @param first the PID of the instance's init process at the time of the request
     private BackgroundTask talking(
             HostedInstance guest,

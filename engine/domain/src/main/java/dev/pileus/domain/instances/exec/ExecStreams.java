@@ -53,12 +53,13 @@ final class ExecStreams {
                             try {
                                 read(line, execution);
                             } catch (InterruptedException over) {
-                                // expected: the enclosing method interrupts this thread
+                                // Ends the input thread, which is interrupted once the terminal's
+                                // output has ended.
                             }
                         });
         try {
             carry(line, execution, execution::carryOutput);
-            // bounded, because some clients never disconnect
+            // Waits for the client to disconnect, with a timeout because some clients never do.
             hungUp.await(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } finally {
             keyboard.interrupt();
@@ -85,15 +86,15 @@ final class ExecStreams {
         try {
             while (line.isOpen()) {
                 line.ping();
-                // fixed interval: there is no event to wait for
+                // Sleeps for a fixed interval between pings: there is no event to wait for.
                 Thread.sleep(POLL_INTERVAL);
             }
         } catch (InterruptedException over) {
-            // the stream has ended or the client is gone
+            // Stops pinging: the output stream has ended or the client has disconnected.
         }
     }
 
-    /// One of the command's output streams.
+    /// Copies one of the command's output streams, stdout or stderr, to a sink.
     @FunctionalInterface
     interface Carrying {
         void carry(Execution.Sink sink) throws InterruptedException;

@@ -7,7 +7,7 @@ public interface Execution extends AutoCloseable {
     /// Receives the command's output.
     @FunctionalInterface
     interface Sink {
-        /// Consumes the bytes before returning.
+        /// Consumes a chunk of the command's output completely before returning.
         ///
         /// @throws InterruptedException if the output is no longer wanted
         void take(ByteBuffer bytes) throws InterruptedException;
@@ -49,13 +49,13 @@ public interface Execution extends AutoCloseable {
 
     /// Selects what a command's standard streams are connected to.
     sealed interface Stdio {
-        /// A terminal.
+        /// Connects the command's standard streams to a terminal of the given size.
         record Terminal(int columns, int rows) implements Stdio {}
 
         /// Separate pipes for stdin, stdout and stderr.
         record Piped() implements Stdio {}
 
-        /// Empty input and discarded output.
+        /// Gives the command an empty stdin and discards its output.
         record Nothing() implements Stdio {}
     }
 }

@@ -3,8 +3,9 @@ package dev.pileus.domain.instances.exec;
 import dev.pileus.domain.operations.OperationChannels.OperationChannel;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// Connects the three standard streams of one command, and ends the command if its input is cut
-/// off, so that it does not take a part for the whole. Thread-safe.
+/// Connects stdin, stdout and stderr of one command to WebSocket channels. Ends the command if the
+/// input connection is cut off, so that it does not process truncated input as if it were complete.
+/// Thread-safe.
 final class PipedStreams {
     private final AtomicInteger openOutputs = new AtomicInteger(2);
     private volatile boolean inputLost;
@@ -14,7 +15,8 @@ final class PipedStreams {
         try {
             ExecStreams.read(line, execution);
         } finally {
-            // once the output has ended, clients drop the connection even in the midst of a message
+            // Ends the command if its input was cut off while an output is still open. Once the
+            // output has ended, clients drop the connection even in the middle of a message.
             if (line.isCutOff() && openOutputs.get() > 0) {
                 inputLost = true;
                 execution.end();

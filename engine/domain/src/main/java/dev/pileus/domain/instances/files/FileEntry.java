@@ -20,7 +20,7 @@ public record FileEntry(
         FILE("file"),
         DIRECTORY("directory"),
         SYMLINK("symlink"),
-        /// A device, a pipe, a socket: never opened.
+        /// A special file, such as a device, pipe or socket, which is never opened.
         OTHER("other");
 
         private final String word;

@@ -6,7 +6,7 @@ public final class FileProblem extends RuntimeException {
 
     private final Kind kind;
 
-    /// Creates the exception.
+    /// Creates the exception for a failed file operation in an instance.
     ///
     /// @param words the message for users, such as `directory not empty`
     public FileProblem(Kind kind, String words) {
@@ -22,7 +22,8 @@ public final class FileProblem extends RuntimeException {
         PRESENT,
         /// The operation is not permitted.
         DENIED,
-        /// Any other failure, unrelated to permissions.
+        /// The file operation failed for a reason other than a missing path, an existing path or
+        /// permissions.
         IMPOSSIBLE
     }
 

@@ -86,7 +86,7 @@ public interface FileTree extends AutoCloseable {
         public static final FileOpenMode READ =
                 new FileOpenMode(true, false, false, false, false, false, USUAL);
 
-        /// Replaces the content, or makes the file.
+        /// Opens a file for writing, truncating it or creating it if it is missing.
         public static final FileOpenMode OVERWRITE =
                 new FileOpenMode(false, true, true, false, true, false, USUAL);
 

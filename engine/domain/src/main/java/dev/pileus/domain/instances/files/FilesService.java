@@ -64,7 +64,8 @@ public final class FilesService {
         }
     }
 
-    /// Reloads the instance; empty if it has left this member or its files are elsewhere now.
+    /// Reloads the instance; empty if it has left this member or the host path of its root file
+    /// system has changed.
     private Optional<StoredInstance> local(HostedInstance guest) {
         return database.read(reader -> Instances.find(reader, guest.id()))
                 .filter(instance -> instance.member() == here.id())

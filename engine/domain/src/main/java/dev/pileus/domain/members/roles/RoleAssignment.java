@@ -204,7 +204,7 @@ public final class RoleAssignment {
                 .thenComparing(
                         member -> lost.isEmpty() || !lost.get().domain().equals(member.domain()))
                 .thenComparingLong(member -> votersIn(member.domain()))
-                // a stand-by has the data already
+                // Prefers stand-bys to spares, since they already have a database replica.
                 .thenComparing(RoleCandidate::current)
                 .thenComparingLong(RoleCandidate::id);
     }
@@ -276,7 +276,8 @@ public final class RoleAssignment {
         }
     }
 
-    /// `cluster.max_voters` and `cluster.max_standby`.
+    /// The maximum numbers of database voters and stand-bys, from `cluster.max_voters` and
+    /// `cluster.max_standby`.
     public record RoleLimits(int voters, int standbys) {
         public static final RoleLimits DEFAULT = new RoleLimits(3, 2);
 

@@ -1,4 +1,4 @@
-/// Which member keeps a copy of the database, and which copies vote: pure decisions, no I/O.
+/// Decides which members keep a database replica and which of them vote, without any I/O.
 @NullMarked
 package dev.pileus.domain.members.roles;
 
