@@ -31,10 +31,10 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/// Draws the searchable list of all keys.
+/// Draws the searchable list of all server configuration keys.
 final class KeysPage {
 
-    /// The most rows that are built; the search finds the others.
+    /// The maximum number of configuration keys listed at once; the search finds the others.
     private static final int MOST_ROWS = 150;
 
     private final ClusterContext context;
@@ -46,6 +46,8 @@ final class KeysPage {
     private final VBox status = new VBox(8);
     private final Map<Row, Node> rows = new HashMap<>();
 
+    /// A configuration key's row in the list, for one member or the whole cluster.
+    ///
     /// @param missing why the key cannot be edited at the moment
     private record Row(SettingKey key, String member, Optional<Phrase> missing) {}
 
@@ -142,7 +144,7 @@ final class KeysPage {
                         .limit(MOST_ROWS)
                         .map(key -> rows.computeIfAbsent(row(key), this::draw))
                         .toList();
-        // a row that is added again loses the focus
+        // Keeps the existing rows in place: a row that is removed and added again loses the focus.
         list.getChildren().retainAll(shown);
         for (int index = 0; index < shown.size(); index++) {
             if (index == list.getChildren().size()

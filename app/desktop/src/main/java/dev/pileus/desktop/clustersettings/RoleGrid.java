@@ -12,7 +12,7 @@ import javafx.scene.Node;
 import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
 
-/// Draws the database role of each member, now and afterwards.
+/// Draws each member's database role before and after the edited voter and stand-by limits apply.
 final class RoleGrid {
 
     private static final int MOST_ROWS = 16;

@@ -30,7 +30,8 @@ final class ScopeWorkflow extends FormWorkflow {
 
     private final ClusterContext context;
 
-    /// The scope of an existing client; empty for a new token.
+    /// The current project restrictions of the client being edited; empty when a new trust token is
+    /// issued.
     private final Optional<ClientScope> present;
 
     private final BiConsumer<String, ClientScope> finished;

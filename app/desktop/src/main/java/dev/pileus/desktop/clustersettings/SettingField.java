@@ -27,7 +27,8 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/// The input for one key, with its description and, below it, the stored value or what is wrong.
+/// The input field for one server configuration key, with its description and, while it is edited,
+/// the stored value or the validation error.
 final class SettingField {
 
     private static final PseudoClass EDITED = PseudoClass.getPseudoClass("edited");
@@ -42,7 +43,8 @@ final class SettingField {
     private final TextInputControl input;
     private final Label note = label("", "settings-note");
 
-    /// Set while the text is replaced by the editor's, which is not an edit.
+    /// True while code replaces the field's text with the settings editor's value, so that this
+    /// does not count as a user edit.
     private boolean replacing;
 
     SettingField(
@@ -84,14 +86,15 @@ final class SettingField {
         return area;
     }
 
-    /// Returns the row of a topic's tab, with the key's name beside a title.
+    /// Returns the field as a row for a topic tab such as Database, with the key's name beside the
+    /// title.
     Node titled(Phrase title) {
         input.setAccessibleText(messages.text(title));
         var heading = heading(messages.text(title), label(key.name(), "settings-key", "mono"));
         return row(new VBox(2, heading, summary(key, messages), note), input, NARROW);
     }
 
-    /// Returns the row of the list of all keys, with the type, default and scope.
+    /// Returns the field as a row for the list of all keys, with the key's type, default and scope.
     Node listed() {
         input.setAccessibleText(key.name());
         var words = words(key, messages);
@@ -99,7 +102,8 @@ final class SettingField {
         return row(words, input, WIDE);
     }
 
-    /// Returns the row of a listed key that has something else in place of its input.
+    /// Returns a row for the list of all keys that shows another node, such as a link or a note, in
+    /// place of the input field.
     static Node listed(SettingKey key, Region instead, Messages messages) {
         return row(words(key, messages), instead, WIDE);
     }
@@ -122,7 +126,8 @@ final class SettingField {
 
     private static Node row(VBox words, Region input, int width) {
         words.setMinWidth(0);
-        // a row computes its height from the preferred widths, and shrinks the words to fit
+        // Sets a wide preferred width: the row computes its height from preferred widths, then
+        // shrinks the labels to fit.
         words.setPrefWidth(SettingsForm.WIDEST);
         HBox.setHgrow(words, Priority.ALWAYS);
         input.setMinWidth(width);
@@ -149,7 +154,8 @@ final class SettingField {
 
     private void show(SettingsEditor.State state) {
         var value = state.value(member, key.name());
-        // a typed default is no edit, but may be the beginning of one
+        // Keeps the text of a focused field that equals the key's default: it is not an edit, but
+        // may be the start of one.
         if (!value.equals(typed())
                 && !(input.isFocused() && ServerKeys.same(key.name(), value, typed()))) {
             replacing = true;

@@ -22,11 +22,11 @@ import javafx.beans.property.SimpleIntegerProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 
-/// Holds the unsaved edits of all tabs for as long as the cluster is open. An empty value means
-/// that a key is unset. FX thread only.
+/// Holds the unsaved edits to server settings from all tabs, for as long as the cluster is open. An
+/// empty value means that a key is unset. FX thread only.
 public final class SettingsEditor {
 
-    /// The scope of the cluster-wide keys, in place of a member's name.
+    /// The value used in place of a member name for cluster-wide keys.
     static final String CLUSTER = "";
 
     private final ClusterContext context;
@@ -35,7 +35,9 @@ public final class SettingsEditor {
     private final IntegerProperty writes = new SimpleIntegerProperty();
     private Optional<Outcome> lastOutcome;
 
-    /// @param configs what the server stores, by member, as far as it has been read
+    /// The unsaved edits to server settings, with the stored values and validation errors.
+    ///
+    /// @param configs the configuration stored on the server, by member, as far as it has been read
     /// @param refusals why the edited values of keys must not be sent, by key
     record State(
             SettingsDraft draft,
@@ -57,7 +59,7 @@ public final class SettingsEditor {
                     .or(() -> Optional.ofNullable(refusals.get(edit.key())));
         }
 
-        /// Returns the edits of keys that have changed on the server since they began.
+        /// Returns the edits whose key was changed on the server after the edit began.
         List<SettingChange> conflicts() {
             return draft.changes().stream()
                     .filter(edit ->
@@ -97,12 +99,13 @@ public final class SettingsEditor {
         return state.map(now -> now.value(CLUSTER, key));
     }
 
-    /// Edits a cluster-wide key. Review sends it together with the edits of the other tabs.
+    /// Records an edit of a cluster-wide key. The Review button submits it together with the edits
+    /// of the other tabs.
     public void set(String key, String value) {
         set(CLUSTER, key, value);
     }
 
-    /// Disables Review while a key is edited and has a problem, such as a syntax error.
+    /// Disables the Review button while a key's edited value has a problem, such as a syntax error.
     ///
     /// @param problem one sentence; empty when the value is valid again
     public void refuse(String key, Optional<Phrase> problem) {
@@ -120,7 +123,8 @@ public final class SettingsEditor {
         return state;
     }
 
-    /// Changes whenever settings were sent, which outdates the configurations of members.
+    /// Returns a counter that increases whenever settings were sent, after which member
+    /// configurations must be reloaded.
     ObservableValue<Number> writes() {
         return writes;
     }
@@ -129,7 +133,8 @@ public final class SettingsEditor {
         return new SettingRisks(context.image(), draft().changes());
     }
 
-    /// Takes over what the server stores for a member, and ends the edits that it shows.
+    /// Records a member's configuration as read from the server, and drops the edits that it
+    /// already contains.
     void read(String member, Map<String, String> config) {
         var now = state.get();
         var configs = new HashMap<>(now.configs());
@@ -137,7 +142,8 @@ public final class SettingsEditor {
         update(new State(now.draft().settled(member, config), configs, now.refusals()));
     }
 
-    /// Lets an edit overwrite the value that was stored after it began.
+    /// Resolves a conflict in favour of the user's edit, which will overwrite the value stored
+    /// after the edit began.
     void keep(SettingChange edit) {
         edit(draft().rebased(edit, state.get().stored(edit.member(), edit.key())));
     }
@@ -165,7 +171,8 @@ public final class SettingsEditor {
         dropSent();
     }
 
-    /// Ends the edits that a plan has sent. The server may report them differently, e.g. masked.
+    /// Drops the edits that the last settings plan has sent. Comparing values is not enough, since
+    /// the server may report them differently, e.g. masked.
     private void dropSent() {
         var outcome = context.plans().lastOutcome(SettingsRequest.SUBJECT);
         if (outcome.isPresent() && !outcome.equals(lastOutcome)) {

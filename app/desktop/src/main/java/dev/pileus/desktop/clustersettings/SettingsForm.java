@@ -22,7 +22,7 @@ import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/// Builds one tab from fields and remarks, top to bottom.
+/// Builds one tab of the cluster settings from fields and remarks, top to bottom.
 final class SettingsForm {
 
     static final int WIDEST = 900;
@@ -71,7 +71,8 @@ final class SettingsForm {
         return add(label(messages.text(title), "settings-heading"));
     }
 
-    /// Adds the field of a cluster-wide key that has texts of its own.
+    /// Adds the field for a cluster-wide key whose title and description are built into the
+    /// console.
     SettingsForm field(String key) {
         var title = Phrase.of("settings.field." + key);
         return add(
@@ -84,7 +85,7 @@ final class SettingsForm {
                         .titled(title));
     }
 
-    /// Adds a box that says why something is not offered.
+    /// Adds a box that explains why a setting or tab is unavailable, e.g. on a standalone server.
     SettingsForm notice(String name) {
         var key = "settings.notice." + name;
         return add(
@@ -93,13 +94,13 @@ final class SettingsForm {
                         messages));
     }
 
-    /// Adds the remarks on the edited values.
+    /// Adds boxes with remarks on the effects and risks of the edited values.
     SettingsForm remarks(Function<SettingRisks, List<Remark>> remarks) {
         return changing(
                 "", remarks, all -> all.stream().map(one -> RemarkBox.of(one, messages)).toList());
     }
 
-    /// Adds nodes that are drawn again when an edit or the cluster changes what they show.
+    /// Adds nodes that are redrawn whenever an edit or a cluster update changes their content.
     <T> SettingsForm changing(
             String id, Function<SettingRisks, T> content, Function<T, List<Node>> draw) {
         var place = new VBox(8);

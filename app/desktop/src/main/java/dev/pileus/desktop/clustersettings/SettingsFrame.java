@@ -107,7 +107,8 @@ final class SettingsFrame {
                 .setContent(pages.open(wanted, messages, page));
     }
 
-    /// Offers the choice for the first key that has changed on the server while it was edited.
+    /// Returns the box that lets the user keep their edit or the server's value, for the first key
+    /// that changed on the server while it was edited.
     private Node conflict() {
         var place = new VBox(4);
         place.setId("settings-conflict");

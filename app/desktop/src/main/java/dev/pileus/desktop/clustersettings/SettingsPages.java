@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 
-/// Builds the content of each tab from what the server offers.
+/// Builds the content of each settings tab, depending on the keys that the server supports.
 final class SettingsPages {
 
     private final ClusterContext context;
@@ -22,7 +22,8 @@ final class SettingsPages {
     private final Optional<Content> scriptlet;
     private final KeyBrowser keys;
 
-    /// All that decides which fields a tab has, so that other updates leave the fields alone.
+    /// The server facts that determine which fields a settings tab has. The tab is rebuilt only
+    /// when these change.
     ///
     /// @param lacking the keys that the server does not have
     record Page(

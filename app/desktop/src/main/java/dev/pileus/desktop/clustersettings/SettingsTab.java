@@ -13,7 +13,7 @@ public enum SettingsTab {
     ACCESS,
     KEYS;
 
-    /// Shows the settings at this tab; does nothing while no cluster is open.
+    /// Opens the cluster settings on this tab; does nothing while no cluster is open.
     public void show(Shell shell) {
         shell.actions().run(actionId());
     }

@@ -26,9 +26,9 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 
-/// Edits a server object as YAML, in the inspector or enlarged to the whole window. After a
-/// concurrent change both versions are shown. Unsent edits are restored when the editor is
-/// reopened.
+/// Edits the configuration of a member, instance, pool or other entity as YAML, in the inspector or
+/// enlarged to the whole window. After a concurrent change both versions are shown. Unsent edits
+/// are restored when the editor is reopened.
 public final class ConfigEditor implements Content {
     private static final Phrase NO_REMARK = Phrase.verbatim("");
 
@@ -38,9 +38,10 @@ public final class ConfigEditor implements Content {
     private final ObjectProperty<State> state =
             new SimpleObjectProperty<>(State.saved(ConfigDraft.EMPTY, NO_REMARK));
 
-    /// What the pages show.
+    /// The state of the YAML editor: the draft, its status message, and whether it can be applied
+    /// or is being sent.
     ///
-    /// @param isFault whether the remark reports a fault
+    /// @param isFault whether the remark reports an error
     record State(
             ConfigDraft draft, Phrase remark, boolean isFault, boolean canApply, boolean sending) {
         static State saved(ConfigDraft draft, Phrase remark) {
@@ -48,6 +49,8 @@ public final class ConfigEditor implements Content {
         }
     }
 
+    /// Creates a YAML editor for an entity's configuration.
+    ///
     /// @param entity must have a [#document]
     ConfigEditor(Entity entity, ClusterContext context) {
         this.entity = entity;
@@ -55,8 +58,8 @@ public final class ConfigEditor implements Content {
         this.context = context;
     }
 
-    /// Returns the entity's document, if it has one. Its writes are planned with the image of this
-    /// moment.
+    /// Returns the entity's editable YAML document, if it has one. Writes to it are planned against
+    /// the cluster state at the time of this call.
     static Optional<YamlDocument<?>> document(
             Entity entity, ClusterContext context, Consent consent) {
         var image = context.image();
@@ -84,12 +87,13 @@ public final class ConfigEditor implements Content {
         return draft().isChanged();
     }
 
-    /// Returns the confirmation, if any, that the user must tick before sending.
+    /// Returns the confirmation that the user must tick before changing a production cluster; empty
+    /// for other clusters.
     Optional<Phrase> question() {
         return context.plans().productionQuestion();
     }
 
-    /// Validates and keeps a text; runs on every edit.
+    /// Validates the YAML text and stores it in the draft; runs on every edit.
     void edit(String text) {
         var edited = draft().withText(text);
         try {
@@ -119,7 +123,8 @@ public final class ConfigEditor implements Content {
                         failure -> failed("config.unread", failure, state.get().canApply()));
     }
 
-    /// Sends the draft. Closing a page does not cancel this.
+    /// Sends the edited YAML to the server in the background. Closing the editor does not cancel
+    /// this.
     ///
     /// @param agreed whether the user has ticked the [#question]
     void apply(boolean agreed) {
@@ -142,8 +147,8 @@ public final class ConfigEditor implements Content {
                         });
     }
 
-    /// Makes the edit through a plan. The text is kept until the cluster shows the change, since
-    /// the plan may be cancelled or fail.
+    /// Applies a member edit through a change plan. The edited YAML is kept until the cluster shows
+    /// the change, since the plan may be cancelled or fail.
     private void plan(ConfigDraft sent, MemberEdit.Change change) {
         state.set(new State(sent, Phrase.of("config.planned"), false, true, false));
         var watch = context.lifetime().child();
@@ -183,7 +188,8 @@ public final class ConfigEditor implements Content {
         Content large =
                 (messages, lifetime) -> {
                     Runnable close = () -> dialog.set(Optional.empty());
-                    // the dialog must not stay open over another cluster
+                    // Closes the dialog when the connection ends, so that it does not stay open
+                    // over another cluster.
                     var connection = context.lifetime().child();
                     connection.atEnd(() -> {
                         if (!lifetime.hasEnded()) {

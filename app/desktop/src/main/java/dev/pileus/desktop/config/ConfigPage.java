@@ -20,7 +20,8 @@ import javafx.scene.layout.VBox;
 
 /// Shows the draft of a [ConfigEditor], in the inspector or in a dialog that fills the window.
 final class ConfigPage {
-    /// Width in pixels above which the two versions are shown side by side instead of stacked.
+    /// The width in pixels above which the edited YAML and the server's conflicting version are
+    /// shown side by side instead of stacked.
     private static final int SIDE_BY_SIDE = 520;
 
     private static final int WIDEST = 1200;
@@ -38,7 +39,8 @@ final class ConfigPage {
     private final Button apply = new Button();
     private final Button reload = new Button();
 
-    /// Set while the text is replaced by the draft's, which is not an edit.
+    /// True while code replaces the editor's text with the draft's, so that this does not count as
+    /// a user edit.
     private boolean replacing;
 
     ConfigPage(ConfigEditor editor, Messages messages, Lifetime lifetime) {
@@ -73,7 +75,10 @@ final class ConfigPage {
         return page;
     }
 
-    /// @param prefix begins the IDs, since both pages can be in the scene at once
+    /// Builds the YAML editor page between a header and a footer row.
+    ///
+    /// @param prefix the prefix of the node IDs, since the inspector's and the dialog's page can be
+    ///     in the scene at once
     private VBox page(String prefix, HBox head, HBox foot) {
         mine.setId(prefix + "text");
         mine.textProperty()
@@ -148,7 +153,8 @@ final class ConfigPage {
         theirs.markUnlike(draft.text());
         if (!versions.getItems().contains(other)) {
             versions.getItems().add(other);
-            // lay out first: the split pane resets its divider when it lays out a new item
+            // Lays out the split pane before centering its divider, which it resets when it lays
+            // out a new item.
             versions.applyCss();
             versions.layout();
             versions.setDividerPositions(0.5);

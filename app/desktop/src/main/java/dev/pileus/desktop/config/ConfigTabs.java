@@ -21,8 +21,8 @@ public final class ConfigTabs {
         this.context = context;
     }
 
-    /// Adds the tab to the inspector until `lifetime` ends. Unsent edits are kept when the tab
-    /// closes.
+    /// Adds the YAML configuration tab to the inspector until `lifetime` ends. Unsent edits are
+    /// kept when the tab closes.
     public void addTo(Inspector inspector, Lifetime lifetime) {
         inspector.add(
                 new DetailTab(

@@ -1,4 +1,5 @@
-/// Edits the configuration of server objects as YAML.
+/// The YAML editor for the configuration of members, instances, pools, networks, profiles, projects
+/// and images.
 @NullMarked
 package dev.pileus.desktop.config;
 

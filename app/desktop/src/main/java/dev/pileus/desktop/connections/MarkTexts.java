@@ -14,7 +14,8 @@ import java.util.Optional;
 public final class MarkTexts {
     private MarkTexts() {}
 
-    /// Returns the mark's pill, coloured by purpose; empty for an unmarked connection.
+    /// Returns the badge for a connection's purpose and read-only flag, coloured by purpose; empty
+    /// for an unmarked connection.
     public static Optional<Pill> pill(ConnectionMark mark) {
         var purpose = of(mark.purpose());
         var readOnly = Phrase.of("connect.mark.readOnly");

@@ -23,7 +23,8 @@ import java.util.function.Function;
 
 /// The services shared by the features of a connected cluster. Confined to the FX thread.
 ///
-/// @param remote name of the cluster in the stock client, for commands; may be empty
+/// @param remote the cluster's remote name in the `incus` or `lxc` client, for commands; may be
+///     empty
 /// @param lifetime the lifetime of the connection
 public record ClusterContext(
         Shell shell,
@@ -43,14 +44,14 @@ public record ClusterContext(
         return connection.api();
     }
 
-    /// Returns the project for new objects: the chosen one, or the default project if none is
-    /// chosen.
+    /// Returns the project in which new resources are created: the one selected in the window, or
+    /// the default project if none is selected.
     public String project() {
         var chosen = shell.projects().chosen().get();
         return chosen.isEmpty() ? Project.DEFAULT : chosen;
     }
 
-    /// Returns a builder of the equivalent stock client commands for this cluster.
+    /// Returns a builder of the equivalent `incus` or `lxc` commands for this cluster.
     public StockCommands commands() {
         return new StockCommands(image().server().product(), remote);
     }
@@ -92,7 +93,8 @@ public record ClusterContext(
         ask(workflow, (result, _) -> finished.accept(result));
     }
 
-    /// Opens a wizard like the other overload, for a result that the server may reject later.
+    /// Opens a wizard whose result the server may reject later, so that it can be reopened; shows a
+    /// notice instead if the connection is read-only.
     ///
     /// @param finished receives the result, and a callback that reopens the wizard with its input
     public <T> void ask(

@@ -1,4 +1,4 @@
-/// What all features of a connected cluster share.
+/// The services that all features of a connected cluster share.
 @NullMarked
 package dev.pileus.desktop.context;
 

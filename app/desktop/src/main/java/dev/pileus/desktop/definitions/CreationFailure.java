@@ -22,8 +22,8 @@ import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 
-/// Says on the overview of a pool or network where and why its creation failed. Servers do not
-/// store the reason, so it is known only for an attempt of this console.
+/// Shows in the overview of a pool or network on which members its creation failed, and why.
+/// Servers do not store the reason, so it is known only for an attempt by this console.
 final class CreationFailure {
     private static final int NAMED = 10;
 
@@ -71,7 +71,8 @@ final class CreationFailure {
         return box;
     }
 
-    /// Asks each member, unless the creation has not failed; blocks.
+    /// Queries each member and returns a line that names those on which the creation is incomplete;
+    /// empty unless the pool or network is errored. Blocks.
     private List<Phrase> where(DefinitionRequest request, ClusterImage image) {
         if (!request.in(image).isErrored()) {
             return List.of();
@@ -88,7 +89,8 @@ final class CreationFailure {
                                 "definitions.failure.where", Phrase.firstOf(names, NAMED, ", ")));
     }
 
-    /// Returns the server's words if the latest change was a failed creation, not a deletion.
+    /// Returns the server's error message if this console's last change to the pool or network was
+    /// a failed creation; otherwise a text saying that the reason is unknown.
     private Phrase reason(DefinitionRequest request) {
         var ofCreation = "definitions." + request.kind().word + ".";
         return context.plans().lastOutcome(request.entity()).stream()

@@ -35,8 +35,8 @@ public final class DefinitionActions {
     private final ConnectionBook book;
     private final Connector connector;
 
-    /// The latest request for each pool and network, since a server keeps few settings of an
-    /// unfinished one.
+    /// The latest creation request for each pool and network, kept for a retry: the server stores
+    /// few settings of a pending or errored one.
     private final Map<Entity, DefinitionRequest> requests = new HashMap<>();
 
     /// Creates the actions of a connected cluster.
@@ -49,7 +49,8 @@ public final class DefinitionActions {
         this.connector = connector;
     }
 
-    /// Registers the actions until the connection ends.
+    /// Registers the actions on pools, networks, images, profiles and projects, until the
+    /// connection ends.
     public void offer() {
         create("pool.create", "pool", () -> define(Kind.POOL, Optional.empty()));
         create("network.create", "network", () -> define(Kind.NETWORK, Optional.empty()));
@@ -63,7 +64,8 @@ public final class DefinitionActions {
                         MaterialDesignP.PLAY,
                         this::isUnfinished,
                         this::finish));
-        // own title: next to the pool's volume list, "Delete" would seem to mean the volumes
+        // Gives pool deletion its own title: next to the pool's volume list, "Delete" would seem to
+        // mean the volumes.
         offerDeletion(
                 "pool.delete", "definitions.do.deletePool", Entity.StoragePool.class::isInstance);
         offerDeletion(
@@ -208,8 +210,8 @@ public final class DefinitionActions {
                         context::report);
     }
 
-    /// Proposes the plan. It is recomputed for each attempt, so a retry repeats only the failed
-    /// steps.
+    /// Proposes the plan that creates a pool or network. It is recomputed for each attempt, so a
+    /// retry repeats only the failed steps.
     private void propose(DefinitionRequest wanted, Runnable edit) {
         var entity = wanted.entity();
         requests.put(entity, wanted);

@@ -217,7 +217,7 @@ public final class DefinitionTabs {
         return usage.total() == 0 ? 0 : (double) usage.used() / usage.total();
     }
 
-    /// Returns a list that is reloaded whenever `cause` yields a new value for the cluster image.
+    /// Returns a list that is reloaded whenever `cause` yields a new value for the cluster state.
     private <T> Node list(
             Function<ClusterImage, ?> cause,
             Supplier<List<T>> read,

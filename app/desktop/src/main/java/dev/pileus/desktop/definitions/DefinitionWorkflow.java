@@ -36,7 +36,7 @@ import javafx.scene.control.TextArea;
 /// Wizard for a storage pool or network: asks for the common settings, then the member-specific
 /// ones.
 final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
-    /// How many keys fit side by side into a wizard of the usual width.
+    /// The number of member-specific keys whose columns fit into a wizard of the normal width.
     private static final int NARROW_COLUMNS = 4;
 
     private final Kind kind;
@@ -62,6 +62,8 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
         MEMBERS
     }
 
+    /// Creates the wizard for a new or unfinished storage pool or network.
+    ///
     /// @param begun the unfinished pool or network to complete; empty for a new one
     /// @param within the project of a new network
     /// @param finished receives the request
@@ -101,7 +103,8 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
         return Phrase.of("definitions." + kind.word + (begun.isPresent() ? ".finish" : ".new"));
     }
 
-    /// Returns four steps, of which the last two take place in the plan dialog.
+    /// Returns the titles of the four wizard steps; the last two, review and creation, take place
+    /// in the plan dialog.
     @Override
     protected List<Phrase> steps() {
         return List.of(
@@ -164,7 +167,8 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
         return form.node();
     }
 
-    /// Returns the list of the type's common keys; choosing one appends it to the settings.
+    /// Returns a picker of the cluster-wide keys of the chosen pool driver or network type;
+    /// choosing one appends it to the settings.
     private Node picker(Form form) {
         return new SettingPicker(
                         form.messages(),
@@ -198,7 +202,8 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
         return begun.isEmpty() && !definition(wanted, Map.of()).in(image).equals(Presence.NONE);
     }
 
-    /// Validates the name. A network's must also be a valid host interface name.
+    /// Returns whether a pool or network name is valid. A network's name must also be a valid host
+    /// interface name.
     private boolean isName(String wanted) {
         return wanted.matches(kind == Kind.POOL ? "[^/\\s]+" : "[A-Za-z0-9][A-Za-z0-9_.-]{1,14}");
     }
@@ -273,7 +278,8 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
         return DefinitionSurvey.unready(definition(name.get().strip(), Map.of()), shares, image);
     }
 
-    /// Creates the member grid, keeping earlier input for the keys that the chosen type also has.
+    /// Creates the grid of member-specific settings, keeping earlier input for the keys that the
+    /// chosen driver or network type also has.
     private void makeGrid(Map<String, MemberDevices> devices) {
         var wanted = new MemberGrid(type.get(), keys.perMember(type.get()), unready(), devices);
         grid.map(MemberGrid::values)

@@ -9,14 +9,15 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 
-/// Draws the head of a column of a [MemberGrid], and gives head and fields the same width.
+/// Draws the header of a column of a [MemberGrid], and gives the header and the fields the same
+/// width.
 final class GridColumn {
     private static final double SWITCH_WIDTH = 56;
     private static final double LEAST_WIDTH = 60;
     private static final double INPUT_HEIGHT = 30;
     private static final double TOOLTIP_WIDTH = 420;
 
-    /// The width of a character of a head in pixels, with room for wide fonts.
+    /// The width in pixels of one character in a column header, with room for wide fonts.
     private static final double CHARACTER = 6.4;
 
     private GridColumn() {}
@@ -25,7 +26,8 @@ final class GridColumn {
         return column.key().replace('.', '-');
     }
 
-    /// Returns the head, whose tooltip has the key's description and its whole default.
+    /// Returns a column's header, whose tooltip has the key's description and its full default
+    /// value.
     static Node head(ConfigOption column, Messages messages) {
         var head =
                 new Label(

@@ -56,6 +56,8 @@ final class ImageWorkflow extends FormWorkflow {
         ELSEWHERE
     }
 
+    /// Creates the form for importing an image.
+    ///
     /// @param within the project of a new image
     /// @param others the saved connections to other clusters
     /// @param connector opens those connections
@@ -175,6 +177,8 @@ final class ImageWorkflow extends FormWorkflow {
         return ways;
     }
 
+    /// Returns the note below a file path field: a hint, or an error if the path names no file.
+    ///
     /// @param about the message key of the hint shown while the path is blank or names a file
     private static Note note(StringProperty typed, String about) {
         return typed.get().isBlank() || file(typed).isPresent()

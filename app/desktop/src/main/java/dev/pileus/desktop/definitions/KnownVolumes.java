@@ -19,14 +19,15 @@ import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyLongProperty;
 import javafx.beans.property.ReadOnlyLongWrapper;
 
-/// Caches the custom volumes read so far. The cluster image omits volumes, since they are numerous
-/// and rarely needed.
+/// Caches the custom volumes read so far. The console's regular cluster state omits volumes, since
+/// they are numerous and rarely needed.
 final class KnownVolumes {
     private final ClusterContext context;
     private final ReadOnlyLongWrapper lastEvent = new ReadOnlyLongWrapper();
     private volatile Map<Entity.Volume, StorageVolume> known = Map.of();
 
-    /// The change token at the last search.
+    /// The change token from the last time that volumes were loaded for the search; a different
+    /// token triggers a reload.
     private List<?> work = List.of();
 
     KnownVolumes(ClusterContext context, History history) {
@@ -41,7 +42,7 @@ final class KnownVolumes {
         }
     }
 
-    /// The number of the last event that concerned a volume.
+    /// Returns the sequence number of the last history event that concerned a volume.
     ReadOnlyLongProperty lastEvent() {
         return lastEvent.getReadOnlyProperty();
     }
@@ -56,8 +57,8 @@ final class KnownVolumes {
                 image.operations().stream().map(one -> one.id() + one.statusCode()).toList());
     }
 
-    /// Returns the cached volumes for the search, and reloads them in the background if the change
-    /// token differs.
+    /// Returns the cached volumes for the search, and reloads them in the background if they may
+    /// have changed.
     Stream<Thing> things() {
         readAfterWork();
         return known.keySet().stream()

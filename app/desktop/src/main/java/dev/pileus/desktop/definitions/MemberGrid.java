@@ -55,6 +55,8 @@ final class MemberGrid {
     private final IntegerProperty edits = new SimpleIntegerProperty();
     private boolean filling;
 
+    /// Creates a grid with an empty row for each member.
+    ///
     /// @param type driver of a pool, type of a network
     /// @param columns the keys that differ per member
     /// @param devices the devices by member name; omits members that could not be read
@@ -99,7 +101,8 @@ final class MemberGrid {
         return all;
     }
 
-    /// Sets earlier values, ignoring members and keys that are not in the grid.
+    /// Fills the grid with previously entered values, ignoring members and keys that it does not
+    /// have.
     void restore(Map<String, Map<String, String>> before) {
         before.forEach((member, values) -> {
             var row = rows.get(member);
@@ -123,7 +126,8 @@ final class MemberGrid {
         var value =
                 MemberValue.check(
                         type, key, row.value(key), row.devices(), row.value(WIPE).equals(ON));
-        // only a warning: device names may have changed since that pool was created
+        // Only warns about a source that another pool uses: device names may have changed since
+        // that pool was created.
         return key.equals(SOURCE)
                         && row.isInPool(row.value(key))
                         && value.filter(MemberValue::isRefused).isEmpty()

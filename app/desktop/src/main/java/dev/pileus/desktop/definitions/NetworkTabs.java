@@ -42,7 +42,8 @@ final class NetworkTabs {
 
     private static final Duration POLL_INTERVAL = Duration.seconds(2);
 
-    /// Added to the interval per member, since each poll queries every member.
+    /// The time added to the polling interval for each member, since each poll queries every
+    /// member.
     private static final Duration PER_MEMBER = Duration.millis(50);
 
     private final ClusterContext context;
@@ -51,7 +52,7 @@ final class NetworkTabs {
         this.context = context;
     }
 
-    /// Adds the pages while the connection lasts.
+    /// Adds a network's state and leases tabs to the inspector, until the connection ends.
     void addTo(Inspector inspector) {
         inspector.add(tab("traffic", this::states, NetworkTabs::state), context.lifetime());
         inspector.add(tab("leases", this::leases, (lease, _) -> lease(lease)), context.lifetime());
@@ -130,7 +131,9 @@ final class NetworkTabs {
                 : read(network, member.name(), member.name());
     }
 
-    /// @param target empty on a standalone server
+    /// Reads a network's link state and traffic counters on one member.
+    ///
+    /// @param target the member to query; empty on a standalone server
     private LinkState read(Entity.Network network, String member, String target) {
         try {
             var state =

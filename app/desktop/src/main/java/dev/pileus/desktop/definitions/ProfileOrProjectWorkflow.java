@@ -30,6 +30,8 @@ final class ProfileOrProjectWorkflow extends FormWorkflow {
     private final StringProperty project = new SimpleStringProperty(Project.DEFAULT);
     private final Map<String, BooleanProperty> features = new LinkedHashMap<>();
 
+    /// Creates the form for a new profile or project.
+    ///
     /// @param ofProject whether it is a project, else a profile
     /// @param within the project of a new profile
     /// @param finished receives the request
@@ -47,7 +49,7 @@ final class ProfileOrProjectWorkflow extends FormWorkflow {
         this.present = image.definitions();
         this.finished = finished;
         project.set(within);
-        // the features that Incus and LXD enable by default
+        // Preselects the project features that Incus and LXD enable by default.
         for (var feature : List.of("images", "profiles", "storage.volumes", "storage.buckets")) {
             features.put(feature, new SimpleBooleanProperty(true));
         }

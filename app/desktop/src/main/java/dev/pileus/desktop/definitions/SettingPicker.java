@@ -42,9 +42,11 @@ final class SettingPicker {
     private final ListView<Row> list = new ListView<>();
     private final VBox panel = new VBox(6);
 
-    /// A key, or the title of a group if there is no option.
+    /// A row of the picker's list: a configuration key, or a group title if `option` is empty.
     private record Row(String group, Optional<ConfigOption> option) {}
 
+    /// Creates a collapsed picker of configuration keys.
+    ///
     /// @param options returns the keys that can be added now
     /// @param chosen receives the chosen key
     SettingPicker(
@@ -85,7 +87,7 @@ final class SettingPicker {
         Form.show(false, open);
         panel.getScene().getRoot().applyCss();
         panel.getScene().getRoot().layout();
-        // in a low window the list would open below the edge of the page
+        // Scrolls the page to its end: in a short window, the list would open out of view.
         Stream.<Node>iterate(panel, node -> node != null, Node::getParent)
                 .filter(ScrollPane.class::isInstance)
                 .map(ScrollPane.class::cast)
@@ -110,7 +112,8 @@ final class SettingPicker {
         list.scrollTo(0);
     }
 
-    /// Consumes Enter and Escape, which would otherwise turn the page or close the wizard.
+    /// Handles the arrow keys, Enter and Escape in the search field, and consumes them so that they
+    /// do not advance or close the wizard.
     private void pressed(KeyEvent key) {
         switch (key.getCode()) {
             case UP -> move(-1);

@@ -50,6 +50,8 @@ final class VolumeSelection {
         context.lifetime().follow(context.shell().selection().entity(), _ -> ticked.clear());
     }
 
+    /// Returns the check box that selects a volume for bulk actions.
+    ///
     /// @param shown the lifetime of the page
     Node checkBox(Entity.Volume volume, Lifetime shown) {
         var box = new CheckBox();
@@ -86,7 +88,7 @@ final class VolumeSelection {
         }
     }
 
-    /// Returns the menu of the actions.
+    /// Returns the menu of bulk actions on the ticked volumes.
     Node menu(Messages messages, Lifetime shown) {
         var menu = new MenuButton(messages.text("definitions.volumes.selected"));
         menu.setId("volumes-selected");
@@ -128,7 +130,8 @@ final class VolumeSelection {
         return ticked.stream().flatMap(volume -> volumes.find(volume).stream()).toList();
     }
 
-    /// Returns why volumes cannot be changed now: a copy would miss what is still being changed.
+    /// Returns why actions on the volumes are disabled while a plan is changing them: a copy would
+    /// miss those changes. Empty otherwise.
     static Optional<Phrase> busy(ClusterContext context, Entity volumes) {
         return context.plans().isChanging(volumes)
                 ? Optional.of(Phrase.of("definitions.volumes.busy"))
@@ -173,7 +176,7 @@ final class VolumeSelection {
     private void propose(Kind kind, String target) {
         var selected = selected();
         if (selected.isEmpty()) {
-            // the volumes were deleted while the form was open
+            // Proposes nothing: the selected volumes were deleted while the form was open.
             return;
         }
         var pool = ticked.getFirst().pool();

@@ -55,8 +55,8 @@ final class VolumeTab {
         this.selection = new VolumeSelection(context, volumes);
     }
 
-    /// Registers the volume actions, those that volumes share with instances, and the search
-    /// source.
+    /// Registers the volume actions, the export and snapshot schedule actions that also apply to
+    /// instances, and the search source for volumes.
     void offer() {
         context.offer(
                 Action.of(
@@ -111,7 +111,7 @@ final class VolumeTab {
         return kind == Kind.DELETE ? action.dangerous() : action;
     }
 
-    /// Draws the page of a pool.
+    /// Returns the tab content that lists a pool's custom volumes.
     Content open(Entity pool) {
         return (messages, shown) -> open(pool, messages, shown);
     }
@@ -224,6 +224,9 @@ final class VolumeTab {
         }
     }
 
+    /// Opens the form for a volume operation, or shows a notice if it needs a snapshot and the
+    /// volume has none.
+    ///
     /// @param snapshots the snapshot names to choose from
     private void ask(Kind kind, String pool, StorageVolume volume, List<String> snapshots) {
         if (kind.isOfSnapshot() && snapshots.isEmpty()) {

@@ -43,6 +43,8 @@ final class VolumeWorkflow extends FormWorkflow {
     private final StringProperty path = new SimpleStringProperty("");
     private final StringProperty other = new SimpleStringProperty("");
 
+    /// Creates the form for one operation on a custom volume.
+    ///
     /// @param volume the volume to change; for a new one, a placeholder from [VolumeChange#fresh]
     /// @param snapshots the volume's snapshot names, if the operation applies to a snapshot
     /// @param finished receives the request
@@ -178,7 +180,7 @@ final class VolumeWorkflow extends FormWorkflow {
         if (kind == Kind.DETACH && targets().isEmpty()) {
             form.note(Phrase.of("definitions.volume.detach.none"));
         }
-        // block volumes need no mount path
+        // Asks for a mount path only for filesystem volumes; block volumes need none.
         if (kind == Kind.ATTACH && volume.hasFiles()) {
             form.section(Phrase.of("definitions.volume.path"))
                     .code("volume-path", path, Phrase.verbatim("/srv/data"))

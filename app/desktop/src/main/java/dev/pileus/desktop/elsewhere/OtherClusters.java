@@ -44,10 +44,12 @@ public final class OtherClusters implements SearchSource {
     /// Length in characters that one query word must reach before other clusters are searched.
     private static final int SHORTEST = 3;
 
-    /// Distance that ranks the hit for an unreachable cluster after all matches.
+    /// The match distance of the search hit that reports an unreachable cluster, which ranks it
+    /// after all matches.
     private static final int LAST = 1_000;
 
-    /// Distance added to every hit, so that an equal match in the open cluster ranks first.
+    /// The match distance added to every hit from another cluster, so that an equal match in the
+    /// open cluster ranks first.
     private static final int FURTHER = 1;
 
     private final Shell shell;
@@ -60,7 +62,8 @@ public final class OtherClusters implements SearchSource {
     private final Consumer<Target> opener;
     private final Map<String, Known> clusters = new HashMap<>();
 
-    /// Lifetime of the pending selection, which waits for its cluster to open; at most one exists.
+    /// The lifetime of the listener that selects a clicked search hit once its cluster has loaded;
+    /// at most one exists.
     private Lifetime waiting;
 
     /// Creates a search source over the saved connections.
@@ -184,8 +187,8 @@ public final class OtherClusters implements SearchSource {
         }
     }
 
-    /// Returns an empty stream if the request fails, since clients restricted to projects cannot
-    /// read everything.
+    /// Runs a listing request and returns an empty stream if it fails, since clients restricted to
+    /// projects cannot read everything.
     private static Stream<Named> ifTold(Supplier<Stream<Named>> part) {
         try {
             return part.get();
@@ -254,7 +257,7 @@ public final class OtherClusters implements SearchSource {
                 .map(project -> new Named(new Entity.Project(project.name())));
     }
 
-    /// Opens a cluster and selects the entity as soon as the cluster image contains it.
+    /// Opens another cluster and selects the entity as soon as it has been loaded.
     private void open(String home, Entity entity) {
         opener.accept(Target.parse(home));
         waiting.close();

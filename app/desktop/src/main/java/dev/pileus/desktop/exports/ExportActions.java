@@ -20,7 +20,8 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignI;
 /// @param volumes finds a volume that the window has listed
 public record ExportActions(
         ClusterContext context, Function<Entity, Optional<StorageVolume>> volumes) {
-    /// Registers the actions until the connection ends.
+    /// Registers the export and import actions for instances and volumes, until the connection
+    /// ends.
     public void offer() {
         context.offer(
                 Action.of(

@@ -29,7 +29,9 @@ final class ExportWorkflow extends FormWorkflow {
     private final StringProperty file = new SimpleStringProperty();
     private final BooleanProperty snapshots = new SimpleBooleanProperty(true);
 
-    /// @param inUse whether programs may be writing to it
+    /// Creates the export form for an instance or a volume.
+    ///
+    /// @param inUse whether programs may be writing to the instance or volume
     ExportWorkflow(Entity subject, boolean inUse, Tasks tasks, Consumer<ArchiveRequest> finished) {
         super(
                 tasks,

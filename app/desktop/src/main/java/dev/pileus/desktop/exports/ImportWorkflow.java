@@ -28,7 +28,8 @@ import javafx.geometry.Insets;
 import javafx.scene.Node;
 import javafx.scene.layout.VBox;
 
-/// Form that asks for an archive, and for the name and place of the instance or volume in it.
+/// Form that asks for a backup archive, and for the name, pool, project and member of the instance
+/// or volume to import from it.
 final class ImportWorkflow extends FormWorkflow {
     private static final Note NONE = new Note(Tone.NEUTRAL, Phrase.verbatim(""));
     private static final Note HINT = new Note(Tone.NEUTRAL, Phrase.of("exports.import.note"));
@@ -43,9 +44,12 @@ final class ImportWorkflow extends FormWorkflow {
     private final StringProperty member = new SimpleStringProperty("");
     private final ObjectProperty<Note> fileNote = new SimpleObjectProperty<>(HINT);
 
-    /// The last name that came from a file. A name that the user has typed is not replaced.
+    /// The name last suggested from a chosen archive. Only this suggestion is replaced by the next
+    /// archive's, never a name that the user typed.
     private String suggested = "";
 
+    /// Creates the import form for a volume or an instance.
+    ///
     /// @param inPool the pool of a new volume; empty for an instance
     ImportWorkflow(
             Optional<String> inPool,
@@ -129,12 +133,14 @@ final class ImportWorkflow extends FormWorkflow {
                 pool);
     }
 
-    /// Adds the empty choice for an instance, whose place the server can choose.
+    /// Returns the pool or member names to offer. For an instance, an empty choice comes first,
+    /// which leaves the decision to the server.
     private List<String> choices(List<String> names) {
         return ofVolume ? names : Stream.concat(Stream.of(""), names.stream()).toList();
     }
 
-    /// Returns false on a standalone server, and for a volume of a shared pool.
+    /// Returns whether the form asks for a target member: not on a standalone server, nor for a
+    /// volume of a shared pool.
     private boolean hasMember() {
         return !image.members().isEmpty()
                 && !(ofVolume

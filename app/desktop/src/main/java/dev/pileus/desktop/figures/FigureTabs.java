@@ -18,7 +18,7 @@ import java.time.InstantSource;
 import java.util.List;
 import javafx.scene.Node;
 
-/// Connects the figures of a cluster to the window.
+/// Connects the instances' usage charts and the members' host details to the window.
 public final class FigureTabs {
     private final ClusterContext context;
     private final InstantSource time;
@@ -28,8 +28,8 @@ public final class FigureTabs {
         this.time = time;
     }
 
-    /// Adds the tab with an instance's usage, and starts reading the hosts in sight, for the
-    /// lifetime of the connection.
+    /// Adds the instance usage tab to the inspector, and starts loading the host details of visible
+    /// members, until the connection ends.
     public void addTo(Inspector inspector) {
         context.cluster()
                 .hosts()

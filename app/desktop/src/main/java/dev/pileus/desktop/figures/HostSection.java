@@ -18,7 +18,7 @@ import javafx.scene.layout.VBox;
 public final class HostSection {
     private HostSection() {}
 
-    /// Returns the list, which follows what is known of the member until `shown` ends.
+    /// Returns the table of a member's software and hardware, which is updated until `shown` ends.
     public static Node of(ShownHosts hosts, String member, Messages messages, Lifetime shown) {
         var box = new VBox();
         box.setId("member-host");

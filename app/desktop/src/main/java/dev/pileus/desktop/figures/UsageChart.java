@@ -24,17 +24,19 @@ import javafx.scene.layout.VBox;
 import javafx.scene.shape.Line;
 import javafx.scene.shape.Polyline;
 
-/// Draws figures of one unit over time, with a scale and their current values.
+/// Draws usage metrics of one unit over time, such as received and sent traffic, with a scale and
+/// their current values.
 final class UsageChart {
-    /// Pixels left of the plot, which hold the scale.
+    /// The margin in pixels left of the plot, which holds the labels of the scale.
     private static final double SCALE = 62;
 
-    /// Pixels above and below the plot; the lower margin holds the times.
+    /// The margins in pixels above and below the plot; the lower one holds the time labels.
     private static final double TOP = 7;
 
     private static final double BOTTOM = 16;
 
-    /// After this many samples without a value, the server is taken not to measure a figure.
+    /// The number of samples without a value after which the chart says that the server does not
+    /// report the metric.
     private static final int ENOUGH_TRIES = 3;
 
     private static final List<Tone> COLOURS = List.of(Tone.ACCENT, Tone.OK);
@@ -48,7 +50,9 @@ final class UsageChart {
     private final VBox node;
     private Optional<UsageCurves> curves = Optional.empty();
 
-    /// @param figures one or two
+    /// Creates an empty chart.
+    ///
+    /// @param figures the one or two metrics to plot
     UsageChart(String id, Phrase title, List<Figure> figures, Messages messages) {
         this.title = title;
         this.figures = figures;

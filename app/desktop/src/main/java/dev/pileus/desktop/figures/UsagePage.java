@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import javafx.scene.Node;
 
-/// The charts of what one instance uses, on a common time axis.
+/// The charts of one instance's CPU, memory, network and disk usage, on a common time axis.
 final class UsagePage {
 
     private final List<UsageChart> charts;
@@ -63,7 +63,7 @@ final class UsagePage {
         traffic.show(diskSamples, span, now, running);
     }
 
-    /// Keeps the samples of disk traffic for the next drawing.
+    /// Stores the disk I/O samples, which are drawn with the next update of the charts.
     void showDiskTraffic(List<UsageSample> samples) {
         diskSamples = samples;
     }

@@ -1,4 +1,4 @@
-/// Shows the usage of instances as charts, and the hosts of members.
+/// Shows the resource usage of instances as charts, and the software and hardware of members.
 @NullMarked
 package dev.pileus.desktop.figures;
 

@@ -31,7 +31,8 @@ public final class FormationActions {
         this.services = services;
     }
 
-    /// Registers the action until the connection ends.
+    /// Registers the action that turns a standalone server into a cluster, until the connection
+    /// ends.
     public void offer() {
         context.offer(
                 Action.of(

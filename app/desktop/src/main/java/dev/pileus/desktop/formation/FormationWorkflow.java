@@ -45,6 +45,8 @@ final class FormationWorkflow extends FormWorkflow {
             Optional<String> unused,
             boolean hasNetwork) {}
 
+    /// Creates the form for a new cluster, prefilled from the standalone server's configuration.
+    ///
     /// @param finished receives the settings of the new cluster
     FormationWorkflow(Present present, Tasks tasks, Consumer<NewCluster> finished) {
         super(tasks, Phrase.of("formation.form"), Phrase.of("formation.next"));

@@ -19,7 +19,8 @@ public final class GroupActions {
         this.context = context;
     }
 
-    /// Registers the actions until the connection ends.
+    /// Registers the actions that create, edit and delete cluster groups, until the connection
+    /// ends.
     public void offer() {
         context.offer(
                 Action.of(

@@ -32,7 +32,9 @@ final class GroupWorkflow extends FormWorkflow {
     private final StringProperty description;
     private final Map<String, BooleanProperty> members = new LinkedHashMap<>();
 
-    /// @param before empty for a new one
+    /// Creates the form for a new or existing cluster group.
+    ///
+    /// @param before the group to edit; empty for a new one
     /// @param finished receives the edited group
     GroupWorkflow(
             ClusterImage image,

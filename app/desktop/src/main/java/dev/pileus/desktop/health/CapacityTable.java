@@ -20,8 +20,8 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/// Shows how full each failure domain is, and what its loss would mean. Of many domains it shows
-/// the worst first, page by page.
+/// Shows the memory and CPU usage of each failure domain, and the effect of losing it. A long list
+/// is paged, with the worst domains first.
 final class CapacityTable {
     private static final int PAGE = 12;
     private static final double BUSY = 0.9;
@@ -107,7 +107,8 @@ final class CapacityTable {
                 });
     }
 
-    /// Writes the reason out where the outcome is unknown; otherwise it is the tooltip.
+    /// Returns the cell with the effect of losing a failure domain. The explanation is its tooltip,
+    /// and is also printed below it if the effect is unknown.
     private Node outcome(DomainCapacity domain) {
         var outcome = domain.ifItFails();
         var detail = messages.text(outcome.detail());

@@ -32,8 +32,8 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignB;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignI;
 
-/// Lists the findings and the muted findings. Many of a kind are one row, which unfolds page by
-/// page.
+/// Lists the active and the muted health findings. Many findings of one kind are collapsed into one
+/// row, which expands page by page.
 final class FindingList {
     private static final int PAGE = 25;
     private static final int LINK_WIDTH = 220;
@@ -50,16 +50,17 @@ final class FindingList {
     private final HealthRows active;
     private final HealthRows muted;
 
-    /// How many findings of each unfolded group are shown.
+    /// The number of findings shown for each expanded group.
     private final Map<Kind, Integer> unfolded = new HashMap<>();
 
     private Optional<HealthReport> report = Optional.empty();
 
     private record Kind(CheckCode code, Severity severity, boolean muted) {}
 
-    /// Everything that a row shows or acts on.
+    /// The cache key of a finding's row: all data that the row shows or acts on, so that it is
+    /// rebuilt only when that changes.
     ///
-    /// @param findings the subject and magnitude of each
+    /// @param findings the subject and magnitude of each finding
     private record Key(Kind kind, List<String> texts, Remedy.Step step, List<String> findings) {}
 
     FindingList(HealthView view, Messages messages, VBox active, VBox muted) {
@@ -89,11 +90,13 @@ final class FindingList {
         muted.commit();
     }
 
+    /// Adds the row for a group of health findings and, if it is expanded, a row for each finding.
+    ///
     /// @param ends when the mute of each finding ends; empty for findings that are not muted
     private void add(HealthRows rows, FindingGroup group, Map<Finding, Instant> ends) {
         var kind = new Kind(group.first().code(), group.first().severity(), !ends.isEmpty());
         var advice = group.first().remedy().advice();
-        // advice that is the same for all findings is given once
+        // Shows the advice once, on the group's row, if all its findings have the same.
         boolean common =
                 group.findings().stream().allMatch(one -> one.remedy().advice().equals(advice));
         addRow(rows, kind, group, note(group, ends, common), false);
@@ -144,7 +147,8 @@ final class FindingList {
                 });
     }
 
-    /// Returns the last line of a row: when its mute ends, or else the advice if it is wanted.
+    /// Returns the last line of a finding's row: when its mute ends or, if it is not muted and
+    /// `advises` is true, the remedy.
     private static Phrase note(FindingGroup group, Map<Finding, Instant> ends, boolean advises) {
         if (ends.isEmpty()) {
             return advises ? group.first().remedy().advice() : Phrase.verbatim("");

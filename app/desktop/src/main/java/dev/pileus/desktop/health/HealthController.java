@@ -86,7 +86,8 @@ final class HealthController {
         }
     }
 
-    /// Adds the state of the database, which decides whether anything may be stopped.
+    /// Returns the health report's headline, plus a warning if the database has no spare voter,
+    /// since no voter may then be stopped.
     private static Phrase headline(HealthReport report) {
         return report.findings().stream()
                 .filter(one -> one.code() == CheckCode.NO_SPARE_VOTE)

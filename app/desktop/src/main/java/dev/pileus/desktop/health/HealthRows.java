@@ -28,7 +28,7 @@ final class HealthRows {
         this.box = box;
     }
 
-    /// Appends a row to those that [#commit] shows.
+    /// Queues a row for the next [#commit], reusing the node of a displayed row with the same key.
     ///
     /// @param key equal for rows that look and act the same
     void add(Object key, Supplier<Node> create) {

@@ -42,11 +42,12 @@ final class HealthView {
     private final ObjectProperty<HealthWatch.State> state =
             new SimpleObjectProperty<>(new HealthWatch.State.Waiting());
 
-    /// What the view can ask of the cluster.
+    /// The operations that the Health view invokes: checking again, proposing a fix, and muting
+    /// findings.
     interface Commands {
         void checkAgain();
 
-        /// Returns the command line that runs the same checks.
+        /// Returns the `pileus check` command line that runs the same health checks as the view.
         String command();
 
         void propose(ChangeRequest request);
@@ -150,7 +151,8 @@ final class HealthView {
         return report.count(Severity.ERROR) + report.count(Severity.WARNING);
     }
 
-    /// Shows no 0 while checks could not run, since that would claim that there is nothing.
+    /// Returns the navigation badge with the number of errors and warnings. It never shows 0 while
+    /// checks could not run, which would suggest a healthy cluster.
     private static CountBadge badge(HealthWatch.State state) {
         return switch (state) {
             case HealthWatch.State.Waiting() -> CountBadge.LOADING;

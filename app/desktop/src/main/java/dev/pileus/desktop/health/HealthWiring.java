@@ -22,8 +22,8 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
-/// Connects the Health view to an open cluster. The checks start after the map, when the other
-/// parts begin to arrive or the cluster cannot be read.
+/// Connects the Health view to an open cluster. To let the map load first, the checks start only
+/// once the server's warnings have been read or the connection has failed.
 public final class HealthWiring implements HealthView.Commands {
     private final ClusterContext context;
     private final Path configuration;
@@ -52,7 +52,8 @@ public final class HealthWiring implements HealthView.Commands {
         this.view = new HealthView(context.shell(), this, recent);
     }
 
-    /// Adds the view, its label in the top bar and its actions until the connection ends.
+    /// Registers the Health view, its label in the top bar and its actions, until the connection
+    /// ends.
     public void offer() {
         view.add(context.lifetime());
         context.lifetime().follow(context.cluster().image(), this::show);

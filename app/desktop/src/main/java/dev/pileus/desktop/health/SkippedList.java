@@ -19,10 +19,10 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignM;
 
-/// Lists the checks without findings: those that could not run, with one row per reason, and,
-/// folded, those that passed or do not apply.
+/// Lists the health checks without findings: those that could not run, with one row per reason,
+/// and, in a collapsed section, those that passed or do not apply.
 final class SkippedList {
-    /// Up to this many checks are named in the title of a row.
+    /// The maximum number of checks named in a row's title; for more, only their count is shown.
     private static final int NAMED = 2;
 
     private final Messages messages;

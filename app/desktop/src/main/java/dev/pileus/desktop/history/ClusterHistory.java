@@ -30,7 +30,7 @@ import javafx.beans.property.SimpleLongProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 
-/// The history of the open cluster as the window sees it. It reports the recorder's faults, each
+/// Gives the window access to the open cluster's recorded history, and reports each recorder fault
 /// once. FX thread only.
 public final class ClusterHistory {
     private final Shell shell;
@@ -48,7 +48,9 @@ public final class ClusterHistory {
     private Optional<WindowNotice> faultNotice = Optional.empty();
     private Optional<HistoryFault.Kind> told = Optional.empty();
 
-    /// @param lifetime of the connection
+    /// Creates the history of a connection, without starting to record.
+    ///
+    /// @param lifetime the lifetime of the connection
     public ClusterHistory(Shell shell, Tasks tasks, Lifetime lifetime) {
         this.shell = shell;
         this.tasks = tasks;
@@ -56,24 +58,28 @@ public final class ClusterHistory {
         lifetime.atEnd(() -> faultNotice.ifPresent(shell.notices()::remove));
     }
 
-    /// Adds a track to the recorder; call it before the cluster is read.
+    /// Adds a further data series for the history recorder to write; call it before the cluster is
+    /// loaded.
     ///
     /// @param track called once, in the background
     public void addTrack(Supplier<HistoryTrack> track) {
         tracks.add(track);
     }
 
-    /// Sets how the map is shown as it was at a moment. Without it, entries do not offer that.
+    /// Sets the callback that shows the cluster map as it was at a past time. Without it, history
+    /// entries have no link to the map.
     public void showMomentsWith(Consumer<Instant> show) {
         map = Optional.of(show);
     }
 
-    /// Returns the store; empty until the cluster has been read, and in a run that records nothing.
+    /// Returns the history store; empty until the cluster has been loaded, and if this console run
+    /// records no history.
     public ObservableValue<Optional<HistoryStore>> store() {
         return store;
     }
 
-    /// Returns a number that grows whenever the file has changed, heartbeats included.
+    /// Returns a counter that increases whenever the history file changes, including by the
+    /// recorder's heartbeats.
     public ObservableValue<Number> revision() {
         return revision;
     }
@@ -82,7 +88,7 @@ public final class ClusterHistory {
         return state;
     }
 
-    /// Starts a recording in the background once the whole cluster has been shown.
+    /// Starts recording the history in the background once the cluster has been loaded completely.
     public void startWhenRead(ClusterRecording recording, ObservableValue<ClusterImage> images) {
         lifetime.atEnd(() -> inBackground("end the history", recording::close));
         var waiting = lifetime.child();
@@ -102,7 +108,8 @@ public final class ClusterHistory {
                 });
     }
 
-    /// Shows what a recorder writes, until the connection ends.
+    /// Publishes a history recorder's store, state and changes to the window, until the connection
+    /// ends.
     public void follow(HistoryRecorder running) {
         recorder = Optional.of(running);
         var queued = new AtomicBoolean();
@@ -120,13 +127,14 @@ public final class ClusterHistory {
         changed(running.state());
     }
 
-    /// A read of the store.
+    /// A query on the history store.
     @FunctionalInterface
     interface Read<T> {
         T from(HistoryStore store) throws HistoryFault;
     }
 
-    /// Returns a trigger that reads in the background, one read at a time, once there is a store.
+    /// Returns a function that runs queries on the history store in the background, one at a time.
+    /// Queries are ignored until the store exists.
     <T> Consumer<Read<T>> reader(Lifetime owner, Consumer<T> found, Consumer<Phrase> failed) {
         var latest =
                 new LatestTask<Supplier<Runnable>, Runnable>(
@@ -165,7 +173,7 @@ public final class ClusterHistory {
         return map;
     }
 
-    /// Runs work on the file that the end of the connection must not interrupt.
+    /// Runs a background task on the history file that continues even if the connection ends.
     void inBackground(String name, Tasks.Work work) {
         tasks.start(name, new Lifetime(), work, this::report);
     }

@@ -16,7 +16,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 
-/// One line of the History view. A gap is drawn as a dashed band.
+/// Renders one entry of the History view. A gap in the recording is drawn as a dashed band.
 final class EntryCell extends ListCell<RecordedEntry> {
     private static final PseudoClass GAP = PseudoClass.getPseudoClass("gap");
 

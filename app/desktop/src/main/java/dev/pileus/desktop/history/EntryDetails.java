@@ -23,9 +23,10 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/// All that the selected entry holds, below the list.
+/// The panel below the history list that shows the details of the selected entry.
 final class EntryDetails {
-    /// The time after an event by which the console has usually read its effect.
+    /// The delay after an event within which the console has usually loaded the resulting change;
+    /// the entry's link shows the map at that later time.
     private static final Duration EFFECT = Duration.ofSeconds(2);
 
     private final ClusterHistory history;

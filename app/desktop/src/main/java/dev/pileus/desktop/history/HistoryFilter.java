@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
-/// What the user has chosen above the list of entries.
+/// The search words and filters that the user has chosen in the History view.
 ///
 /// @param span how far back from now; zero for all
 /// @param author empty for any
@@ -16,7 +16,8 @@ record HistoryFilter(
     static final HistoryFilter NONE =
             new HistoryFilter("", Duration.ZERO, Optional.empty(), "", false);
 
-    /// Returns the query, which changes only once a minute as time passes.
+    /// Returns the history query for this filter. Its start time is rounded down to the minute, so
+    /// that the query changes only once a minute.
     HistoryQuery query(Instant now) {
         var since =
                 Optional.of(now.truncatedTo(ChronoUnit.MINUTES).minus(span))

@@ -35,6 +35,8 @@ final class HistoryFilterBar {
     private final FlowPane node = new FlowPane(8, 8);
     private boolean showing;
 
+    /// Creates the filter bar, bound to `filter` in both directions.
+    ///
     /// @param leave moves the focus to the entries
     HistoryFilterBar(
             ObjectProperty<HistoryFilter> filter,
@@ -77,7 +79,7 @@ final class HistoryFilterBar {
         return node;
     }
 
-    /// Adds the authors that are not offered yet.
+    /// Adds the given names to the author filter's drop-down list, unless it has them already.
     void offerAuthors(List<String> names) {
         names.stream()
                 .filter(one -> !author.getItems().contains(one))

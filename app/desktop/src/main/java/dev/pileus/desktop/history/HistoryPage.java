@@ -27,7 +27,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 
-/// The nodes of the History view. It reads only while it is in a scene.
+/// Builds the History view's page. It queries the history only while it is part of a scene.
 final class HistoryPage {
     private static final int PAGE = 200;
 

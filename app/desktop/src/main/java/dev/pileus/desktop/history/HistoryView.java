@@ -33,7 +33,8 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 /// Registers the History view and its actions, and shows earlier entries in the activity pane.
 /// Nothing is built until the view is opened. FX thread only.
 public final class HistoryView {
-    /// The most earlier entries that the activity pane shows.
+    /// The maximum number of history entries from before this connection that the activity pane
+    /// shows.
     private static final int EARLIER = 50;
 
     private final ClusterHistory history;
@@ -44,16 +45,19 @@ public final class HistoryView {
     private Function<String, Optional<Path>> chooser = HistoryView::askForFile;
     private Runnable readEarlier = () -> {};
 
-    /// @param lifetime of the connection
+    /// Creates the History view of a connection, without registering it.
+    ///
+    /// @param lifetime the lifetime of the connection
     public HistoryView(ClusterHistory history, Lifetime lifetime) {
         this.history = history;
         this.shell = history.shell();
         this.lifetime = lifetime;
     }
 
-    /// Adds the view and its actions until the connection ends.
+    /// Registers the History view and its actions, until the connection ends.
     ///
-    /// @param opened the time from which the activity pane has its own events
+    /// @param opened when the connection was opened; the activity pane gets the recorded entries
+    ///     before that time
     public void offer(ActivityFeed feed, Instant opened) {
         shell.views()
                 .add(
@@ -70,14 +74,15 @@ public final class HistoryView {
         offer("history.action.off", () -> !isOff(), () -> turn(false));
         offer("history.action.on", this::isOff, () -> turn(true));
         offer("history.action.delete", () -> true, this::delete);
-        // the History view reports a file that cannot be read
+        // Ignores read errors here, since the History view reports an unreadable history file.
         var reader = history.<List<RecordedEntry>>reader(lifetime, feed::showEarlier, _ -> {});
         readEarlier = () -> reader.accept(s -> s.find(HistoryQuery.before(opened), EARLIER));
         lifetime.follow(history.store(), _ -> readEarlier.run());
         lifetime.follow(history.state(), _ -> readEarlier.run());
     }
 
-    /// Replaces the system's dialog that asks where to save a file of a proposed name.
+    /// Replaces the system's save dialog with a function from the proposed file name to the chosen
+    /// path.
     void chooseFilesWith(Function<String, Optional<Path>> other) {
         chooser = other;
     }
@@ -90,7 +95,7 @@ public final class HistoryView {
         return history.state().getValue().status() == Status.OFF;
     }
 
-    /// Saves all entries that pass the filter.
+    /// Exports all history entries that match the filter to a file that the user chooses.
     void export(Format format) {
         var messages = shell.messages().get();
         var store = history.store().getValue();

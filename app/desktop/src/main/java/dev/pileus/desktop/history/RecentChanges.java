@@ -24,8 +24,8 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/// The newest entries of the history under a heading, with a link to the History view. Reads only
-/// while it is in a scene.
+/// Shows the newest history entries under a heading, with a link to the History view. It queries
+/// the history only while it is part of a scene.
 public final class RecentChanges implements Content {
     private static final int SHOWN = 4;
 

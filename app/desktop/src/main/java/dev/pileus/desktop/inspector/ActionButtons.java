@@ -25,6 +25,8 @@ final class ActionButtons {
     private final Label note;
     private List<Offer> shown = List.of();
 
+    /// Creates the inspector's action buttons, hidden until an entity has actions.
+    ///
     /// @param note shows why the disabled buttons are unavailable
     ActionButtons(Actions actions, Messages messages, HBox place, MenuButton menu, Label note) {
         this.actions = actions;

@@ -74,7 +74,8 @@ public final class DetailPage {
         private final String none;
         private int limit = PAGE;
 
-        /// An unchanged value keeps its node, and with it an open menu or a pressed button.
+        /// The row node of each displayed value. An unchanged value keeps its node, so that an open
+        /// menu or a pressed button survives a reload.
         private final Map<T, Node> nodes = new HashMap<>();
 
         Rows(Function<T, Node> row, String none) {
@@ -110,7 +111,7 @@ public final class DetailPage {
         }
     }
 
-    /// Returns a row of a list.
+    /// Lays out nodes side by side as one row of a list in an inspector tab.
     ///
     /// @param first grows to fill the width that the other nodes leave
     public static Node row(Region first, Node... others) {

@@ -81,7 +81,7 @@ final class Facts {
             return new Line(messages.text(titleKey), messages.text(value));
         }
 
-        /// A localized fact.
+        /// A property's name and value as text in the user's language.
         record Line(String title, String value) {}
     }
 }

@@ -32,7 +32,7 @@ public final class Inspector implements Content {
         this.tasks = tasks;
     }
 
-    /// Registers a tab until `owner` ends.
+    /// Registers an additional inspector tab until `owner` ends.
     public void add(DetailTab tab, Lifetime owner) {
         tabs.add(tab);
         owner.atEnd(() -> tabs.remove(tab));

@@ -97,7 +97,8 @@ final class InstanceController {
                 .orElse("");
     }
 
-    /// Servers send the epoch (or the year 1) for "never".
+    /// Formats a timestamp, or returns an empty text for the epoch or the year 1, which servers
+    /// send for "never".
     private static Phrase moment(Instant moment) {
         return moment.getEpochSecond() <= 0 ? Phrase.verbatim("") : new Phrase.FullMoment(moment);
     }

@@ -18,7 +18,7 @@ import javafx.scene.shape.Polyline;
 final class LoadChart {
     private static final double INSET = 6;
 
-    /// Pixels above the highest value, which hold the label of the scale.
+    /// The margin in pixels above the highest value, which holds the label of the scale.
     private static final double HEADROOM = 20;
 
     private final Pane pane;
@@ -85,7 +85,7 @@ final class LoadChart {
         double level = HEADROOM + height * (1 - 1 / top);
         peak.setText(messages.quantities().share(top));
         peak.relocate(INSET, 2);
-        // too close to the peak, the two labels would overlap
+        // Hides the 100 % label if it would overlap the label of the peak.
         fullLabel.setVisible(level >= 2 * HEADROOM);
         fullLabel.relocate(INSET, level - HEADROOM + 4);
         full.setVisible(true);

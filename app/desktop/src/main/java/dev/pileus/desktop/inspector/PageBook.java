@@ -32,8 +32,10 @@ final class PageBook {
     private Consumer<ClusterImage> reader = _ -> {};
     private ClusterImage newest = ClusterImage.nothing();
 
+    /// Creates the inspector's page switcher, with no page open.
+    ///
     /// @param openTab the ID of the tab that the user opened last; it is reopened for other
-    ///   entities
+    ///     entities
     PageBook(
             Shell shell,
             Messages messages,
@@ -115,8 +117,8 @@ final class PageBook {
                 tab -> openTab.set(tab.getId() == null ? "" : tab.getId()));
     }
 
-    /// Updates the open page. Clears the selection if its entity is missing from the image, unless
-    /// the cluster has not been read yet.
+    /// Updates the open inspector page from a new cluster state. Clears the selection if its entity
+    /// is missing, unless the cluster has not been loaded yet.
     void update(ClusterImage image) {
         newest = image;
         refresh();
