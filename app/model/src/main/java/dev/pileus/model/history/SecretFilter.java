@@ -9,16 +9,18 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
-/// Keeps secrets out of the history. In doubt it leaves a value out.
+/// Masks secrets in the config values and error texts that the history stores. A value that might
+/// be a secret is omitted.
 final class SecretFilter {
-    /// Stands for a value that is set but not stored.
+    /// The placeholder stored in place of a secret value.
     private static final String HIDDEN = "\u0001";
 
     private static final String CUT = "…";
     private static final int LONGEST_VALUE = 300;
     private static final int LONGEST_TEXT = 2000;
 
-    /// The namespaces whose values users choose freely.
+    /// Matches the config key prefixes, such as `user.` and `raw.`, whose free-form values may hold
+    /// secrets.
     private static final String FREE =
             "(?:user|raw|environment|cloud-init|smbios11|credential(?:-binary)?)\\.";
 
@@ -32,7 +34,8 @@ final class SecretFilter {
     private static final Pattern SECRET_KEY =
             Pattern.compile(WORDS + "|auth|header", Pattern.CASE_INSENSITIVE);
 
-    /// A key in a text, after which its value may follow in any form.
+    /// Matches the name of a secret in free text, such as a config key or a `--password` option,
+    /// after which its value may follow in any form.
     private static final Pattern MENTION =
             Pattern.compile(
                     "(?<![\\w/-])"
@@ -56,7 +59,8 @@ final class SecretFilter {
     private static final Pattern BLOB = Pattern.compile("[A-Za-z0-9+_=]{32,}");
     private static final Pattern PLAIN = Pattern.compile("[\\w.%/,-]{0,31}");
 
-    /// The errors of an exec that cannot quote its command.
+    /// The fixed error messages of an exec, which are safe to store because they never quote the
+    /// command.
     private static final Set<String> EXEC_ERRORS =
             Set.of(
                     "Command not found",
@@ -72,14 +76,15 @@ final class SecretFilter {
 
     private SecretFilter() {}
 
-    /// Returns the values as they may be stored.
+    /// Returns a copy of the config values with their secrets masked, for storing in the history.
     static Map<String, String> storable(Map<String, String> values) {
         var safe = new TreeMap<String, String>();
         values.forEach((key, value) -> safe.put(key, hides(key, value) ? HIDDEN : value(value)));
         return safe;
     }
 
-    /// Describes a change of raw or of storable values.
+    /// Describes the change of one key, without its values if they are secret. Accepts raw values
+    /// as well as already masked ones.
     static ValueChange change(String key, String before, String after) {
         if (hides(key, before) || hides(key, after) || value(before).equals(value(after))) {
             return new ValueChange(key, "", "", true);
@@ -87,12 +92,14 @@ final class SecretFilter {
         return new ValueChange(key, value(before), value(after), false);
     }
 
-    /// Returns the error of an exec if it is one of the fixed ones, otherwise nothing.
+    /// Returns an exec's error message if it is a known fixed text; otherwise an empty string,
+    /// since it may quote the command.
     static String execError(String error) {
         return EXEC_ERRORS.contains(error) ? error : "";
     }
 
-    /// Cleans a server's text, which may also quote any of the secret values of the settings.
+    /// Masks the secrets in a server's message, including any secret value of the given config maps
+    /// that it quotes.
     static String text(String text, List<Map<String, String>> settings) {
         var secrets =
                 settings.stream()
@@ -115,7 +122,7 @@ final class SecretFilter {
     static String text(String text) {
         var clean = text;
         if (clean.length() > LONGEST_TEXT) {
-            // at a space, since half a secret would match no pattern
+            // Truncates at a space, since half a secret would match no pattern.
             clean = clean.substring(0, clean.lastIndexOf(' ', LONGEST_TEXT) + 1) + CUT;
         }
         clean =

@@ -13,13 +13,13 @@ import org.sqlite.SQLiteErrorCode;
 final class Sql {
     private Sql() {}
 
-    /// Maps the current row.
+    /// Maps the current row of a result set to a value.
     @FunctionalInterface
     interface Row<T> {
         T of(ResultSet row) throws SQLException;
     }
 
-    /// Returns the number of changed rows.
+    /// Executes a statement and returns the number of changed rows.
     static int run(Connection database, String sql, Object... values) throws SQLException {
         try (var statement = database.prepareStatement(sql)) {
             bind(statement, values);
@@ -27,7 +27,8 @@ final class Sql {
         }
     }
 
-    /// Returns the mapped rows. A row that cannot be mapped is reported as damage to the file.
+    /// Runs a query and returns its mapped rows. A row that cannot be mapped is reported as
+    /// `SQLITE_CORRUPT`.
     static <T> List<T> list(Connection database, String sql, Row<T> mapping, Object... values)
             throws SQLException {
         try (var statement = database.prepareStatement(sql)) {
@@ -45,7 +46,7 @@ final class Sql {
         }
     }
 
-    /// Returns the first column of the only row; 0 for null.
+    /// Runs a single-row query and returns its first column as a number; 0 for null.
     static long number(Connection database, String sql, Object... values) throws SQLException {
         return list(database, sql, row -> row.getLong(1), values).getFirst();
     }

@@ -3,7 +3,7 @@ package dev.pileus.model.history;
 import dev.pileus.model.history.RecordedEntry.ValueChange;
 import java.util.List;
 
-/// How one object differs between two moments.
+/// How one instance, member, profile or other recorded entity differs between two points in time.
 ///
 /// @param changes empty unless the type is [Type#CHANGED]
 public record SubjectDifference(HistorySubject subject, Type type, List<ValueChange> changes) {
@@ -11,7 +11,7 @@ public record SubjectDifference(HistorySubject subject, Type type, List<ValueCha
         changes = List.copyOf(changes);
     }
 
-    /// The kind of a difference.
+    /// Whether the entity was added, removed or changed.
     public enum Type {
         ADDED,
         REMOVED,

@@ -24,8 +24,8 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// One kind of object whose changes are recorded, and how an object of it is flattened into keys
-/// and values.
+/// One kind of entity whose changes the history records, such as instances or profiles, with the
+/// function that flattens an entity into keys and values.
 ///
 /// @param values returns raw values, secrets included; none if the server does not know them
 record SubjectValues<T>(
@@ -36,7 +36,7 @@ record SubjectValues<T>(
         Function<T, Map<String, String>> values) {
     static final String STATUS = "status";
 
-    /// The member that answered for the server's settings.
+    /// The pseudo key that records which member returned the server configuration.
     private static final String ANSWERED_BY = "@member";
 
     private static final List<String> NOISE = List.of("volatile.", "image.", "user.pileus.");
@@ -102,14 +102,16 @@ record SubjectValues<T>(
                             one -> HistorySubject.keyed(Kind.INSTANCE, one.project(), one.name()),
                             SubjectValues::instance));
 
-    /// Compares two sets of values, both raw or both storable. Unknown values differ from none.
+    /// Returns the changed keys between two maps of values, both raw or both masked. An empty map
+    /// means that the values are unknown, and yields no changes.
     static List<ValueChange> changes(Map<String, String> before, Map<String, String> after) {
         if (before.isEmpty() || after.isEmpty()) {
             return List.of();
         }
         boolean sameMember =
                 before.getOrDefault(ANSWERED_BY, "").equals(after.getOrDefault(ANSWERED_BY, ""));
-        // a member of LXD 5.0 that has just joined reports no cluster-wide key
+        // Reports no changes if another member answered without any cluster-wide key, as an LXD 5.0
+        // member does just after joining.
         if (!sameMember && !(hasClusterKey(before) && hasClusterKey(after))) {
             return List.of();
         }
@@ -140,8 +142,8 @@ record SubjectValues<T>(
         return values;
     }
 
-    /// A member's groups are recorded here, and not again as the members of each group. The roles
-    /// in the database are left out, since the server assigns them.
+    /// Flattens a member into keys and values. Its groups are recorded here, and not again for each
+    /// group. Database roles are omitted, since the server assigns them.
     private static Map<String, String> member(ClusterMember member) {
         var values = flat(member.description(), member.config(), Map.of());
         values.put(STATUS, member.status());
@@ -164,8 +166,8 @@ record SubjectValues<T>(
         return values;
     }
 
-    /// Takes the instance's own settings, not those of its profiles. An instance on a member that
-    /// does not answer is listed without any.
+    /// Flattens an instance's own settings, without those of its profiles. Returns no values for an
+    /// instance on an unreachable member, which the server lists without its configuration.
     private static Map<String, String> instance(Instance instance) {
         if (instance.statusCode() == StatusCode.ERROR && instance.config().isEmpty()) {
             return Map.of();

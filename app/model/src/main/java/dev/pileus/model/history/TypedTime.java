@@ -21,12 +21,14 @@ public final class TypedTime {
 
     private TypedTime() {}
 
-    /// Takes a date for the start of that day in the clock's zone.
+    /// Parses the start of a time range; a date without a time means the start of that day in the
+    /// clock's zone.
     public static Optional<Instant> start(String text, Clock clock) {
         return parse(text.strip(), clock, 0).filter(Json::isWritable);
     }
 
-    /// Takes a date for the end of that day in the clock's zone.
+    /// Parses the end of a time range; a date without a time means the end of that day in the
+    /// clock's zone.
     public static Optional<Instant> end(String text, Clock clock) {
         return parse(text.strip(), clock, 1).filter(Json::isWritable);
     }

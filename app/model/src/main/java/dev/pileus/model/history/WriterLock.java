@@ -13,11 +13,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The right to write a history file. The operating system releases it when its process ends.
+/// The file lock that allows one recorder to write a history file. The operating system releases it
+/// when its process ends.
 final class WriterLock {
     private static final Logger LOG = LoggerFactory.getLogger(WriterLock.class);
 
-    /// The locks of this process, since closing a second channel on a file would release its lock.
+    /// The lock files that this process holds. They must not be opened twice, since closing a
+    /// second channel on a file would release its lock.
     private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
 
     private final Path file;
@@ -27,7 +29,7 @@ final class WriterLock {
         this.file = file;
     }
 
-    /// Returns false if another recorder holds the lock.
+    /// Tries to take the lock; returns false if another recorder holds it.
     boolean acquire() throws IOException {
         if (held != null) {
             return true;

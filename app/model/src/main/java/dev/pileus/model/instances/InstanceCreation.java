@@ -57,7 +57,8 @@ public record InstanceCreation(
         return YamlDocument.yaml(document);
     }
 
-    /// Returns the stock command that does the same; it says `NAME` while there is no name.
+    /// Returns the equivalent `incus` or `lxc` command, with the placeholder `NAME` while the
+    /// instance has no name.
     public String command() {
         var name = wanted.name().isEmpty() ? "NAME" : wanted.name();
         var original = wanted.source().source();

@@ -60,13 +60,13 @@ public record InstanceEdit(
             return "instances." + name().toLowerCase(Locale.ROOT) + ".";
         }
 
-        /// Returns the title of a form that asks for the name.
+        /// Returns the title of the form that asks for the new instance name or the snapshot name.
         public Phrase title(List<InstanceKey> instances, String name) {
             return Phrase.of(key() + "title", titles(instances), name);
         }
 
-        /// Returns true for restoring a snapshot, which discards later changes, and for deleting
-        /// one.
+        /// Returns whether the edit loses data: restoring a snapshot, which discards later changes,
+        /// or deleting a snapshot.
         private boolean losesData() {
             return this == REVERT || this == FORGET;
         }

@@ -28,7 +28,8 @@ public record ExpectedMember(
                 JoinPlacement.in(image.server()).stream()
                         .collect(Collectors.toMap(JoinPlacement::name, placement -> placement));
         for (var token : JoinTokenCalls.among(image.operations())) {
-            // a placement may be left from an earlier token for the same name
+            // Uses the stored failure domain and groups only if their expiry matches the token's,
+            // since they may be left from an earlier token for the same name.
             var placement =
                     Optional.ofNullable(placements.remove(token.serverName()))
                             .filter(one -> one.expiresAt().equals(token.expiresAt()));
@@ -39,7 +40,8 @@ public record ExpectedMember(
                             placement.map(JoinPlacement::groups).orElse(List.of(DEFAULT)),
                             Optional.of(token)));
         }
-        // the token is used up by the first step of a join
+        // Adds the servers whose certificate is already trusted: the first step of a join uses up
+        // the token.
         placements.values().stream()
                 .filter(placement -> placement.certificate(image.certificates()).isPresent())
                 .map(placement ->

@@ -71,7 +71,7 @@ public record JoinInstructions(Product product, String token, List<MemberConfigK
         return entry;
     }
 
-    /// Omits the token, which is a secret.
+    /// Returns a description without the join token, which is a secret.
     @Override
     public String toString() {
         return "JoinInstructions[" + product + "]";

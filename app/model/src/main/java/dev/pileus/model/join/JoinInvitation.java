@@ -4,7 +4,8 @@ import dev.pileus.api.JoinToken;
 import dev.pileus.api.MemberConfigKey;
 import java.util.List;
 
-/// A join token, and the placement that was stored with it.
+/// A join token, with the failure domain and cluster groups that were stored for the joining
+/// server.
 public record JoinInvitation(JoinPlacement placement, JoinToken token) {
     /// The server to issue a token for.
     ///

@@ -37,7 +37,7 @@ public record JoinPlacement(
         settings = List.copyOf(settings);
     }
 
-    /// The JSON stored under [#key()].
+    /// The JSON form of a placement, stored in the server configuration under [#key()].
     private record Value(
             String failureDomain,
             List<String> groups,
@@ -90,13 +90,15 @@ public record JoinPlacement(
         }
     }
 
-    /// When to apply a placement to a server that is listed as a member.
+    /// When to assign the stored failure domain and groups to a server that is listed as a member.
     public enum Use {
-        /// The member is still joining, or is offline.
+        /// Applies the placement later: the member is still joining, or is offline.
         LATER,
-        /// The member still has the default failure domain and group.
+        /// Applies the placement at once: the member still has the default failure domain and
+        /// group.
         NOW,
-        /// The member was assigned another failure domain or other groups already.
+        /// Never applies the placement: the member was already assigned another failure domain or
+        /// other groups.
         NEVER
     }
 
@@ -119,7 +121,7 @@ public record JoinPlacement(
         return KEY + name;
     }
 
-    /// Returns the JSON to store under that key.
+    /// Returns this placement as the JSON value of its server configuration key.
     public String value() {
         return Json.mapper()
                 .writeValueAsString(new Value(failureDomain, groups, expiresAt, older, settings));

@@ -16,12 +16,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/// One of the changes that add a member. The wizard shows it in place of the plan dialog.
+/// A single-step plan for adding a member: issuing a token, joining, or applying or deleting the
+/// stored placement. The wizard shows it in place of the plan dialog.
 ///
 /// @param name the name of the new member
 record JoinPlan(String key, String name, Task task, List<Remark> obstacles, boolean isDestructive)
         implements StepPlan {
-    /// Plans a token and its placement. An older token for the same name becomes invalid.
+    /// Plans to issue a join token and to store the new member's failure domain and groups. An
+    /// older token for the same name becomes invalid.
     static JoinPlan invite(
             JoinInvitation.Request wanted, ClusterImage image, Consumer<JoinInvitation> issued) {
         var obstacles =
@@ -63,7 +65,8 @@ record JoinPlan(String key, String name, Task task, List<Remark> obstacles, bool
                 false);
     }
 
-    /// Plans to delete a placement that no longer applies.
+    /// Plans to delete the failure domain and groups stored for a joining server, once they do not
+    /// apply.
     static JoinPlan forget(String name) {
         return new JoinPlan("join.plan.forget.", name, new Forget(name), List.of(), false);
     }
@@ -86,7 +89,8 @@ record JoinPlan(String key, String name, Task task, List<Remark> obstacles, bool
         return List.of(name);
     }
 
-    /// Returns the title for every text but the result, since the plan has a single step.
+    /// Returns the result message for the kind `done`, and the plan's title for every other kind of
+    /// text, since the plan has a single step.
     @Override
     public Phrase text(String kind) {
         return Phrase.of(key + (kind.equals("done") ? kind : "title"), name);
@@ -99,7 +103,8 @@ record JoinPlan(String key, String name, Task task, List<Remark> obstacles, bool
 
     private record Issue(JoinInvitation.Request wanted, Consumer<JoinInvitation> issued)
             implements Task {
-        /// How long a placement is kept after its token has expired.
+        /// How long a joining server's stored failure domain and groups are kept after its token
+        /// has expired.
         private static final Duration KEPT = Duration.ofDays(1);
 
         @Override

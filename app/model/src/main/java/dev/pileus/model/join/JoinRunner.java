@@ -15,8 +15,8 @@ import java.util.Optional;
 /// Runs the plans that add a member through the [PlanRunner], and returns what they produce. All
 /// methods block. Thread-safe.
 public final class JoinRunner {
-    /// Covers a placement, which was confirmed together with its token, possibly in another
-    /// console.
+    /// The consent used to apply or delete a stored placement without asking: the user confirmed it
+    /// together with its join token, possibly in another console.
     private static final Consent WITH_TOKEN = Consent.NONE.onProduction();
 
     private final PlanRunner runner;
@@ -25,7 +25,7 @@ public final class JoinRunner {
         this.runner = runner;
     }
 
-    /// Issues a join token and stores the server's placement.
+    /// Issues a join token and stores the new member's failure domain and groups.
     ///
     /// @throws FailedException if the plan is refused or fails
     public JoinInvitation invite(
@@ -61,7 +61,7 @@ public final class JoinRunner {
         }
     }
 
-    /// Deletes a placement that no longer applies.
+    /// Deletes the failure domain and groups stored for a joining server, once they do not apply.
     ///
     /// @throws FailedException if the plan is refused or fails
     public void forget(String name) {
@@ -91,12 +91,12 @@ public final class JoinRunner {
     private record Unobserved() implements PlannedChange.Progress {
         @Override
         public void tell(Phrase what, double share) {
-            // the wizard reads the progress from the cluster image
+            // Ignores the progress: the wizard reads it from the cached cluster state.
         }
 
         @Override
         public void tell(Object row, PlanSheet.State state) {
-            // the outcome holds the state of the only row
+            // Ignores the row's state: the plan has one row, whose state is in the outcome.
         }
     }
 }

@@ -41,7 +41,7 @@ public enum JoinStep {
         }
     }
 
-    /// Returns when the cluster issued a token; empty unless the image lists it as unused.
+    /// Returns when the cluster issued a join token; empty unless it is still listed as unused.
     public static Optional<Instant> issuedAt(ClusterImage image, JoinToken token) {
         return image.operations().stream()
                 .filter(operation ->
@@ -51,7 +51,7 @@ public enum JoinStep {
                 .findFirst();
     }
 
-    /// Returns the steps that the server of a placement has completed.
+    /// Returns the steps that a joining server has completed.
     public static Set<JoinStep> reached(ClusterImage image, JoinPlacement placement) {
         var reached = EnumSet.of(INVITED);
         if (placement.certificate(image.certificates()).isPresent()) {

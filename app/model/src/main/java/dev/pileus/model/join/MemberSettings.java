@@ -18,22 +18,23 @@ import java.util.function.BiFunction;
 
 /// The values that the present members have for the member-specific keys.
 public final class MemberSettings {
-    /// Limits the requests, of which each member takes one per pool and network.
+    /// The most members whose settings are read, since each takes one request per pool and network.
     private static final int MOST_MEMBERS = 8;
 
     private static final int NAMES_PER_VALUE = 3;
 
-    /// The names of the members, by key and value.
+    /// The names of the members that use each value, by member-specific key and value.
     private final Map<MemberConfigKey, Map<String, List<String>>> users = new HashMap<>();
 
     private MemberSettings() {}
 
-    /// Returns the settings of no member, for when they could not be read.
+    /// Returns empty settings, for use when the members' values could not be read.
     public static MemberSettings none() {
         return new MemberSettings();
     }
 
-    /// Reads the values from the first members that answer; blocks.
+    /// Reads the member-specific pool and network settings from up to eight members that respond;
+    /// blocks.
     public static MemberSettings read(ServerApi server, ClusterImage image) {
         return read(
                 image.members(),
@@ -46,6 +47,8 @@ public final class MemberSettings {
                                 : server.storagePools().getAt(member, key.name()).config());
     }
 
+    /// Collects the values of the member-specific keys from up to eight members that respond.
+    ///
     /// @param config returns a member's configuration of the pool or network that has a key
     static MemberSettings read(
             List<MemberImage> members,
@@ -76,7 +79,7 @@ public final class MemberSettings {
                         .add(member);
             }
         } catch (ClientException unread) {
-            // the values are only hints, so a member that cannot be read is left out
+            // Skips a member that cannot be read, since the values are only hints.
         }
     }
 

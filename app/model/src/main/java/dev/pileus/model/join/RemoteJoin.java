@@ -34,14 +34,14 @@ import java.util.stream.Stream;
 public record RemoteJoin(Connector connector, String certificate) {
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
-    /// Whether it is a host or an IP address, with or without a port.
+    /// Returns whether the text is a host name or an IP address, with or without a port.
     public static boolean isAddress(String text) {
         return HostAddress.tryParse(text).isPresent();
     }
 
     /// Why a server has not joined, or is not known to have joined.
     public record Problem(Phrase why, Kind kind) {
-        /// What is known of the join.
+        /// Whether the join has failed, was withheld to protect data, or has an unknown outcome.
         public enum Kind {
             FAILED,
             /// The join has not begun, because it would erase the server's data.
@@ -157,7 +157,7 @@ public record RemoteJoin(Connector connector, String certificate) {
         }
     }
 
-    /// Judges the outcome of the join's operation.
+    /// Converts the outcome of the join's operation to a problem; empty if the server has joined.
     ///
     /// @param clustered asks the server whether it belongs to a cluster
     static Optional<Problem> afterWaiting(OperationOutcome outcome, BooleanSupplier clustered) {
@@ -173,8 +173,9 @@ public record RemoteJoin(Connector connector, String certificate) {
         };
     }
 
-    /// Judges a request that failed while the join was running. A joining server changes to the
-    /// cluster's certificate, which is no fault; any other certificate is.
+    /// Classifies a request failure during the join. A switch to the cluster's certificate is
+    /// expected of a joining server and is no problem; any other failure leaves the join
+    /// unconfirmed.
     static Optional<Problem> afterLosing(Failure failure, Phrase words, JoinToken token) {
         return failure instanceof Failure.UntrustedServer untrusted
                         && Fingerprint.of(untrusted.presented())

@@ -32,11 +32,12 @@ public record TokenRevocation(String name, StockCommands commands) implements St
                         new Revoke(name)));
     }
 
-    /// Revokes a token and deletes its placement, and the certificate left by a failed join;
-    /// blocks.
+    /// Revokes a join token, and deletes its stored placement and any certificate left by a failed
+    /// join; blocks.
     static void revoke(ServerApi server, String name) {
         server.joinTokens().revoke(name);
-        // the server may have just become a member, and then needs its certificate
+        // Deletes the certificate only if the server has not become a member meanwhile, since a
+        // member needs it.
         if (server.members().list().stream().noneMatch(one -> one.serverName().equals(name))) {
             var trusted = server.certificates().list();
             JoinPlacement.in(server.server().get()).stream()

@@ -22,14 +22,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.DoubleConsumer;
 
-/// The part of a member's removal that takes it out of a Ceph that Pileus has set up.
+/// The part of a member's removal that takes it out of the Pileus-managed Ceph cluster.
 public sealed interface CephRemovalPlan {
-    /// The member has no such Ceph.
+    /// The member is not part of a Pileus-managed Ceph cluster.
     record None() implements CephRemovalPlan {}
 
-    /// Ceph has not been asked, which forbids the removal.
+    /// Ceph's state has not been checked, which blocks the member's removal.
     ///
-    /// @param why may be an empty text
+    /// @param why the reason; may be an empty text
     record Unasked(String member, Phrase why) implements CephRemovalPlan {
         @Override
         public List<Remark> obstacles() {
@@ -38,7 +38,8 @@ public sealed interface CephRemovalPlan {
         }
     }
 
-    /// What Ceph has answered. Each step asks again before it changes anything.
+    /// The result of checking with Ceph whether the member can be removed. Each step checks again
+    /// before it changes anything.
     record Checked(String member, RemovalCheck check, CephServices services)
             implements CephRemovalPlan {
         @Override
@@ -106,8 +107,8 @@ public sealed interface CephRemovalPlan {
         }
     }
 
-    /// Asks Ceph about a member, if that takes part in it. Blocks, and throws for no failure of
-    /// Ceph or the cluster.
+    /// Checks with Ceph whether a member that takes part in it can be removed. Blocks; a failure of
+    /// Ceph or the cluster is returned as `Unasked`, not thrown.
     static CephRemovalPlan ask(
             ServerApi server, CephServices services, ClusterImage image, String member) {
         if (image.member(member).filter(MemberImage::hasManagedCeph).isEmpty()) {
@@ -122,7 +123,8 @@ public sealed interface CephRemovalPlan {
         }
     }
 
-    /// Returns this answer if it is one for the member as the image shows it.
+    /// Returns this plan if it was made for the given member and still applies; otherwise `None`
+    /// for a member without Ceph, or `Unasked`.
     default CephRemovalPlan about(ClusterImage image, String member) {
         if (image.member(member).filter(MemberImage::hasManagedCeph).isEmpty()) {
             return new None();
@@ -153,12 +155,12 @@ public sealed interface CephRemovalPlan {
         return List.of();
     }
 
-    /// Returns the table row of one of the steps.
+    /// Returns the plan dialog's table row for one Ceph removal step.
     default PlanSheet.Row row(Step step, Messages messages) {
         return step.row(messages);
     }
 
-    /// Returns whether a plan has ended at one of these steps.
+    /// Returns whether the first unfinished step of a member's removal is one of the Ceph steps.
     default boolean isBrokenOff(List<Step> all, Set<Step> done) {
         return all.stream()
                 .filter(step -> !done.contains(step))
@@ -190,7 +192,8 @@ public sealed interface CephRemovalPlan {
                     try {
                         share.accept(total == 0 ? 1 : 1 - (double) left / total);
                     } catch (StepPlan.FailedException cancelled) {
-                        // the drain ends by itself, after it has taken the OSDs back in
+                        // Ignores the cancellation here: the drain stops by itself, after marking
+                        // the OSDs `in` again.
                     }
                 }
 

@@ -71,8 +71,8 @@ public record GroupEdit(
                 .toList();
     }
 
-    /// Returns whether restricted projects are affected: they could no longer place instances in
-    /// the group.
+    /// Returns whether the edit needs confirmation: it deletes a group that restricted projects
+    /// place their instances in.
     @Override
     public boolean isNoticed() {
         return !projects.isEmpty();
@@ -97,7 +97,7 @@ public record GroupEdit(
                                 Phrase.of("groups.delete.projects.detail", RESTRICTION)));
     }
 
-    /// Returns the members that had no other group.
+    /// Returns the affected members for which the edited group is the only cluster group.
     Set<String> only() {
         return others.entrySet().stream()
                 .filter(member -> member.getValue().isEmpty())

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// The requests of a [GroupEdit].
+/// Sends the API requests that create, change or delete a cluster group for a [GroupEdit].
 record GroupEditTask(GroupEdit edit) implements Task {
     @Override
     public void run(ServerApi server) {
@@ -29,6 +29,8 @@ record GroupEditTask(GroupEdit edit) implements Task {
         }
     }
 
+    /// Removes the leaving members from the group, then creates, updates or deletes the group.
+    ///
     /// @param gone collects the members removed from the group so far
     private void run(ServerApi server, List<String> gone) {
         var before = edit.before();

@@ -65,9 +65,11 @@ public record InstanceMove(
         LIVE,
         /// The instance is stopped, moved and started again.
         RESTARTS,
-        /// The instance leaves a silent member by its record alone, and stays stopped.
+        /// The instance is moved off an unreachable member by changing only its database record,
+        /// and stays stopped.
         RESCUED,
-        /// As [#RESCUED], and it is started, because it ran before.
+        /// The instance is moved off an unreachable member by changing only its database record,
+        /// and is started because it ran before.
         RESCUED_AND_STARTED;
 
         boolean isRescue() {
@@ -103,13 +105,15 @@ public record InstanceMove(
                     disk);
         }
 
-        /// Returns the move of an instance whose member may be silent.
+        /// Returns the move of an instance; a rescue if its member is unreachable and the instance
+        /// can be recovered without it.
         static Move of(ClusterImage image, Instance instance, String target) {
             if (image.member(instance.location()).filter(MemberImage::isSilent).isEmpty()
                     || !new InstancePrediction(image).canBeRescued(instance)) {
                 return of(instance, target);
             }
-            // without its local disks and devices it would fail to start, or start without its data
+            // Starts only an instance that was running and has no local disks or devices; without
+            // those it would fail to start, or start without its data.
             boolean ran =
                     instance.volatileKey(Instance.LAST_POWER).equals("RUNNING")
                             && !new InstancePrediction(image).hasLocalDevices(instance);
@@ -188,8 +192,8 @@ public record InstanceMove(
     /// member.
     public static List<MemberImage> candidates(
             ClusterImage image, List<InstanceKey> instances, StockCommands commands) {
-        // A sample suffices: one instance per source member, from two sources, since at least one
-        // of the two differs from the target.
+        // Tests each target with a sample: one instance from each of two source members, since at
+        // least one of the two differs from the target.
         var free = new HashMap<String, InstanceKey>();
         var hindered = new HashMap<String, InstanceKey>();
         for (var move : unscripted(image, instances, "", commands).moves()) {
@@ -287,9 +291,9 @@ public record InstanceMove(
         return String.join(", ", targets);
     }
 
-    /// Also requires confirmation if the move cannot run or undoes only a part. Right after a move,
-    /// the cluster image may still show an instance on its source, or stopped; the dialog updates
-    /// with the next image.
+    /// Returns whether the move needs confirmation: if it restarts or rescues instances, has
+    /// warnings, cannot run or undoes only a part. Right after a move, the cached cluster state may
+    /// still show an instance on its source, or stopped; the dialog updates with the next refresh.
     @Override
     public boolean isNoticed() {
         return !hindrances.isEmpty()
@@ -323,8 +327,8 @@ public record InstanceMove(
         return hindrances.stream().map(one -> new Remark(Tone.DANGER, one.text())).toList();
     }
 
-    /// Asks whether the sources of a rescue are really off: a member that is only cut off still
-    /// writes to the shared disks.
+    /// Asks the user to confirm that the unreachable source members are powered off: a member that
+    /// is only cut off still writes to the shared disks.
     @Override
     public Optional<Phrase> acknowledgement() {
         var sources =

@@ -29,7 +29,7 @@ public final class InstanceTexts {
         return more > 0 ? Phrase.of("plan.andMore", shown, more) : Phrase.verbatim(shown);
     }
 
-    /// Describes where an instance of that member goes.
+    /// Describes where an instance goes when the given member is evacuated.
     public static Phrase destination(String member, Destination destination) {
         return switch (destination) {
             case Destination.MovesTo(var target) -> Phrase.verbatim(target);
@@ -49,7 +49,8 @@ public final class InstanceTexts {
         return Phrase.of("plan.meanwhile." + word(meanwhile));
     }
 
-    /// Explains an instance's action and target, with the line of the scriptlet that has decided.
+    /// Explains an instance's evacuation action and target, with the placement scriptlet's line
+    /// that decided it.
     public static Phrase why(InstanceForecast one) {
         if (one.scriptlet().isEmpty() || one.destination() instanceof Destination.NoMemberFits) {
             return why(one.why(), one.destination());
@@ -60,7 +61,8 @@ public final class InstanceTexts {
                 : new Phrase.Joined("; ", List.of(scripted, reason(one.why())));
     }
 
-    /// Names the line that has decided or, without a target, why there is none.
+    /// Names the placement scriptlet's line that decided an instance's target, or says why the
+    /// target cannot be predicted.
     public static Phrase why(ScriptletVerdict verdict, Destination destination) {
         return verdict.doubt()
                 .filter(_ ->

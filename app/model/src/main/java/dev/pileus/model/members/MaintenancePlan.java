@@ -58,7 +58,8 @@ public record MaintenancePlan(Plan plan, StockCommands commands, String domain, 
         return withCeph(MaintenanceTexts.verdicts(plan));
     }
 
-    /// The verdict on the database says that the member may go down, which Ceph may not allow.
+    /// Adds a caution that Ceph may still need the member, since the quorum verdict alone suggests
+    /// that it may go down.
     private List<Remark> withCeph(List<Remark> verdicts) {
         var unasked = new Remark(Tone.CAUTION, Phrase.of("plan.result.ceph", plan.member()));
         return ceph && plan.canRun()

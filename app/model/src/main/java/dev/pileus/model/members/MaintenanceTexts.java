@@ -62,7 +62,8 @@ final class MaintenanceTexts {
                 approval("plan.evacuate", plan));
     }
 
-    /// Returns false if the plan may lack instances, so that it must not count them.
+    /// Returns whether the plan knows all instances; false if access is restricted or data is
+    /// missing, so that no instance count may be shown.
     static boolean seesInstances(List<Obstacle> obstacles) {
         return obstacles.stream()
                 .noneMatch(one ->
@@ -185,7 +186,8 @@ final class MaintenanceTexts {
                 || destination instanceof Destination.NotPredictable;
     }
 
-    /// Adds how many instances leave for members that cannot be predicted, and are counted on none.
+    /// Describes the members' instance counts after the evacuation, with the number of instances
+    /// whose target cannot be predicted.
     private String after(EvacuationPlan plan) {
         var known = after(plan.member(), plan.counts());
         var deleted =

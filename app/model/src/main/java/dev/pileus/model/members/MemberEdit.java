@@ -81,7 +81,7 @@ public record MemberEdit(
             return !value(before, ServiceAddress.KEY).equals(value(after, ServiceAddress.KEY));
         }
 
-        /// Returns whether the member is as this change wants it.
+        /// Returns whether the member already has the values that this change sets.
         public boolean isMadeIn(ClusterImage image) {
             return image.member(member).isPresent()
                     && changesOf(image, List.of(member), this::applyTo).isEmpty();
@@ -316,6 +316,8 @@ public record MemberEdit(
         return lines;
     }
 
+    /// Applies a change to a member's current settings on the server.
+    ///
     /// @param undoes whether this is an undo, which fails rather than overwrite a later change
     private record Update(Change change, boolean undoes) implements Task {
         @Override

@@ -137,7 +137,8 @@ public record MemberRemoval(
                 : Phrase.verbatim("");
     }
 
-    /// After a forced removal the member's state directory still has to be deleted.
+    /// Returns the success message; a caution after a forced removal, since the member's state
+    /// directory still has to be deleted.
     @Override
     public Remark result() {
         return new Remark(removal.answers() ? Tone.OK : Tone.CAUTION, text("done"));
@@ -164,8 +165,8 @@ public record MemberRemoval(
         if (ceph.isBrokenOff(steps(), done)) {
             left.add(Phrase.of("members.remove.ceph.half", removal.member()));
         }
-        // servers take away the member's database role first, so a failed removal may have done
-        // that
+        // Warns if the last step failed: servers take away the member's database role first, so it
+        // may already be gone.
         if (done.size() == steps().size() - 1) {
             left.add(Phrase.of("members.remove.half", removal.member()));
         }
@@ -233,7 +234,7 @@ public record MemberRemoval(
         for (var step : steps()) {
             switch (step.task()) {
                 case Evacuate _ -> {
-                    // shown as the instance rows above
+                    // Adds no row for the evacuation step, which is shown as one row per instance.
                 }
                 case Carry(var _, var target) -> rows.add(row(step, target, messages));
                 case CephRemovalPlan.Part _ -> rows.add(ceph.row(step, messages));
@@ -298,7 +299,8 @@ public record MemberRemoval(
         return steps;
     }
 
-    /// The stock client knows nothing of Ceph, and would leave the member's data behind.
+    /// Returns the equivalent removal command. For a Ceph member it is `pileus-engine cloud
+    /// remove`, since the stock client would leave the member's Ceph data behind.
     private String leaveCommand() {
         var member = removal.member();
         if (ceph instanceof CephRemovalPlan.None) {

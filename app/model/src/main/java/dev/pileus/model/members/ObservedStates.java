@@ -7,16 +7,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Keeps the furthest stage that cluster images have shown for each row of a running plan. An image
-/// reads operations and instances at different times, so a newer one can show an earlier stage. Not
-/// thread-safe.
+/// Keeps the furthest stage observed for each row of a running plan. Operations and instances are
+/// read at different times, so a newer reading can show an earlier stage. Not thread-safe.
 public final class ObservedStates {
     private static final List<State> ORDER =
             Arrays.stream(Stage.values()).map(MaintenancePlan::state).toList();
 
     private final Map<Object, State> furthest = new LinkedHashMap<>();
 
-    /// Takes the states that an image shows, and returns the furthest state of every row so far.
+    /// Merges newly observed states, and returns the furthest state of every row so far.
     public Map<Object, State> advance(Map<Object, State> seen) {
         seen.forEach((row, state) -> furthest.merge(row, state, ObservedStates::later));
         return new LinkedHashMap<>(furthest);

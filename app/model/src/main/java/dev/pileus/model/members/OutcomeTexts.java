@@ -27,8 +27,8 @@ final class OutcomeTexts {
         return Stream.concat(Stream.of(headline), more).toList();
     }
 
-    /// Like [#of], for an evacuated member that Ceph may still need. That is never green, since the
-    /// next thing is often to switch the host off.
+    /// Formats the result of an evacuation with a caution that Ceph may still need the member. It
+    /// is never shown as a plain success, since the next action is often to switch the host off.
     static List<Remark> withCeph(PlanResult result) {
         var remarks = new ArrayList<>(of(result));
         if (result.isDone()) {
@@ -111,7 +111,8 @@ final class OutcomeTexts {
         };
     }
 
-    /// A result that differs from its plan is never green, and names the first difference.
+    /// Returns the headline of a completed evacuation or restore. If the result differs from the
+    /// plan, it is a warning that names the first difference.
     private static Remark done(PlanResult result) {
         if (!result.isAsPlanned()) {
             var first = differences(result).getFirst();

@@ -12,7 +12,8 @@ public final class QuorumTexts {
 
     private QuorumTexts() {}
 
-    /// Returns the verdict on an evacuation, with what happens to the leadership as its detail.
+    /// Describes an evacuation's effect on the quorum, with the effect on the database leadership
+    /// as its detail.
     public static Remark of(String member, QuorumForecast forecast) {
         var tone = tone(forecast);
         var mark = Phrase.verbatim(tone == Tone.OK ? "◆" : "▲");

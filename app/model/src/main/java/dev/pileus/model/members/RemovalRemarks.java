@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Words what forbids the removal of a member, and what it loses.
+/// Builds the obstacles that block a member's removal, and the warnings about what the removal
+/// loses.
 final class RemovalRemarks {
     private final MemberRemoval plan;
     private final RemovalForecast removal;

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 ///
 /// @param wanted all roles after the change, by member; other members keep theirs
 public record RoleEffect(ClusterImage image, Map<String, List<String>> wanted) {
-    /// The number of members from which LXD's control plane is active, and from which a database
-    /// survives a failure.
+    /// The number of members needed to activate LXD's control plane, and for the database to
+    /// survive one failure.
     private static final int ENOUGH = 3;
 
     private static final int NAMED = 5;
@@ -29,7 +29,7 @@ public record RoleEffect(ClusterImage image, Map<String, List<String>> wanted) {
         wanted = Map.copyOf(wanted);
     }
 
-    /// Applies edits to the roles that the members have now.
+    /// Returns the effect of applying the edits to the members' current roles.
     public static RoleEffect of(ClusterImage image, List<MemberEdit.Change> changes) {
         var wanted = new HashMap<String, List<String>>();
         for (var change : changes) {
@@ -41,8 +41,8 @@ public record RoleEffect(ClusterImage image, Map<String, List<String>> wanted) {
         return new RoleEffect(image, wanted);
     }
 
-    /// Returns the roles to offer: those that the server lets users assign, and any other that one
-    /// of the members has been given.
+    /// Returns the roles to offer in the editor: those that the server lets users assign, and any
+    /// other non-database role that one of the members has.
     public static List<String> offered(ClusterImage image, List<String> members) {
         var held =
                 members.stream()
@@ -74,7 +74,7 @@ public record RoleEffect(ClusterImage image, Map<String, List<String>> wanted) {
         return eligible(this::after).isEmpty() && !eligible(RoleEffect::before).isEmpty();
     }
 
-    /// Returns the effect on the database; empty if there is none to tell.
+    /// Returns a warning about the new roles' effect on the database; empty if there is none.
     public Optional<Remark> effect() {
         if (isRefused()) {
             return say(Tone.DANGER, Phrase.of("members.roles.nobody"));

@@ -4,12 +4,13 @@ import dev.pileus.api.MemberUpdate;
 import dev.pileus.model.config.YamlDocument;
 import java.util.Set;
 
-/// Keeps a member's YAML from changing roles without a plan, since roles can move the database. A
-/// change of the key that links the member to its Ceph daemons goes the same way, and is refused.
+/// Stops an edit of a member's YAML from changing roles without a plan, since roles can move the
+/// database. A change of the key that links the member to its Ceph daemons is also diverted to a
+/// plan, which refuses it.
 public final class RoleGuard {
     private RoleGuard() {}
 
-    /// Thrown instead of sending a text that changes roles.
+    /// Thrown instead of saving a member's YAML if it changes the roles or the Ceph key.
     public static final class PlanNeededException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -20,14 +21,15 @@ public final class RoleGuard {
             this.change = change;
         }
 
-        /// Returns the whole edit, not only that of the roles.
+        /// Returns the whole edit of the member, including the changes to fields other than the
+        /// roles.
         public MemberEdit.Change change() {
             return change;
         }
     }
 
-    /// Returns a document that writes like the given one, but throws [PlanNeededException] if the
-    /// roles or that key would change.
+    /// Wraps a member's YAML document so that saving throws [PlanNeededException] if the roles or
+    /// the member's Ceph key would change.
     public static YamlDocument<MemberUpdate> around(
             String member, YamlDocument<MemberUpdate> document) {
         return new YamlDocument<>(
@@ -38,7 +40,8 @@ public final class RoleGuard {
                     var change = new MemberEdit.Change(member, present.value(), update);
                     boolean sameRoles =
                             Set.copyOf(present.value().roles()).equals(Set.copyOf(update.roles()));
-                    // the server refuses any other ETag
+                    // Checks only if the ETag is current, since the server refuses a write with a
+                    // stale one.
                     if (present.etag().equals(etag) && (!sameRoles || change.touchesCephMarker())) {
                         throw new PlanNeededException(change);
                     }

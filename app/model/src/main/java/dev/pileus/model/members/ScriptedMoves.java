@@ -12,12 +12,13 @@ import dev.pileus.model.text.Tone;
 import java.util.LinkedHashMap;
 import java.util.List;
 
-/// Finds the moves that the placement scriptlet refuses. With a named target it cannot choose
-/// another member.
+/// Finds the instance moves that the placement scriptlet would refuse. For a move with a named
+/// target, the scriptlet cannot choose another member.
 final class ScriptedMoves {
     private ScriptedMoves() {}
 
-    /// Returns at most one caution, which quotes the first refusal.
+    /// Returns at most one caution, which names the refused instances and quotes the scriptlet's
+    /// first refusal.
     static List<Remark> cautions(ClusterImage image, List<InstanceMove.Move> moves) {
         var scriptlet = ScriptletSetup.saved(image);
         if (!scriptlet.isSet() || moves.isEmpty()) {

@@ -10,15 +10,15 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// The instances affected by an evacuation or restore, as observed so far. Comparing them with a
-/// later cluster image gives the progress, which servers do not report.
+/// later cluster state gives the progress, which servers do not report.
 sealed interface Baseline {
-    /// Returns this baseline plus the affected instances in a newer image, since the instance list
-    /// may lag behind the start of the operation.
+    /// Returns this baseline plus the affected instances in a newer cluster state, since the
+    /// instance list may lag behind the start of the operation.
     Baseline seeing(ClusterImage now);
 
     Count compare(ClusterImage now);
 
-    /// The instances that are to leave a member.
+    /// The instances that an evacuation is to move off a member.
     ///
     /// @param concerned all instances observed on the member
     record Evacuation(String member, Set<InstanceKey> concerned) implements Baseline {
@@ -28,8 +28,8 @@ sealed interface Baseline {
             this(member, Set.of());
         }
 
-        /// Adds the instances that left before the first image was read, recognised by their
-        /// evacuation origin.
+        /// Adds the instances that were evacuated before the console first read the cluster,
+        /// recognised by their evacuation origin key.
         Evacuation underway(ClusterImage now) {
             return with(keys(now, one -> comesFrom(one, member)));
         }
@@ -49,8 +49,8 @@ sealed interface Baseline {
             return new Evacuation(member, union(concerned, more));
         }
 
-        /// Returns whether an instance on the member is still pending. With `stop`, `force-stop`
-        /// and `stateful-stop` it stays there, and is done once stopped.
+        /// Returns whether an instance on the member still awaits evacuation. With the modes
+        /// `stop`, `force-stop` and `stateful-stop` it stays there, and is done once stopped.
         private static boolean isToBeDone(Instance instance) {
             return instance.isRunning() || !instance.setting(Instance.EVACUATE).endsWith(STOP);
         }

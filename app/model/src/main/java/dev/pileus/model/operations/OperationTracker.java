@@ -20,8 +20,8 @@ final class OperationTracker {
     private final Map<String, Track> tracks = new HashMap<>();
     private @Nullable ClusterImage before;
 
-    /// Returns the rows for a new image, newest first. Omits token operations, which represent no
-    /// work.
+    /// Returns one row per operation in the given cluster state, newest first. Omits token
+    /// operations, which represent no work.
     List<RunningOperation> look(ClusterImage image, Instant now) {
         var work =
                 image.operations().stream()
@@ -45,8 +45,8 @@ final class OperationTracker {
                 OperationStage.of(operation));
     }
 
-    /// Starts tracking an operation. The baseline comes from the previous image, because the first
-    /// image that shows the operation may show an instance as handled already.
+    /// Starts tracking an operation. The baseline comes from the previous cluster state, because
+    /// the first state that shows the operation may show an instance as handled already.
     private Track begin(Operation operation, ClusterImage image) {
         var work = OperationWork.of(operation);
         var earlier = before == null ? image : before;

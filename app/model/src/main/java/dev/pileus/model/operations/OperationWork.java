@@ -32,7 +32,7 @@ public sealed interface OperationWork {
         return WorkReader.read(operation);
     }
 
-    /// What happens to an instance.
+    /// The action that an operation performs on an instance.
     enum Verb {
         CREATING,
         STARTING,
@@ -77,7 +77,7 @@ public sealed interface OperationWork {
 
         record Cancelled() implements OperationStage {}
 
-        /// Ended without success.
+        /// The operation has failed.
         ///
         /// @param error the server's error message
         record Failed(String error) implements OperationStage {}
@@ -102,7 +102,7 @@ public sealed interface OperationWork {
         }
     }
 
-    /// Recognises work by the descriptions that Incus and LXD give their operations (contract 5.1).
+    /// Classifies operations by the descriptions that Incus and LXD give them (contract 5.1).
     final class WorkReader {
         private static final String EVACUATING = "Evacuating cluster member";
         private static final String RESTORING = "Restoring cluster member";
@@ -158,7 +158,8 @@ public sealed interface OperationWork {
                     .flatMap(url -> InstanceKey.ofUrl(url).stream());
         }
 
-        /// Cuts the URL of a part of an instance down to that of the instance, keeping the query.
+        /// Shortens the URL of an instance's snapshot, backup or log to the instance's URL, keeping
+        /// the query.
         static String instanceUrl(String url) {
             return PART.matcher(url).replaceFirst("$1");
         }

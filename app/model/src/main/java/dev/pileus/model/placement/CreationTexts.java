@@ -12,7 +12,8 @@ import dev.pileus.model.text.Tone;
 public final class CreationTexts {
     private CreationTexts() {}
 
-    /// Returns a neutral remark, unless the creation may fail.
+    /// Describes the predicted member for a new instance; the remark is a warning if the creation
+    /// may fail.
     public static Remark of(PlacementPrediction prediction) {
         var verdict = prediction.scriptlet();
         var line = verdict.map(one -> ScriptletTexts.of(one.result()));

@@ -20,7 +20,7 @@ import java.util.Map;
 final class Placements {
     private static final String NEW_NAME = "new-instance";
 
-    /// The prediction for one instance.
+    /// The predicted placement of one instance.
     ///
     /// @param member where it is now; empty for a new one
     record Placed(InstanceKey instance, String member, PlacementPrediction prediction, Phrase why) {

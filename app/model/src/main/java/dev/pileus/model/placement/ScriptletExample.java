@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/// A scriptlet to start from.
+/// An example placement scriptlet that users can take as a template.
 public enum ScriptletExample {
     /// Keeps instances with the same `user.service` on different members.
     APART(
@@ -23,7 +23,7 @@ public enum ScriptletExample {
                 set_target(min(candidate_members, key = siblings).server_name)
             """),
 
-    /// Takes the failure domain with the fewest instances of the project.
+    /// Places an instance in the failure domain with the fewest instances of its project.
     DOMAINS(
             """
             def instance_placement(request, candidate_members):
@@ -37,7 +37,7 @@ public enum ScriptletExample {
                     set_target(best.server_name)
             """),
 
-    /// Takes the member with the most free memory.
+    /// Places an instance on the member with the most free memory.
     MEMORY(
             """
             def free(member):
@@ -49,7 +49,7 @@ public enum ScriptletExample {
                     set_target(max(candidate_members, key = free).server_name)
             """),
 
-    /// Takes the first candidate that `user.members` names.
+    /// Places an instance on the first candidate member that its `user.members` key names.
     PREFERRED(
             """
             def instance_placement(request, candidate_members):
@@ -67,7 +67,7 @@ public enum ScriptletExample {
         this.source = source;
     }
 
-    /// Returns the examples whose functions a server has.
+    /// Returns the examples that call only scriptlet functions that the server provides.
     public static List<ScriptletExample> offeredBy(Capabilities server) {
         return Stream.of(values())
                 .filter(example ->

@@ -30,7 +30,7 @@ public record ScriptletProblem(int line, Phrase message) {
         }
     }
 
-    /// Returns the message after its line number.
+    /// Returns the message, prefixed with its line number.
     public Phrase text() {
         return ScriptletTexts.atLine(line, message);
     }

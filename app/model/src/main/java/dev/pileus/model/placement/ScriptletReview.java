@@ -17,13 +17,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Judges a scriptlet for the plan that saves it. Quick enough for any thread.
+/// Finds the warnings for the plan that saves a placement scriptlet, by simulating evacuations and
+/// a creation. Quick enough for any thread.
 public final class ScriptletReview {
     private static final int MOST_EVACUATIONS = 12;
     private static final int FEWEST_EVACUATIONS = 2;
 
-    /// The number of evacuations that are tried times the number of members, which decides the cost
-    /// of each.
+    /// The limit on the number of simulated evacuations times the number of members, which
+    /// determines the cost of each.
     private static final int MOST_WORK = 600;
 
     private static final int NAMED = 5;
@@ -73,7 +74,7 @@ public final class ScriptletReview {
         return remarks;
     }
 
-    /// Returns what an evacuation plan says about a scriptlet that fails.
+    /// Returns an evacuation plan's warnings about failures of the placement scriptlet.
     static List<Remark> failures(EvacuationPlan plan) {
         return plan.cautions().stream()
                 .filter(Caution.ScriptletFailure.class::isInstance)

@@ -26,18 +26,20 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What an unsaved scriptlet would do on one occasion, beside what the cluster does now.
+/// The simulated placements of an unsaved scriptlet for one [TrialCase], compared with those under
+/// the saved settings.
 ///
 /// @param log what the scriptlet has logged, each line with its instance
 /// @param stopped whether the scriptlet has used up its steps or its time
 public record ScriptletTrial(
         List<Row> rows, List<Remark> remarks, List<Phrase> log, boolean stopped) {
-    /// Only a safeguard: the allowance of steps ends a trial much earlier.
+    /// The time limit of a trial. Only a safeguard: the interpreter's step limit ends a trial much
+    /// earlier.
     private static final Duration TIME_LIMIT = Duration.ofMinutes(1);
 
     private static final int MOST_LOG_LINES = 500;
 
-    /// Fewer instances on one member are no sign of a mistake.
+    /// The number of instances from which sending them all to one member causes a warning.
     private static final int CROWD = 3;
 
     public ScriptletTrial {
@@ -46,12 +48,12 @@ public record ScriptletTrial(
         log = List.copyOf(log);
     }
 
-    /// One instance.
+    /// One instance's target member under the saved settings and under the tried scriptlet.
     ///
     /// @param now its target under the saved settings
     /// @param then its target under the scriptlet
-    /// @param tone of `then`: accented if it differs from `now`
-    /// @param line of the scriptlet that has decided; 0 if none has
+    /// @param tone the display tone of `then`: accented if it differs from `now`
+    /// @param line the scriptlet's line that decided the target; 0 if none did
     public record Row(String instance, Phrase now, Phrase then, Phrase why, Tone tone, int line) {}
 
     /// Runs the scriptlet on a thread of its own; blocks, but asks no server.
@@ -140,9 +142,10 @@ public record ScriptletTrial(
         return remarks;
     }
 
-    /// Warns if the scriptlet sends all instances to one of several members.
+    /// Warns if the scriptlet sends all instances to the same member although several are
+    /// available.
     ///
-    /// @param doubts loses the doubt that the warning explains
+    /// @param doubts the trial's uncertainties; the one that the warning explains is removed
     private static Optional<Remark> crowd(
             ClusterImage image, List<Placed> placed, Set<Uncertainty> doubts) {
         var scripted =

@@ -12,20 +12,20 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// An occasion on which a scriptlet is tried.
+/// A scenario in which a placement scriptlet is simulated: an evacuation, a new instance or moves.
 ///
 /// @param subject a member or, for a new instance, a project
 public record TrialCase(Kind kind, String subject) {
-    /// What is placed.
+    /// The kind of event that triggers the simulated placement.
     public enum Kind {
         EVACUATION,
         NEW_CONTAINER,
         NEW_MACHINE,
-        /// Each instance of a member on its own, moved to its cluster group.
+        /// Moves each instance of a member separately, with its cluster group as the target.
         MOVE
     }
 
-    /// Returns the cases that a cluster offers; at least one.
+    /// Returns the scenarios that can be simulated on the cluster; at least one.
     public static List<TrialCase> all(ClusterImage image) {
         var occupied =
                 image.instances().stream().map(Instance::location).collect(Collectors.toSet());
