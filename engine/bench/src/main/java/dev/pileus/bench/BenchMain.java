@@ -134,7 +134,9 @@ public final class BenchMain implements Runnable {
                             on -> on.finish(on.client().members().restore(on.victim(), ""))));
         }
 
-        /// Returns the benchmarks that list all instances, without and with their states.
+        /// Returns the benchmarks of the instance lists that a console requests when it opens. A
+        /// stopped instance costs the server a database lookup; its state also costs a query of the
+        /// host.
         static List<Benchmark> lists() {
             return List.of(
                     new Benchmark(

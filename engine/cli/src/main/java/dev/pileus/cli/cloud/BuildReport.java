@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
-/// Prints a plan, and runs it with a line for each step.
+/// Prints the plan for building a cluster, and runs it with a progress line for each step.
 final class BuildReport {
     private final CloudPlan plan;
     private final Report report;
@@ -87,7 +87,8 @@ final class BuildReport {
                                         .formatted(begun.incrementAndGet(), total, title(step)));
                 case FAILED -> report.line("FAILED: " + title(step));
                 case DONE -> {
-                    // the next line, or the result, says so
+                    // Prints nothing for a finished step: the next step's line, or the final
+                    // result, implies it.
                 }
             }
         };

@@ -48,7 +48,8 @@ final class CloudInitCommand implements Runnable {
                 return;
             }
             var dialogue = console.dialogue();
-            // it may be a member, to whose cluster the servers were meant to be added
+            // Stops or asks if the local daemon does not answer: this computer may be a member of
+            // the cluster to which the servers were meant to be added.
             if (socket.isPresent() && self.daemon().isEmpty()) {
                 report.notices(self.problems());
                 if (preseed.isPresent()
@@ -61,7 +62,8 @@ final class CloudInitCommand implements Runnable {
                             new Initiator(
                                     host, self, local.cephServices(), local.pendingAddition()),
                             session,
-                            // LookupDialogue polls
+                            // Passes no change listener, since LookupDialogue polls for found
+                            // servers.
                             settings -> LanLookup.start(settings, () -> {}),
                             () -> UUID.randomUUID().toString(),
                             InstantSource.system());
@@ -74,7 +76,8 @@ final class CloudInitCommand implements Runnable {
         }
     }
 
-    /// Prints the answers if the file cannot be written, so that they are not lost.
+    /// Saves the user's answers as a preseed in the `--save` file, if one is given. Prints them if
+    /// the file cannot be written, so that they are not lost.
     private void save(CloudPlan plan, Report report) {
         if (saveTo == null) {
             return;

@@ -33,7 +33,8 @@ final class DaemonOption {
         return DaemonSocket.find(directory == null ? name : directory.toAbsolutePath().toString());
     }
 
-    /// Returns the socket, which with `--state-dir` need not exist yet.
+    /// Returns the path of the daemon's Unix socket. With `--state-dir` the socket need not exist
+    /// yet, as at boot.
     Path socketAtBoot() {
         return directory != null && name.isEmpty() && Files.isDirectory(directory)
                 ? directory.toAbsolutePath().resolve("unix.socket")

@@ -13,7 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Asks for the disks of one server. A disk that holds data needs a question of its own.
+/// Asks which disks of one server to use for Ceph and for the local pool. Erasing a disk that holds
+/// data needs a separate confirmation.
 final class DiskQuestions {
     private static final String NONE = "none";
 
@@ -26,7 +27,7 @@ final class DiskQuestions {
         this.host = host;
     }
 
-    /// Returns the member with the chosen disks.
+    /// Asks for the member's disks, and returns its specification with the chosen ones.
     ///
     /// @param ceph whether to ask for OSDs
     /// @param local whether the local pool can have a disk
@@ -60,7 +61,8 @@ final class DiskQuestions {
                             question.formatted(host.name()),
                             text(usual),
                             text -> complaint(words(text), taken, most));
-            // a second run finds a loop file by its number
+            // Restarts the loop file numbering after those already chosen, since a repeated set-up
+            // finds a loop file by its number.
             loopFiles = (int) taken.stream().filter(DiskChoice::isLoopFile).count();
             var chosen = words(answer).stream().flatMap(word -> choices(word).stream()).toList();
             if (chosen.stream().filter(DiskChoice::wipe).allMatch(this::confirmWipe)) {
@@ -80,7 +82,8 @@ final class DiskQuestions {
                         .collect(Collectors.joining(" "));
     }
 
-    /// Splits at spaces, and at a comma before a path.
+    /// Splits the user's list of disks at spaces, and at a comma before a path; `none` gives an
+    /// empty list.
     private static List<String> words(String answer) {
         return answer.equalsIgnoreCase(NONE)
                 ? List.of()

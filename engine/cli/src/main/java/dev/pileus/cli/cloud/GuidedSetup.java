@@ -18,7 +18,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/// `cloud init` with questions: finds servers, checks them, asks, and builds.
+/// The interactive form of `cloud init`: finds servers, checks them, asks for the settings and
+/// builds the cluster.
 final class GuidedSetup {
     private static final String AGAIN = "again";
 
@@ -34,7 +35,9 @@ final class GuidedSetup {
         this.report = report;
     }
 
-    /// @param reviewed gets the plan before the last question
+    /// Runs the interactive set-up, from the search for servers to the finished cluster.
+    ///
+    /// @param reviewed receives the plan before the final confirmation
     void run(Passphrase passphrase, Consumer<CloudPlan> reviewed) {
         boolean takesPart = takesPart();
         try (var lookup = context.search().apply(context.options().searching(passphrase))) {
@@ -97,9 +100,10 @@ final class GuidedSetup {
                                                 "Please answer one of: " + String.join(", ", all)));
     }
 
-    /// Returns the survey of the servers that the user has chosen, which are all ready.
+    /// Checks the servers and asks which to use, until all chosen ones are ready. Returns the check
+    /// results of the chosen servers.
     ///
-    /// @param servers asked in each round, since a server that was restarted has a new connection
+    /// @param servers called in each round, since a server that was restarted has a new connection
     private Survey choose(Supplier<List<FoundServer>> servers) {
         while (true) {
             var survey = context.survey(servers.get(), report);
@@ -140,7 +144,8 @@ final class GuidedSetup {
                                 .findFirst());
     }
 
-    /// Asks until the answers make a plan that can run. An unfinished set-up needs no answers.
+    /// Asks for the cluster's settings until they make a plan without obstacles. An unfinished
+    /// set-up may be continued with its earlier answers.
     private CloudPlan plan(Survey survey) {
         var questions = new SetupQuestions(dialogue, survey);
         var spec = CloudProposal.of(survey, context.ids().get());

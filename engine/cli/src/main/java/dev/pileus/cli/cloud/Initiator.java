@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 
 /// The computer on which `cloud init` runs.
 ///
-/// @param self has no daemon if this computer can only direct
+/// @param self its host report; it has no daemon if this computer only directs the set-up of other
+///     servers
 record Initiator(CloudHost host, HostReport self, CephServices services, PendingAddition pending) {
     /// Returns whether a set-up that this computer takes part in has begun and has not ended.
     private boolean isUnfinished() {
@@ -38,8 +39,9 @@ record Initiator(CloudHost host, HostReport self, CephServices services, Pending
         return prefixes().map(prefix -> LanInterface.text(prefix.address())).toList();
     }
 
-    /// Returns the addresses at which the servers may reach this computer: the one of an unfinished
-    /// set-up, else those in a subnet with a server, else all.
+    /// Returns the addresses at which the found servers may reach this computer: the address
+    /// recorded in an unfinished set-up, else the addresses that share a subnet with a server, else
+    /// all.
     List<String> addressesTowards(List<Lookup.Candidate> servers) {
         var earlier = self.unfinished().flatMap(spec -> spec.member(self.name()));
         if (earlier.isPresent()) {

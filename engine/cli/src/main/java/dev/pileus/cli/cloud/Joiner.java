@@ -11,7 +11,8 @@ import dev.pileus.cloud.session.Passphrase;
 import java.util.List;
 import java.util.Optional;
 
-/// The side of a server that an initiator sets up.
+/// Runs the joining side of a cluster set-up: waits for the initiator (`cloud init` or the console)
+/// to make this server a member.
 final class Joiner {
     private final CloudHost local;
     private final HostReport self;
@@ -29,7 +30,8 @@ final class Joiner {
     void run(Dialogue dialogue) {
         introduce();
         if (hasJoined()) {
-            // an initiator whose last call was lost still needs this server
+            // Offers to continue the set-up although this server is a member: an initiator whose
+            // last call was lost still needs it.
             report.line(self.name() + " is already a member of a cluster.");
             if (!dialogue.confirm("Is its set-up unfinished, and to be continued?", false)) {
                 throw new CommandException("Nothing was changed");
@@ -38,7 +40,8 @@ final class Joiner {
         await(options.joining(askPassphrase(dialogue), self.name()));
     }
 
-    /// Returns when this server has joined, and at once if it has done so before.
+    /// Joins a cluster with the settings of a preseed. Blocks until this server has joined; returns
+    /// at once if it is already a member.
     void run(CloudPreseed preseed) {
         if (!preseed.systems().isEmpty() && preseed.system(self.name()).isEmpty()) {
             throw new CommandException(
@@ -59,7 +62,8 @@ final class Joiner {
                 && self.daemon().filter(daemon -> !daemon.memberName().isEmpty()).isPresent();
     }
 
-    /// Refuses a server without a daemon. Other problems can be mended while it waits.
+    /// Prints this server's name, daemon and problems. Fails only if no daemon answers; other
+    /// problems can be fixed while the server waits to join.
     private void introduce() {
         report.notices(self.problems());
         var daemon =
@@ -75,8 +79,9 @@ final class Joiner {
         }
     }
 
-    /// Asks until all words are in the list. Other words are taken when they are typed twice in a
-    /// row, since an initiator with a preseed may use any.
+    /// Asks for the passphrase until all its words are in the word list. Accepts other words when
+    /// the same passphrase is typed twice in a row, since an initiator with a preseed may use any
+    /// words.
     static Passphrase askPassphrase(Dialogue dialogue) {
         var previous = Optional.<Passphrase>empty();
         while (true) {

@@ -13,9 +13,10 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 
-/// This computer's engine, Incus or LXD, and what the `cloud` commands reach through it.
+/// The daemon on this computer (Pileus engine, Incus or LXD). Gives the `cloud` commands access to
+/// its API, the host and the Ceph services.
 record LocalDaemon(Path socket) {
-    /// Stands in on a computer that has no daemon.
+    /// A placeholder with a nonexistent socket, for a computer that has no daemon.
     static final LocalDaemon ABSENT = new LocalDaemon(Path.of("/nonexistent/unix.socket"));
 
     private static final Path STATE = Path.of("/var/lib/pileus/cloud");
@@ -51,9 +52,9 @@ record LocalDaemon(Path socket) {
         return new PendingAddition(STATE.resolve("adding"));
     }
 
-    /// Prefers the installed command to the launcher of this process, which may be in a clone that
-    /// is gone at the next boot. Names the socket's directory, which exists before the daemon is
-    /// up.
+    /// Returns the command line that starts `cloud serve` at boot. Prefers the installed command to
+    /// this process's launcher, which may be in a source checkout that is gone by then. Passes the
+    /// socket's directory, which exists before the daemon is up.
     private List<String> serveCommand() {
         var place =
                 socket.endsWith("unix.socket")

@@ -17,18 +17,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 
-/// Shows the servers of a search as they are found, and waits for the right ones.
+/// Prints the servers that run `cloud join` as they are found on the network, and waits until the
+/// wanted ones are connected.
 final class LookupDialogue {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
-    /// How long exchanges that are under way may take once the user has pressed Enter.
+    /// How long to wait for unfinished passphrase handshakes with found servers after the user has
+    /// pressed Enter.
     private static final Duration GRACE = Duration.ofSeconds(15);
 
     private final Lookup lookup;
     private final Report report;
     private final InstantSource clock;
 
-    /// The last line that was printed, by name and address.
+    /// The status line last printed for each found server, by its name and address.
     private final Map<String, String> shown = new HashMap<>();
 
     LookupDialogue(Lookup lookup, Report report, InstantSource clock) {
@@ -37,9 +39,10 @@ final class LookupDialogue {
         this.clock = clock;
     }
 
-    /// Shows the passphrase, and takes addresses until the user enters an empty line.
+    /// Shows the passphrase and the servers as they are found, and accepts server addresses until
+    /// the user enters an empty line.
     ///
-    /// @param port for addresses without one
+    /// @param port the default port for typed addresses
     /// @param noneNeeded whether the set-up has a server even if none is found
     /// @return the servers that know the passphrase
     List<Candidate> ask(Dialogue dialogue, int port, boolean noneNeeded) {
@@ -88,7 +91,8 @@ final class LookupDialogue {
         }
     }
 
-    /// Waits for the servers of these names. Others that know the passphrase are left alone.
+    /// Waits until the servers with the given host names are connected. Ignores other servers that
+    /// know the passphrase.
     ///
     /// @throws CommandException if one is not found in time, or two have the same name
     List<Candidate> awaitAll(List<String> names, Duration limit) {
@@ -144,6 +148,8 @@ final class LookupDialogue {
                         : "Looking on " + String.join(", ", interfaces) + ".");
     }
 
+    /// Prints the status of each found server that is new or has changed since the last call.
+    ///
     /// @param lead printed before the first change, to leave the line of a prompt
     private synchronized void showChanges(String lead) {
         var lines = new LinkedHashMap<String, String>();

@@ -7,10 +7,10 @@ import dev.pileus.client.ServerApi;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What keeps a member from leaving its cluster. Asked before Ceph is drained, which may take hours
-/// and cuts the member's instances off from their disks.
+/// Checks whether a member can be removed from its cluster. The check precedes draining its Ceph
+/// OSDs, which may take hours and cuts the member's instances off from their disks.
 ///
-/// @param holdings its instances and local custom volumes
+/// @param holdings the member's instances and local custom volumes
 record MemberDeparture(String name, List<ClusterMember> members, List<String> holdings) {
     MemberDeparture {
         members = List.copyOf(members);
@@ -39,7 +39,7 @@ record MemberDeparture(String name, List<ClusterMember> members, List<String> ho
         return project.isEmpty() || project.equals("default") ? name : project + "/" + name;
     }
 
-    /// Refuses a removal that the cluster would refuse.
+    /// Throws [CommandException] if the cluster would refuse to remove the member.
     ///
     /// @param force whether the member is lost for good, with all that it holds
     void require(boolean force) {

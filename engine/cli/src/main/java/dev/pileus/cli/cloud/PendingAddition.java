@@ -9,8 +9,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The names of the servers that this member has begun to add. The cluster lists a server as soon
-/// as it has joined, and so cannot tell a second run that its disks are still to be set up.
+/// A file with the names of the servers that this member has begun, but not finished, adding to the
+/// cluster. The cluster lists a server as soon as it has joined, so a repeated `cloud init` could
+/// not tell otherwise that its disks are still to be set up.
 record PendingAddition(Path file) {
     private static final String VERSION = "version 1";
 
@@ -28,12 +29,12 @@ record PendingAddition(Path file) {
         }
     }
 
-    /// Adds names to the record.
+    /// Records in the file that adding the named servers has begun.
     void begin(List<String> names) {
         store(Stream.concat(names().stream(), names.stream()).distinct().toList());
     }
 
-    /// Takes names from the record.
+    /// Removes the named servers from the file once they are completely added.
     void finish(List<String> names) {
         store(names().stream().filter(name -> !names.contains(name)).toList());
     }

@@ -11,7 +11,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/// The `--preseed` option.
+/// The `--preseed` option of `cloud init` and `cloud join`, which takes the set-up's answers from a
+/// YAML file or standard input.
 final class PreseedOption {
     private static final String STANDARD_INPUT = "-";
 
@@ -40,7 +41,8 @@ final class PreseedOption {
         }
     }
 
-    /// Returns why a file cannot be used; the messages of these exceptions are only its path.
+    /// Returns a readable reason for a failed file operation. For a missing file or denied access,
+    /// the JDK's message is only the path.
     static String reason(IOException failure) {
         return switch (failure) {
             case NoSuchFileException _ -> "no such file or directory";

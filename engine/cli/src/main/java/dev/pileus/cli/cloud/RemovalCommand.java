@@ -51,7 +51,8 @@ final class RemovalCommand implements Runnable {
                 if (!console.dialogue().confirm("Do you want to proceed?")) {
                     throw new CommandException("Nothing was changed");
                 }
-                // an instance may have arrived while the question was open
+                // Checks again, since an instance may have been placed on the member during the
+                // confirmation prompt.
                 MemberDeparture.read(server, name).require(force);
             }
             ceph.run(new Lines(report));
@@ -78,7 +79,8 @@ final class RemovalCommand implements Runnable {
         report.line("  Remove it from the cluster");
     }
 
-    /// Prints each step, and the drain whenever its count changes.
+    /// Prints each step of removing a member from Ceph, and the number of placement groups left to
+    /// move whenever it changes.
     private static final class Lines implements CephRemoval.Progress {
         private final Report report;
         private int shown = -1;

@@ -6,8 +6,8 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
 
-/// The output of a command. Thread-safe. Replaces control characters, since names and messages come
-/// from other computers, some before they are trusted.
+/// Prints the output of a `cloud` command. Replaces control characters, since names and messages
+/// come from other computers, some before they are trusted. Thread-safe.
 final class Report {
     private static final List<String> UNITS = List.of("B", "KiB", "MiB", "GiB", "TiB", "PiB");
 

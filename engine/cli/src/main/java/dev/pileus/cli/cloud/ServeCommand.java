@@ -45,7 +45,8 @@ final class ServeCommand implements Runnable {
         }
     }
 
-    /// Asks the kernel, since the JDK would ask a resolver.
+    /// Returns the short host name. Reads it from `/proc`, since the JDK would query a name
+    /// resolver.
     private static String hostName() {
         try {
             return Files.readString(HOST_NAME).strip().replaceFirst("\\..*", "");

@@ -11,9 +11,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/// The options of both sides of a search. They take precedence over a preseed.
+/// The port, timeout and multicast options with which `cloud init` and `cloud join` find each
+/// other. They take precedence over a preseed.
 final class SessionOptions {
-    /// How long each side of an unattended set-up waits for the other by default.
+    /// The default time for which `cloud init` and `cloud join` wait for each other when run with a
+    /// preseed.
     private static final Duration UNATTENDED = Duration.ofMinutes(10);
 
     private static final int HIGHEST_PORT = 65535;
@@ -33,7 +35,7 @@ final class SessionOptions {
     @Option(names = "--no-multicast", description = "find servers by their addresses only")
     private boolean noMulticast;
 
-    /// Refuses values that are out of range.
+    /// Throws [CommandException] if `--port` or `--timeout` is out of range.
     void check() {
         if (port < 1 || port > HIGHEST_PORT) {
             throw new CommandException("--port must be between 1 and " + HIGHEST_PORT);

@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// What a set-up takes from its surroundings, with or without questions.
+/// The dependencies of a cluster set-up, interactive or from a preseed: this computer, the options,
+/// the server search and the clock.
 ///
 /// @param search starts a search for servers
 /// @param ids returns a new id for a set-up

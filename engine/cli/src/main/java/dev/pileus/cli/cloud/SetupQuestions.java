@@ -11,8 +11,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Asks for the choices of a set-up, each with a default. Servers that are added to a cluster are
-/// asked only about their own disks, uplinks and failure domains.
+/// Asks for the settings of a new cluster (local pool, Ceph, network, disks), each with a default.
+/// When servers are added to an existing cluster, asks only for their disks, uplinks and failure
+/// domains.
 final class SetupQuestions {
     private static final String NONE = "none";
 
@@ -24,7 +25,9 @@ final class SetupQuestions {
         this.survey = survey;
     }
 
-    /// @param usual the proposal, or the answers of the round before
+    /// Asks all set-up questions, and returns the resulting cluster specification.
+    ///
+    /// @param usual the defaults: the proposal, or the answers of the previous round
     CloudSpec ask(CloudSpec usual) {
         boolean isNew = survey.existing().isEmpty();
         var spec = isNew ? network(ceph(localDriver(usual))) : usual;
@@ -130,7 +133,7 @@ final class SetupQuestions {
                                 : Optional.of("Please answer one of: " + list));
     }
 
-    /// Takes any answer; the plan checks it.
+    /// Asks for a string without validating it; the build plan validates it later.
     private String text(String question, String usual) {
         return dialogue.ask(question, usual, _ -> Optional.empty());
     }

@@ -30,6 +30,9 @@ final class StatusCommand implements Runnable {
         }
     }
 
+    /// Prints the member table and, if Pileus has set up Ceph in the cluster, the members' Ceph
+    /// daemons and Ceph's health.
+    ///
     /// @throws CloudException after the members are listed, if Ceph cannot be asked
     static void show(List<ClusterMember> members, CephServices services, Report report) {
         if (members.stream().noneMatch(ServiceAddress::isMarked)) {

@@ -9,7 +9,8 @@ import dev.pileus.cloud.plan.SurveyedServer;
 import java.util.List;
 import java.util.Locale;
 
-/// Prints the checks of every server, disk and interface, and what cannot be offered.
+/// Prints the check results of every server, disk and interface, and why Ceph, a network type or a
+/// storage driver is not available.
 final class SurveyReport {
     private SurveyReport() {}
 

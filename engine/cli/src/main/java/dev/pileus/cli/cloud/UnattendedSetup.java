@@ -85,7 +85,8 @@ final class UnattendedSetup {
         return system.name().equalsIgnoreCase(initiator.self().name());
     }
 
-    /// Returns this computer, which then begins a new cluster, and the others in the file's order.
+    /// Returns the servers to set up with their addresses: this computer first if it takes part, in
+    /// which case it bootstraps the new cluster, then the found servers in the preseed's order.
     private List<FoundServer> servers(boolean withSelf, List<Lookup.Candidate> found) {
         var servers = new ArrayList<FoundServer>();
         if (withSelf) {

@@ -85,7 +85,8 @@ public final class ClusterCommand {
                 throw new CommandException("No raft node is named: host:port or an id");
             }
             try (var member = directory.open()) {
-                // fails before the confirmation prompt if the daemon is not running
+                // Lists the members only to fail before the confirmation prompt if the daemon is
+                // not running.
                 member.members().list();
                 confirm();
                 member.internal().delete("cluster", "raft-node", address);

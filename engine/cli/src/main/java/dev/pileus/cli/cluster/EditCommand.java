@@ -64,8 +64,9 @@ final class EditCommand implements Runnable {
         }
     }
 
-    /// Computes the edit. A member without a replica knows only the voters and stand-bys, so its
-    /// list is first completed from the wanted one, which comes from another member.
+    /// Computes the change from the current member list to the wanted one. A member without a
+    /// database replica knows only the voters and stand-bys, so its list is first completed from
+    /// the wanted list, which comes from another member.
     private static MemberListEdit edit(MemberList before, MemberList wanted, StoppedMember member) {
         return MemberListEdit.of(member.hasReplica() ? before : member.extended(wanted), wanted);
     }
@@ -112,7 +113,7 @@ final class EditCommand implements Runnable {
                             .filter(name -> !name.isBlank())
                             .findFirst()
                             .orElseThrow();
-            // the variable may contain options, so the shell has to split it
+            // Runs the editor through the shell, since `VISUAL` or `EDITOR` may contain options.
             var command = List.of("sh", "-c", editor + " \"$1\"", "sh", file.toString());
             try {
                 if (new ProcessBuilder(command).inheritIO().start().waitFor() != 0) {

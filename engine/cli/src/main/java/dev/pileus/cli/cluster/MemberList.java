@@ -21,6 +21,8 @@ record MemberList(List<Entry> members) {
         members = List.copyOf(members);
     }
 
+    /// A cluster member with its ID, name, address and Raft role.
+    ///
     /// @param address `host:port`
     record Entry(long id, String name, String address, RaftRole role) {}
 

@@ -22,6 +22,9 @@ record MemberListEdit(MemberList wanted, List<Entry> moved, boolean roles) {
         moved = List.copyOf(moved);
     }
 
+    /// Compares the edited member list with the current one, and validates the changed addresses
+    /// and roles.
+    ///
     /// @throws CommandException if the change is not allowed
     static MemberListEdit of(MemberList before, MemberList wanted) {
         if (wanted.members().size() != before.members().size()) {

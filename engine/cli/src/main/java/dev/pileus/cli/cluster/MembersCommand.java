@@ -12,8 +12,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// The commands that also work on a member that waits for an upgrade. The stock clients do not,
-/// since they begin with `GET /1.0`.
+/// The `cluster list` and `cluster remove` commands, which also work on a member that waits for an
+/// upgrade. The stock clients fail there, since they begin with `GET /1.0`.
 final class MembersCommand {
     private MembersCommand() {}
 
@@ -75,7 +75,8 @@ final class MembersCommand {
                 throw new CommandException("No member is named");
             }
             try (var server = directory.open()) {
-                // fails before the confirmation prompt if there is no such member
+                // Fetches the member only to fail before the confirmation prompt if it does not
+                // exist.
                 server.members().get(name);
                 confirm();
                 server.members().remove(name, force);

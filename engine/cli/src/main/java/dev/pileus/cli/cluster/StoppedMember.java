@@ -38,6 +38,8 @@ final class StoppedMember implements AutoCloseable {
         this.repair = repair;
     }
 
+    /// Takes the daemon lock of a stopped member and opens its databases.
+    ///
     /// @throws CommandException if the directory contains no member, or its daemon is running
     static StoppedMember open(Path stateDirectory) {
         var lock = DaemonLock.take(stateDirectory);
@@ -67,7 +69,7 @@ final class StoppedMember implements AutoCloseable {
         var known = holders.stream().collect(Collectors.toMap(Entry::id, Function.identity()));
         var roles = repair.roles();
         var members = new ArrayList<>(table(known, roles));
-        // a leftover Raft node: it has a role but no row in the members table
+        // Also lists leftover Raft nodes, which have a role but no row in the members table.
         roles.forEach((id, role) -> {
             if (members.stream().noneMatch(member -> member.id() == id)) {
                 members.add(new Entry(id, "", "", role));
@@ -77,8 +79,8 @@ final class StoppedMember implements AutoCloseable {
         return new MemberList(members);
     }
 
-    /// Returns another member's list with each entry as this member knows it, which is only the
-    /// case for voters and stand-bys.
+    /// Returns the member list that came from another member, with the voters and stand-bys
+    /// replaced by this member's own entries for them. The other entries get an empty address.
     MemberList extended(MemberList other) {
         var holders = new MemberList(local.holders());
         return new MemberList(
@@ -87,7 +89,8 @@ final class StoppedMember implements AutoCloseable {
                         .toList());
     }
 
-    /// Clears the address, so that any wanted address counts as a change.
+    /// Returns the entry of a member not known locally with an empty address, so that any address
+    /// in the edit counts as a change.
     private static Entry unknown(Entry member) {
         return new Entry(member.id(), member.name(), "", member.role());
     }

@@ -1,4 +1,5 @@
-/// `cluster`: shows the members' database roles, and repairs them where the cluster itself cannot.
+/// The `cluster` commands of the admin tool, which show the members' database roles and repair them
+/// where the cluster itself cannot, as after quorum loss.
 @NullMarked
 package dev.pileus.cli.cluster;
 

@@ -19,7 +19,8 @@ final class AccessSteps {
         this.member = member;
     }
 
-    /// A certificate that is trusted already stays as it is.
+    /// Returns the preseed step that adds a certificate to the trust store, unless it is already
+    /// trusted.
     PreseedStep certificate(Certificate entry) {
         return new PreseedStep(
                 "trust certificate " + entry.name(),

@@ -33,6 +33,8 @@ final class ClusterSetup {
     private final Preseed.ClusterSeed seed;
     private final Map<String, String> config;
 
+    /// Creates the set-up for the `cluster` section of a preseed.
+    ///
     /// @param config the server configuration from the same preseed
     ClusterSetup(ServerApi member, Preseed.ClusterSeed seed, Map<String, String> config) {
         this.member = member;
@@ -149,7 +151,8 @@ final class ClusterSetup {
                 case OperationOutcome.StillRunning running ->
                         throw new CommandException(
                                 "it still goes on after " + TIMEOUT.toMinutes() + " minutes");
-                // a daemon that rebinds its listeners may lose the operation; check the result
+                // Checks whether the server is clustered, since a daemon that rebinds its listeners
+                // may lose the operation.
                 case OperationOutcome.Forgotten forgotten -> {
                     if (!member.cluster().get().enabled()) {
                         throw new CommandException("the server does not say why; see its log");
@@ -163,9 +166,11 @@ final class ClusterSetup {
     ///
     /// @param certificate the certificate that it presents, in PEM format
     record TargetMember(String address, String certificate) {
-        /// Asks the members that a token names, in order, until one answers.
+        /// Contacts the members that a join token names, in order, and returns the first that
+        /// answers.
         ///
-        /// @throws CommandException if none answers, or one presents another certificate
+        /// @throws CommandException if none answers, or one presents a certificate that does not
+        ///     match the token
         static TargetMember of(JoinToken token) {
             var problems = new ArrayList<String>();
             for (var address : token.addresses()) {

@@ -5,8 +5,8 @@ import dev.pileus.cli.init.Interview.InitEnvironment;
 import java.util.List;
 import java.util.Optional;
 
-/// Asks for the fan of a new cluster. Refuses at once an underlay that the daemon would refuse
-/// after the pools are created.
+/// Asks whether a new cluster gets a fan overlay network, and for its underlay subnet. Rejects an
+/// invalid underlay at once, since the daemon would do so only after the pools are created.
 final class FanQuestions {
     private static final int SMALL = 24;
     private static final int LARGE = 16;
@@ -30,7 +30,8 @@ final class FanQuestions {
         }
     }
 
-    /// Returns the underlay; empty if no fan is wanted, or the host has no IPv4 address.
+    /// Asks for the fan network's underlay subnet and returns it; empty if no fan is wanted, or the
+    /// host has no IPv4 address.
     ///
     /// @param host the IP address or DNS name at which the other members reach this one
     Optional<String> askUnderlay(String host) {

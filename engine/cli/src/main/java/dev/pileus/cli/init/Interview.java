@@ -121,7 +121,8 @@ final class Interview {
         }
     }
 
-    /// The fan needs an IPv4 address that other hosts can reach.
+    /// Returns whether a fan network can be offered for the member's address. A fan needs IPv4 that
+    /// other hosts can reach, so loopback and IPv6 addresses do not qualify.
     private static boolean isFanAddress(String address) {
         return !address.startsWith("127.") && !address.startsWith("[");
     }
@@ -158,7 +159,8 @@ final class Interview {
                 Interview::requireNonEmpty);
     }
 
-    /// Returns whether an interface was chosen.
+    /// Asks for an existing bridge or host interface for the default profile's NIC, and returns
+    /// whether one was chosen.
     private boolean askInterface(boolean clustered) {
         if (!dialogue.confirm(
                 "Would you like to use an existing bridge or host interface?", false)) {
@@ -265,7 +267,8 @@ final class Interview {
         /// Returns an address of this host that other servers may be able to reach.
         String address();
 
-        /// Returns this host's IPv4 addresses without loopback, those of an address or name first.
+        /// Returns this host's IPv4 addresses except loopback. Those to which `host`, an IP address
+        /// or DNS name, resolves come first.
         List<FanQuestions.InterfaceAddress> ipv4Addresses(String host);
 
         /// Returns the default parent directory of storage pools.
@@ -279,7 +282,8 @@ final class Interview {
         /// Returns the default size of a pool's loop file in GiB.
         long usualLoopSize();
 
-        /// Whether this host has such an interface, and whether it is a bridge.
+        /// Returns whether this host has a network interface of the given name, and whether it is a
+        /// bridge.
         InterfaceKind interfaceKind(String name);
 
         /// Uses a join token to add this server's certificate to the cluster's trust store.

@@ -11,14 +11,14 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// A preseed that joins a cluster. The member gets all objects from the cluster, so those that the
-/// preseed lists are not created.
+/// A preseed that joins a cluster. The member gets its pools, networks, profiles and other entities
+/// from the cluster, so the ones that the preseed lists are not created.
 ///
-/// With a `server_address` they are ignored, as by Incus and LXD: a `source` that those never use
-/// must not be formatted here. Without one, the preseed has the form of LXD 3.0, in which the
+/// With a `server_address` they are ignored, as by Incus and LXD: a pool `source` that those never
+/// use must not be formatted here. Without one, the preseed has the form of LXD 3.0, in which the
 /// listed pools and networks hold this member's own keys.
 record JoiningPreseed(Preseed preseed, ClusterSeed cluster) {
-    /// Returns empty unless the preseed joins a cluster.
+    /// Wraps a preseed that joins a cluster; returns empty for any other preseed.
     static Optional<JoiningPreseed> of(Preseed preseed) {
         return Optional.ofNullable(preseed.cluster())
                 .filter(cluster -> cluster.enabled() && cluster.joins())
@@ -31,7 +31,8 @@ record JoiningPreseed(Preseed preseed, ClusterSeed cluster) {
         if (listsOwnKeys()) {
             for (var pool : preseed.storagePools()) {
                 var config = new TreeMap<>(pool.config());
-                // the server refuses keys that were written for another driver
+                // Includes the pool's driver, so that the server can refuse keys that were written
+                // for another driver.
                 config.put("driver", pool.driver());
                 add(keys, "storage-pool", pool.name(), config);
             }
@@ -50,8 +51,9 @@ record JoiningPreseed(Preseed preseed, ClusterSeed cluster) {
         return cluster.serverAddress().isEmpty();
     }
 
-    /// Adds nothing for an object that `member_config` names, so that the `source.wipe` of one
-    /// place never applies to the `source` of the other.
+    /// Adds the config of a pool or network to the member-specific keys, unless `member_config`
+    /// already has keys for it. Mixing both could apply `source.wipe` from one section to the
+    /// `source` from the other.
     private static void add(
             List<MemberConfigKey> keys, String entity, String name, Map<String, String> config) {
         if (keys.stream()
@@ -65,7 +67,8 @@ record JoiningPreseed(Preseed preseed, ClusterSeed cluster) {
         }
     }
 
-    /// Returns the lines that tell the user what is not applied; empty if no objects are listed.
+    /// Returns the message that tells the user which pools, networks and other entities of the
+    /// preseed a joining member does not set up; empty if the preseed lists none.
     String notice() {
         if (!preseed.hasObjects()) {
             return "";

@@ -55,7 +55,8 @@ record Preseed(
                 cluster);
     }
 
-    /// Returns whether it defines any object that a joining member gets from the cluster instead.
+    /// Returns whether the preseed defines any pool, network, profile or other entity that a
+    /// joining member gets from the cluster instead.
     boolean hasObjects() {
         return !(networks.isEmpty()
                 && storagePools.isEmpty()
@@ -82,9 +83,9 @@ record Preseed(
         return name == null || name.isEmpty() ? Project.DEFAULT : name;
     }
 
-    /// A network.
+    /// A network that the preseed creates or updates.
     ///
-    /// @param type empty: a bridge
+    /// @param type empty for a bridge
     /// @param managed ignored; the preseeds that LXD 3 prints have it
     record NetworkSeed(
             String name,
@@ -120,7 +121,8 @@ record Preseed(
         }
     }
 
-    /// A profile; `default` always exists, and the seed is merged into it.
+    /// A profile that the preseed creates or updates. `default` always exists, so its settings are
+    /// merged into it.
     record ProfileSeed(
             String name,
             String project,
@@ -144,7 +146,7 @@ record Preseed(
         }
     }
 
-    /// A custom volume.
+    /// A custom volume that the preseed creates or updates.
     ///
     /// @param type empty for `custom`, the only type that can be created directly
     /// @param contentType empty for a filesystem volume
@@ -168,9 +170,9 @@ record Preseed(
         }
     }
 
-    /// A cluster group; `default` always exists.
+    /// A cluster group that the preseed creates or updates; `default` always exists.
     ///
-    /// @param members null to leave them as they are
+    /// @param members null to leave the group's members unchanged
     record GroupSeed(
             String name,
             String description,

@@ -55,7 +55,7 @@ final class PreseedRun {
         }
         var storage = new StorageSteps(member);
         preseed.storagePools().forEach(seed -> steps.add(storage.pool(seed)));
-        // after the pools, which their limits may name
+        // Sets up the projects after the pools, since project limits may name a pool.
         preseed.projects().forEach(seed -> steps.add(project(seed)));
         preseed.storageVolumes().forEach(seed -> steps.add(storage.volume(seed)));
         preseed.networks().forEach(seed -> steps.add(network(seed)));
@@ -133,8 +133,9 @@ final class PreseedRun {
         return environment.serverClustered() ? environment.serverName() : "";
     }
 
-    /// Returns the keys that differ. A cluster refuses member-specific keys in a global update even
-    /// if they are unchanged, as they are when the preseed that began the cluster is repeated.
+    /// Returns the preseed's config keys whose values differ from the present ones. A cluster
+    /// refuses member-specific keys in a global update even if they are unchanged, as when the
+    /// preseed that bootstrapped it is applied again.
     static Map<String, String> changes(Map<String, String> wanted, Map<String, String> present) {
         var changes = new TreeMap<>(wanted);
         changes.entrySet()
@@ -172,8 +173,8 @@ final class PreseedRun {
                 });
     }
 
-    /// Returns the seed's devices. One without a `type` changes keys of the present device; one
-    /// with a `type` replaces it.
+    /// Returns the devices to set on an existing profile. A preseed device without a `type` is
+    /// merged into the existing device of that name; one with a `type` replaces it.
     private static Map<String, Map<String, String>> devices(
             Preseed.ProfileSeed seed, Profile present) {
         var devices = new TreeMap<>(seed.devices());

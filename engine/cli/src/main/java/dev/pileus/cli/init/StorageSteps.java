@@ -46,7 +46,8 @@ final class StorageSteps {
                 });
     }
 
-    /// Leaves out a `source` that the server has only completed or normalized.
+    /// Returns the pool's config keys whose preseed values differ from the present ones. Leaves out
+    /// a `source` that differs only because the server has filled it in or normalized it.
     private Map<String, String> changes(Preseed.PoolSeed seed) {
         var present = member.storagePools().getAt(PreseedRun.target(member), seed.name()).config();
         var changes = PreseedRun.changes(seed.config(), present);

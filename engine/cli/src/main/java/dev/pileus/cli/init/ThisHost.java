@@ -68,7 +68,8 @@ final class ThisHost implements InitEnvironment {
             var routes = Files.readString(Path.of("/proc/net/route"));
             var own = new ArrayList<InterfaceAddress>();
             for (var link : NetworkInterface.networkInterfaces().toList()) {
-                // the second column is the destination, and zero in the default route
+                // Looks for a default route on this interface: its destination, the second column
+                // of `/proc/net/route`, is zero.
                 var hasGateway = routes.contains("\n" + link.getName() + "\t00000000\t");
                 for (var one : link.getInterfaceAddresses()) {
                     if (one.getAddress() instanceof Inet4Address ip && !ip.isLoopbackAddress()) {
@@ -109,7 +110,8 @@ final class ThisHost implements InitEnvironment {
                 .toList();
     }
 
-    /// A fifth of the free space, as the daemon would choose.
+    /// Returns the default size of a pool's loop file in GiB: a fifth of the free space, between 5
+    /// and 30, as the daemon would choose.
     @Override
     public long usualLoopSize() {
         return Math.clamp((directory.toFile().getUsableSpace() >> 30) / 5, 5, 30);
@@ -127,7 +129,8 @@ final class ThisHost implements InitEnvironment {
                 .orElse(InterfaceKind.MISSING);
     }
 
-    /// Authenticates with the member's own key: read access to it is enough to act as the member.
+    /// Redeems a join token at the cluster, authenticating with the member's own key file. Read
+    /// access to that file is enough to act as the member.
     @Override
     public Invitation redeem(JoinToken token) {
         var target = TargetMember.of(token);

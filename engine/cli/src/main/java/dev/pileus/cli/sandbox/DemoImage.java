@@ -54,6 +54,8 @@ final class DemoImage {
     private final Path busybox;
     private final String architecture;
 
+    /// Creates a builder of a demo image from a busybox binary.
+    ///
     /// @param busybox a statically linked binary
     /// @param architecture as the server names it, such as `x86_64`
     DemoImage(Path busybox, String architecture) {
@@ -65,7 +67,7 @@ final class DemoImage {
         return Files.isExecutable(BUSYBOX);
     }
 
-    /// Takes the busybox of this computer.
+    /// Returns a demo image made from this computer's `/bin/busybox`; fails if that is missing.
     static DemoImage ofThisComputer(String architecture) {
         if (!isAvailable()) {
             throw new CommandException(

@@ -14,14 +14,15 @@ import java.util.Map;
 final class Invitation {
     private static final String CLIENT = "workstation";
 
-    /// Fields of `SSH_CONNECTION`.
+    /// The index of the server's address among the fields of `SSH_CONNECTION`.
     private static final int SERVER_ADDRESS = 2;
 
     private static final int SERVER_PORT = 3;
 
     private Invitation() {}
 
-    /// Returns the instructions with a new trust token, and revokes the token of an earlier call.
+    /// Returns the commands for connecting to the sandbox from another computer, with a new trust
+    /// token. Revokes the token of an earlier call.
     static String to(SandboxMember member, Map<String, String> environment) {
         try (var client = ServerClient.open(ClientSettings.unix(member.socket()))) {
             client.operations().list().stream()

@@ -64,7 +64,8 @@ final class MemberProcess {
         }
     }
 
-    /// Also finds a daemon by its lock, since another release or a user may have started it.
+    /// Returns whether the member's daemon runs. Checks the daemon lock besides the recorded PID,
+    /// since another release or a user may have started it.
     boolean isRunning() {
         return handle().isPresent()
                 || (Files.exists(member.folder().resolve("daemon.lock"))

@@ -29,6 +29,8 @@ final class Sandbox {
     private final Function<Path, List<String>> daemon;
     private final Consumer<String> progress;
 
+    /// Creates the controller of the sandbox cluster in a directory.
+    ///
     /// @param daemon makes the command line of a daemon from its state directory
     /// @param progress receives progress messages, one line at a time
     Sandbox(SandboxFolder folder, Function<Path, List<String>> daemon, Consumer<String> progress) {
@@ -151,13 +153,14 @@ final class Sandbox {
         return String.join(", ", members.stream().map(SandboxMember::name).toList());
     }
 
-    /// Ports of the loopback interface.
+    /// Checks whether a TCP port of the loopback interface is in use.
     static final class LoopbackPorts {
         private LoopbackPorts() {}
 
         static boolean isTaken(int port) {
             try (var socket = new ServerSocket()) {
-                // a port whose last connections are still closing is free for a server
+                // Sets SO_REUSEADDR, so that a port whose last connections are still closing counts
+                // as free, as it is for a server.
                 socket.setReuseAddress(true);
                 socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
                 return false;
@@ -172,7 +175,8 @@ final class Sandbox {
     record Orphans(SandboxMember member) {
         private static final int TIMEOUT = 20;
 
-        /// Kills all of them. Does nothing if the LXC tools are not installed.
+        /// Kills the containers that a stopped member has left running. Does nothing if the LXC
+        /// tools are not installed.
         void kill() {
             var containers = member.folder().resolve("lxc");
             if (!Files.isDirectory(containers)) {
@@ -183,7 +187,7 @@ final class Sandbox {
                     kill(containers, String.valueOf(name.getFileName()));
                 }
             } catch (IOException noTools) {
-                // without the LXC tools, no container can have been started
+                // Ignores the failure: without the LXC tools, no container can have been started.
             }
         }
 
