@@ -34,6 +34,8 @@ final class CephVolumes extends MountedVolumes {
     private final ImageNames names;
     private final ImageMounts mounts;
 
+    /// Creates the volume driver of one `ceph` pool.
+    ///
     /// @param pool the pool's directory on this member
     CephVolumes(CephKeys keys, RbdImages images, Path pool) {
         super(pool);
@@ -127,8 +129,9 @@ final class CephVolumes extends MountedVolumes {
         images.rename(names.image(from), names.image(to));
     }
 
-    /// Rolls the image back if `staged` is an untouched clone of one of its snapshots, which keeps
-    /// the data that they share. Copies the files otherwise.
+    /// Replaces a volume's files with those of `staged`. If that is an unmodified clone of one of
+    /// the volume's snapshots, rolls the RBD image back, which keeps their data shared; otherwise
+    /// copies the files.
     @Override
     public void replace(VolumeName volume, VolumeName staged) throws InterruptedException {
         var image = names.image(volume);
@@ -166,8 +169,8 @@ final class CephVolumes extends MountedVolumes {
                 });
     }
 
-    /// Takes a snapshot that is what a power cut would leave just after a flush. A frozen file
-    /// system would stay frozen if the daemon died.
+    /// Flushes the volume and takes a crash-consistent RBD snapshot. The file system is not frozen,
+    /// since it would stay frozen if the daemon died.
     @Override
     public void snapshot(VolumeName volume, String name) {
         deleteSnapshot(volume, name);
@@ -208,7 +211,8 @@ final class CephVolumes extends MountedVolumes {
         mounts.unmount(names.image(volume), path(volume));
     }
 
-    /// Blocklists the client that the lock names and any other that has the image open.
+    /// Revokes other members' access to a volume: blocklists the Ceph client that holds the RBD
+    /// image's lock and any other that has the image open, then releases the lock.
     @Override
     public void fence(VolumeName volume) {
         var image = names.image(volume);
@@ -225,7 +229,8 @@ final class CephVolumes extends MountedVolumes {
                 });
     }
 
-    /// Leaves the size as it is for 0, since an image always has one.
+    /// Resizes a volume's RBD image and file system. A size of 0 changes nothing, since an RBD
+    /// image cannot be unlimited.
     @Override
     public void resize(VolumeName volume, long bytes) {
         if (bytes > 0) {
@@ -236,8 +241,8 @@ final class CephVolumes extends MountedVolumes {
         }
     }
 
-    /// Refuses to make a new clone of an image very small, since it would keep the image's large
-    /// journal. The image is then unpacked into a volume of that size.
+    /// Refuses with 400 to shrink a new clone of an instance image below 1 GiB, since it would keep
+    /// the image's large journal. The image is then unpacked into a volume of that size instead.
     private void demandRoomForJournal(VolumeName volume, long bytes) {
         if (volume.isTemporary() && bytes < SMALLEST_CLONE) {
             var clone = images.known(names.image(volume));
@@ -253,7 +258,8 @@ final class CephVolumes extends MountedVolumes {
         }
     }
 
-    /// Asks the file system where it is mounted, and else Ceph, since another member may hold it.
+    /// Returns a volume's usage from its file system if it is mounted on this member, and otherwise
+    /// from Ceph, since another member may hold it.
     @Override
     public Usage usage(VolumeName volume, String snapshot) {
         var image = snapshot.isEmpty() ? names.image(volume) : at(volume, snapshot);

@@ -10,16 +10,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/// Maps images on kernels without `rbd`: one `qemu-storage-daemon` shows an image as a file, which
-/// backs a loop device. Neither caches writes. Decision 0041 explains why `rbd-fuse` is not used.
+/// Maps RBD images on kernels without the module `rbd`: one `qemu-storage-daemon` exports an image
+/// as a FUSE file, which backs a loop device. Neither caches writes. Decision 0041 explains why
+/// `rbd-fuse` is not used.
 final class FuseMapper implements ImageMapper {
     static final StorageTool DAEMON =
             new StorageTool("qemu-storage-daemon", "qemu-utils (with qemu-block-extra)");
     private static final StorageTool LOSETUP = new StorageTool("losetup", "mount");
     private static final StorageTool TRUNCATE = new StorageTool("truncate", "coreutils");
 
-    /// Holds the path of the exported file. That is new for each mapping, and so identifies its
-    /// loop device and its daemon.
+    /// The state file that holds the path of the FUSE export. The path is new for each mapping, and
+    /// so identifies its loop device and its `qemu-storage-daemon`.
     private static final String EXPORT = "export";
 
     private static final String PID = "pid";
@@ -90,7 +91,8 @@ final class FuseMapper implements ImageMapper {
                                         .strip()));
     }
 
-    /// Resizes through the file, since the daemon does not notice what other clients do.
+    /// Resizes an RBD image by truncating its FUSE export, since `qemu-storage-daemon` does not
+    /// notice a resize by another Ceph client.
     @Override
     public void resize(String image, Path state, long bytes) {
         CephHost.output(
@@ -161,7 +163,8 @@ final class FuseMapper implements ImageMapper {
                                 .findFirst());
     }
 
-    /// Finds the daemon, and checks its command line, since the PID may date from before a reboot.
+    /// Finds a mapping's `qemu-storage-daemon`, and checks its command line, since the recorded PID
+    /// may date from before a reboot.
     private Optional<ProcessHandle> process(Path state) {
         return export(state)
                 .map(file -> String.valueOf(Path.of(file).getFileName()))

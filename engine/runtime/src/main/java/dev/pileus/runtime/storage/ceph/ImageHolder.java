@@ -2,10 +2,10 @@ package dev.pileus.runtime.storage.ceph;
 
 import dev.pileus.api.ApiException;
 
-/// What the lock of an image says about the member that may write to it.
+/// The member that may write to an RBD image, as recorded in the cookie of the image's lock.
 ///
 /// @param member a random ID that the member keeps for the pool
-/// @param address the member's client of this image
+/// @param address the address of the member's Ceph client for this image
 record ImageHolder(String member, String address) {
     private static final String VERSION = "v1";
 

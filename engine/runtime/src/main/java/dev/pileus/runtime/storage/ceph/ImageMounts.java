@@ -34,6 +34,8 @@ final class ImageMounts {
     private final Path pool;
     private final String options;
 
+    /// Creates the manager of one pool's RBD mounts.
+    ///
     /// @param pool the pool's directory on this member
     /// @param options of `mount`, separated by commas
     ImageMounts(RbdImages images, Path pool, String options) {
@@ -59,7 +61,8 @@ final class ImageMounts {
                 });
     }
 
-    /// Works on an image's device under its lock, and releases it afterwards unless it is mounted.
+    /// Maps and locks an RBD image, runs the work on its device, and releases the image afterwards
+    /// unless it is mounted.
     void withDevice(String image, Path point, Consumer<Mapping> work) {
         PathLocks.run(
                 point,
@@ -101,7 +104,7 @@ final class ImageMounts {
         try {
             work.run();
         } catch (RuntimeException e) {
-            // while Ceph does not answer, tidy() is the one to try again
+            // Releases the image, unless Ceph does not answer (503); tidy() then retries later.
             if (!(e instanceof ApiException refusal && refusal.status() == 503)) {
                 quietly(image, () -> releaseUnlessMounted(image, point));
             }
@@ -143,7 +146,8 @@ final class ImageMounts {
         if (mounted && !host.attempt(UMOUNT, List.of(point.toString()), FLUSHED_WITHIN).well()) {
             throw inUse(point);
         }
-        // also removes the copies of the mount that other mount namespaces have inherited
+        // Deletes the mount point, which also removes the copies of the mount in other mount
+        // namespaces.
         StateFiles.delete(point);
         if (!mapping.disconnect()) {
             if (mounted && usable) {
@@ -207,7 +211,8 @@ final class ImageMounts {
         return pool.resolve(".views").resolve(image);
     }
 
-    /// Releases what a crash or an outage of Ceph has left. Failures are logged.
+    /// Releases the RBD mappings, locks and snapshot clones that a crash or an outage of Ceph has
+    /// left behind. Failures are logged.
     ///
     /// @param points gives the mount point of an image
     void tidy(Function<String, Path> points) {

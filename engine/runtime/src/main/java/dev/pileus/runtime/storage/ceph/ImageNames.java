@@ -17,7 +17,7 @@ record ImageNames(String filesystem) {
     /// Starts the names of the short-lived clones through which snapshots are read.
     static final String VIEW = "pileus_view_";
 
-    /// The snapshot of an image's volume that instances are cloned from.
+    /// The name of the RBD snapshot of an unpacked instance image, from which instances are cloned.
     static final String READONLY = "readonly";
 
     private static final String SNAPSHOT = "snapshot_";
@@ -55,7 +55,8 @@ record ImageNames(String filesystem) {
         return image.matches("(zombie_)?(container|custom|image|virtual-machine)_.*");
     }
 
-    /// Returns whether an image holds nothing that a user has stored.
+    /// Returns whether an RBD image holds no user data: it is a clone for reading a snapshot, a
+    /// cached instance image, or a temporary volume.
     static boolean isDisposable(String image) {
         return image.startsWith(VIEW)
                 || image.matches(

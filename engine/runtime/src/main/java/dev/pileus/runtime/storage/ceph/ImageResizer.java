@@ -60,7 +60,7 @@ record ImageResizer(RbdImages images, ImageMounts mounts, String image, Path poi
         }
     }
 
-    /// Unmounts the image for the work; 400 if it is in use.
+    /// Unmounts the RBD image and runs the work on its device; 400 if it is in use.
     private void unmounted(String change, Consumer<Mapping> work) {
         try {
             if (MountPoints.isMounted(point)) {

@@ -64,7 +64,7 @@ final class KernelMapper implements ImageMapper {
 
     @Override
     public void abort(Path state) {
-        // the kernel fails the requests of a blocklisted client by itself
+        // Does nothing: the kernel itself fails the requests of a blocklisted client.
     }
 
     private Optional<Path> find(Path state) {

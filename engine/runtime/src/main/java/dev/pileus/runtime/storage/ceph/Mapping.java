@@ -22,7 +22,8 @@ import java.util.concurrent.locks.LockSupport;
 final class Mapping {
     private static final String IMAGE = "image";
 
-    /// Holds the image's ID and the cookie. It is written before the lock is taken.
+    /// The state file with the RBD image's ID and the lock's cookie. It is written before the lock
+    /// is taken.
     private static final String LOCK = "lock";
 
     private final RbdImages images;
@@ -31,6 +32,8 @@ final class Mapping {
     private final String image;
     private final Path state;
 
+    /// Refers to this member's mapping of an RBD image, without connecting to it.
+    ///
     /// @param pool the pool's directory on this member
     Mapping(RbdImages images, ImageMapper mapper, Path pool, String image) {
         this.images = images;
@@ -63,29 +66,32 @@ final class Mapping {
         StateFiles.write(state.resolve(IMAGE), image);
     }
 
-    /// Returns whether the client runs and has its lock, which it loses when it is fenced.
+    /// Returns whether the Ceph client is connected and holds the RBD image's lock, which it loses
+    /// when it is fenced.
     boolean isHeld() {
         return mapper.isConnected(state) && ownLock().isPresent();
     }
 
-    /// Returns whether the client runs, and has not lost a lock.
+    /// Returns whether the Ceph client is connected and, if it took the RBD image's lock, still
+    /// holds it.
     boolean isUsable() {
         return Files.exists(state.resolve(LOCK)) ? isHeld() : mapper.isConnected(state);
     }
 
-    /// Connects without the lock, to an image that no other member can know of.
+    /// Connects to an RBD image without taking its lock; only for an image that no other member can
+    /// know of.
     void connect() {
         record();
         mapper.connect(image, state);
     }
 
-    /// Connects and takes the lock.
+    /// Connects to the RBD image and takes its lock.
     ///
     /// @throws ApiException 409 if another member has the lock, or another client has the image
-    ///   open
+    ///     open
     void hold() {
         var id = images.known(image).id();
-        // outlasts the 30 s for which Ceph remembers a client that has died
+        // Retries for longer than the 30 s for which Ceph lists a dead client as a watcher.
         if (!CephHost.await(
                 images.client().host().patience().plusSeconds(5), () -> tryToHold(id))) {
             throw new ApiException(
@@ -109,14 +115,15 @@ final class Mapping {
         }
         disconnect();
         forget();
-        // two members that connect at once must not meet again
+        // Backs off for a random time, so that two members that connected at once do not collide
+        // again.
         LockSupport.parkNanos(
                 Duration.ofMillis(ThreadLocalRandom.current().nextInt(500)).toNanos());
         return false;
     }
 
-    /// Fails with 409 if another member has the lock. Frees a lock that this member has lost track
-    /// of.
+    /// Fails with 409 if another member has the RBD image's lock. A stale lock of this member is
+    /// released, after blocklisting its client.
     void demandFree(String id) {
         var lock = images.lock(id);
         lock.holder()
@@ -159,8 +166,8 @@ final class Mapping {
         return true;
     }
 
-    /// Cuts off a client that is not usable, so that [#disconnect] neither waits for it nor leaves
-    /// its last writes under way.
+    /// Blocklists and aborts a Ceph client that has died or lost its lock, so that [#disconnect]
+    /// neither waits for it nor leaves its last writes in flight.
     void abort() {
         StateFiles.read(state.resolve(LOCK))
                 .map(text -> ImageHolder.of(text.lines().toList().getLast()))

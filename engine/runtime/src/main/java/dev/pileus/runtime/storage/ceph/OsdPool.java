@@ -20,8 +20,8 @@ final class OsdPool {
     private static final Logger LOG = LoggerFactory.getLogger(OsdPool.class);
     private static final String CLAIM = "pileus_pool";
 
-    /// What `rbd` keeps in a pool without images, and data of removed ones that is still being
-    /// trimmed.
+    /// Matches the RADOS objects that a pool without images may still hold: the claim, the metadata
+    /// of `rbd`, and data of removed images that is still being trimmed.
     private static final Pattern BOOKKEEPING =
             Pattern.compile(
                     "\t("
@@ -34,7 +34,8 @@ final class OsdPool {
     private final String name;
     private final RadosLock claim;
 
-    /// Held under the storage pool's ID if the OSD pool was created for it.
+    /// The RADOS lock that marks the OSD pool as created for the storage pool; its cookie is that
+    /// pool's ID.
     private final RadosLock created;
 
     OsdPool(CephKeys keys, RbdImages images) {
@@ -59,7 +60,8 @@ final class OsdPool {
         if (client.createPool(name, keys.placementGroups())) {
             created.acquire(keys.id(), "created by the storage pool");
         }
-        // listed first: a member of this cluster claims before it creates anything
+        // Lists the images before checking the claim: a member of this cluster claims before it
+        // creates any, so its images are never taken for foreign ones.
         var present = images.names();
         if (!isOwn(claim)) {
             takeOver(present);
@@ -185,7 +187,7 @@ final class OsdPool {
                                         "Ceph reports no usage for the OSD pool \"%s\""
                                                 .formatted(name)))
                         .required("stats");
-        // "bytes_used" counts every replica, which "max_avail" does not
+        // Uses "stored" rather than "bytes_used", which counts every replica, unlike "max_avail".
         var used = figures.required("stored").asLong();
         return new PoolUsage(
                 new Usage(used, used + figures.required("max_avail").asLong()), new Usage(0, 0));

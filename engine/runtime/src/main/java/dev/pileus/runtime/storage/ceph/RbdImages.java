@@ -19,6 +19,8 @@ import tools.jackson.databind.JsonNode;
 record RbdImages(CephClient client, String pool, List<String> creation) {
     private static final String QUIET = "--no-progress";
 
+    /// The ID, size and parent of an RBD image, from `rbd info`.
+    ///
     /// @param id stays the same when the image is renamed
     /// @param size in bytes
     /// @param parent `IMAGE@SNAPSHOT` for a clone, else empty
@@ -82,7 +84,8 @@ record RbdImages(CephClient client, String pool, List<String> creation) {
                 .toList();
     }
 
-    /// Returns the bytes that an image with its snapshots, or `IMAGE@SNAPSHOT`, adds to its parent.
+    /// Returns the bytes allocated to an image with its snapshots, or to `IMAGE@SNAPSHOT`, without
+    /// those shared with a clone's parent.
     long allocated(String image) {
         var entries = CephClient.parse(client.runLong(RBD, "du", spec(image), "--format=json"));
         return entries.required("images")
@@ -95,12 +98,16 @@ record RbdImages(CephClient client, String pool, List<String> creation) {
         client.run(RBD, creating("create", spec(image), "--size", bytes + "B"));
     }
 
+    /// Creates an RBD image as a copy-on-write clone of a snapshot.
+    ///
     /// @param source `IMAGE@SNAPSHOT`
     void clone(String source, String image) {
         client.run(
                 RBD, creating("clone", spec(source), spec(image), "--rbd_default_clone_format=2"));
     }
 
+    /// Creates an RBD image as a full, independent copy of a snapshot.
+    ///
     /// @param source `IMAGE@SNAPSHOT`
     void copy(String source, String image) {
         client.runLong(RBD, creating("cp", spec(source), spec(image), QUIET));
@@ -148,13 +155,16 @@ record RbdImages(CephClient client, String pool, List<String> creation) {
         }
     }
 
+    /// Rolls an RBD image back to one of its snapshots.
+    ///
     /// @param snapshot `IMAGE@SNAPSHOT`
     void rollBack(String snapshot) {
         client.runLong(RBD, "snap", "rollback", spec(snapshot), QUIET);
     }
 
-    /// Returns the lock that records an image's holder. It lies on the header, so it follows a
-    /// rename and ends with the image, and it does not interfere with the feature `exclusive-lock`.
+    /// Returns the RADOS lock that records which member holds an RBD image. It is on the image's
+    /// header object, so it survives a rename, is deleted with the image, and does not interfere
+    /// with the feature `exclusive-lock`.
     RadosLock lock(String id) {
         return new RadosLock(client, pool, "rbd_header." + id, "pileus");
     }
@@ -169,7 +179,8 @@ record RbdImages(CephClient client, String pool, List<String> creation) {
                         RBD,
                         Stream.concat(Stream.of(command), Stream.of(spec(image), "--format=json"))
                                 .toArray(String[]::new));
-        // a missing pool, keyring or configuration gives the same exit code
+        // Recognizes a missing image by the message, since a missing pool, keyring or configuration
+        // gives the same exit code.
         if (!ended.well()
                 && ended.errors()
                         .lines()

@@ -8,7 +8,7 @@ import java.time.InstantSource;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The last answer about one pool's usage. Consoles poll it, and `ceph df` takes a second of
+/// Caches one Ceph pool's usage for 30 seconds. Consoles poll it, and `ceph df` takes a second of
 /// processor time, so calls that overlap or follow soon share one run. Thread-safe.
 final class RecentUsage {
     private static final Duration MAX_AGE = Duration.ofSeconds(30);
@@ -21,10 +21,10 @@ final class RecentUsage {
         this.clock = clock;
     }
 
-    /// Returns the last answer if it is recent, else a new one.
+    /// Returns the cached pool usage if it is recent, and otherwise reads it again.
     ///
-    /// @throws ApiException also a recent one, so that waiting callers do not each wait for a
-    ///   silent Ceph
+    /// @throws ApiException if the read fails; failures are cached too, so that waiting callers do
+    ///     not each wait for an unresponsive Ceph
     synchronized PoolUsage get(Supplier<PoolUsage> read) {
         var age = Duration.between(readAt, clock.instant());
         if (outcome == null || age.isNegative() || age.compareTo(MAX_AGE) > 0) {

@@ -19,7 +19,8 @@ public final class SharedKeys {
 
     private SharedKeys() {}
 
-    /// Starts the table of a driver's keys.
+    /// Returns a builder with the config keys common to `ceph` and `cephfs` pools, to which a
+    /// driver adds its own.
     ///
     /// @param location the rule for `source`
     public static Options.Builder options(String driver, ValueRule location) {
@@ -29,7 +30,8 @@ public final class SharedKeys {
                 .userKeys();
     }
 
-    /// Adds a new ID, the default cluster and user, and the global key that repeats `source`.
+    /// Returns a new pool's config with a random pool ID, the default Ceph cluster and user, and
+    /// the cluster-wide key that repeats `source`.
     public static Map<String, String> complete(
             String driver, String locationKey, Map<String, String> config) {
         var keys = new TreeMap<>(Options.present(config));
@@ -43,7 +45,8 @@ public final class SharedKeys {
         return keys;
     }
 
-    /// Returns the keys that a member stores; 400 if its `source` differs from the global key.
+    /// Returns a pool's member-specific keys; 400 if the member's `source` differs from the
+    /// cluster-wide key `locationKey`.
     public static Map<String, String> ofMember(String locationKey, Map<String, String> config) {
         demandAgreement(locationKey, config);
         return Options.present(

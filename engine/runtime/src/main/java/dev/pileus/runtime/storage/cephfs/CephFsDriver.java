@@ -26,6 +26,8 @@ public final class CephFsDriver implements PoolDriver {
     private final Path stateDir;
     private final CephHost host;
 
+    /// Creates the cephfs driver of this member.
+    ///
     /// @param stateDir the member's state directory
     public CephFsDriver(Path stateDir, CephHost host) {
         this.stateDir = stateDir.toAbsolutePath().normalize();

@@ -62,14 +62,15 @@ record CephFsMount(CephClient client, CephFsKeys keys, String directory, Path po
                         "--client_fs=" + keys.fileSystem(),
                         "--client_mountpoint=/" + directory,
                         "--client_mount_timeout=" + seconds,
-                        // the kernel checks permissions, and knows the capabilities of a
-                        // container's root
+                        // Leaves permission checks to the kernel, which knows the capabilities of a
+                        // container's root.
                         "--fuse_default_permissions=true",
                         point.toString()));
         client.host().run(FUSE, arguments.toArray(String[]::new));
     }
 
-    /// Asks the metadata server, and returns false if this client can never be answered again.
+    /// Queries the metadata server through the mount, and returns false if its client has died or
+    /// is blocklisted.
     ///
     /// @throws ApiException 503 if Ceph does not answer
     boolean isAlive() {

@@ -72,7 +72,8 @@ final class CephFsVolumes extends MountedVolumes {
                 .toList();
     }
 
-    /// Leaves out the snapshots of parent directories, whose names start with an underscore.
+    /// Returns the CephFS snapshots of directories, without those inherited from parent
+    /// directories, whose names start with an underscore.
     private List<Path> snapshotsIn(List<Path> folders) {
         var snapshots =
                 files.list(folders.stream().map(folder -> folder.resolve(SNAPSHOTS)).toList());
@@ -107,8 +108,8 @@ final class CephFsVolumes extends MountedVolumes {
         if (!exists(volume)) {
             return;
         }
-        // containers can take snapshots of any directory, and each keeps its directory from being
-        // removed
+        // Deletes the snapshots of every subdirectory first: containers can take them anywhere, and
+        // each keeps its directory from being removed.
         snapshotsIn(files.directories(path(volume)))
                 .forEach(snapshot -> files.run("rmdir", snapshot));
         files.runLong("rm", "--recursive", "--force", "--one-file-system", path(volume));
@@ -153,7 +154,8 @@ final class CephFsVolumes extends MountedVolumes {
 
     @Override
     public void unmount(VolumeName volume) {
-        // the pool's mount shows all volumes, and CephFS keeps the members' views coherent
+        // Does nothing: the pool's one mount shows all volumes, and CephFS keeps the members' views
+        // coherent.
     }
 
     @Override
@@ -170,7 +172,7 @@ final class CephFsVolumes extends MountedVolumes {
     @Override
     public Usage usage(VolumeName volume, String snapshot) {
         pool.connect();
-        // the recursive size of a snapshot is that of the volume
+        // Sums the file sizes for a snapshot, since its ceph.dir.rbytes is that of the live volume.
         var used =
                 snapshot.isEmpty()
                         ? files.attribute(path(volume), "ceph.dir.rbytes")
@@ -197,7 +199,7 @@ final class CephFsVolumes extends MountedVolumes {
 
     @Override
     public void tidy() {
-        // deletions are complete when they return
+        // Does nothing: this driver never defers a deletion.
     }
 
     private long quota(VolumeName volume) {
@@ -210,7 +212,8 @@ final class CephFsVolumes extends MountedVolumes {
         files.run("sync", pool.mount().point().resolve(directory(volume.kind())));
     }
 
-    /// CephFS refuses snapshots whose names start with an underscore.
+    /// Returns the directory of a volume or snapshot. A snapshot name that starts with `_` or `%`
+    /// is prefixed with `%`, since CephFS refuses a leading underscore.
     private Path path(VolumeName volume, String snapshot) {
         return snapshot.isEmpty()
                 ? path(volume)

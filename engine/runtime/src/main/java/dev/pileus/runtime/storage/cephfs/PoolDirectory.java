@@ -30,7 +30,8 @@ record PoolDirectory(CephClient client, CephFsKeys keys, CephFsMount root) {
         }
         inside(folder -> {
             files().run("mkdir", "--parents", folder);
-            // listed first: a member of this cluster claims before it creates anything
+            // Claims the directory only if it is empty. Another member of this cluster claims
+            // before it creates anything, so the check below accepts its files.
             if (files().list(List.of(folder)).isEmpty()) {
                 files().succeeds(
                                 "ln",

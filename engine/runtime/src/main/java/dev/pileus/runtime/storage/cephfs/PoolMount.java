@@ -9,14 +9,15 @@ import java.util.concurrent.ConcurrentHashMap;
 /// This member's mount of a pool, which is used only after its client has been recorded for
 /// fencing. Thread-safe.
 record PoolMount(CephFsMount mount, MemberClients clients) {
-    /// The mount points whose present client this process has recorded.
+    /// The mount points whose current CephFS client this process has recorded for fencing.
     private static final Set<Path> REGISTERED = ConcurrentHashMap.newKeySet();
 
     /// Mounts the pool unless it is mounted, and replaces a client that has died or was fenced.
     ///
     /// @throws ApiException 503 if Ceph does not answer
     void connect() {
-        // outside of the lock, so that callers do not queue up while Ceph is away
+        // Checks the mount outside the lock first, so that callers do not queue up while Ceph is
+        // unreachable.
         if (isConnected() && mount.isAlive()) {
             return;
         }
@@ -35,8 +36,8 @@ record PoolMount(CephFsMount mount, MemberClients clients) {
                 });
     }
 
-    /// Confirms that files which were just reported as missing are so; 500 if the client was
-    /// fenced.
+    /// Fails with 500 if the CephFS client has died or was fenced. Called after files were reported
+    /// missing, since a blocklisted client reports that for every file.
     void confirmAbsences() {
         if (!mount.isAlive()) {
             throw new ApiException(
@@ -48,7 +49,8 @@ record PoolMount(CephFsMount mount, MemberClients clients) {
         return REGISTERED.contains(mount.point()) && mount.isMounted();
     }
 
-    /// Unmounts the pool. The record stays, since containers may still hold the client.
+    /// Unmounts the pool. The client's address stays recorded for fencing, since containers may
+    /// still use the mount.
     void disconnect() {
         PathLocks.run(
                 mount.point(),

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
-/// Works on the files of a CephFS through programs, which can be given up on when Ceph does not
+/// Accesses the files of a CephFS through child processes, which can time out when Ceph does not
 /// answer. A thread of the daemon would hang in the kernel.
 record RemoteFiles(CephHost host) {
     static final StorageTool GETFATTR = new StorageTool("getfattr", "attr");
@@ -26,7 +26,7 @@ record RemoteFiles(CephHost host) {
         return attempt(new StorageTool(program, "coreutils"), arguments).well();
     }
 
-    /// Runs a program whose work grows with the number of files.
+    /// Runs a program with the long timeout, for work that grows with the number of files.
     String runLong(String program, Object... arguments) {
         var tool = new StorageTool(program, "coreutils");
         return CephHost.output(tool, host.attempt(tool, words(arguments), CephHost.LONG_WORK));
@@ -76,7 +76,8 @@ record RemoteFiles(CephHost host) {
         CephHost.output(SETFATTR, attempt(SETFATTR, "--name=" + name, "--value=" + value, path));
     }
 
-    /// Makes a tree durable. FUSE passes on `fsync`, but not `syncfs`.
+    /// Syncs every file and directory of a tree individually, since FUSE passes on `fsync` but not
+    /// `syncfs`.
     void flush(Path folder) {
         runLong(
                 "find", folder, "(", "-type", "f", "-o", "-type", "d", ")", "-exec", "sync", "{}",

@@ -80,8 +80,8 @@ public class DirVolumes implements VolumeDriver {
         folders.copy(path(from, snapshot), path(to, asSnapshot));
     }
 
-    /// Moves the two directories in the order that keeps the temporary volume in existence between
-    /// the steps.
+    /// Renames a volume's directory and its snapshots' directory, in the order that keeps the
+    /// temporary volume in existence between the two steps, for crash recovery.
     @Override
     public void rename(VolumeName from, VolumeName to) {
         if (to.isTemporary()) {
@@ -140,7 +140,7 @@ public class DirVolumes implements VolumeDriver {
 
     @Override
     public void unmount(VolumeName volume) {
-        // a directory needs no mount
+        // Does nothing: a volume is a plain directory and is never mounted.
     }
 
     @Override

@@ -17,7 +17,8 @@ import java.util.List;
 /// @param stateDir the member's state directory, absolute and normalized
 /// @param pool the pool's name
 public record PoolFolder(Path stateDir, String pool, Path path) {
-    /// Lets container users traverse a directory to their own files without listing it.
+    /// The directory mode that lets container users traverse a directory to their own files without
+    /// listing it.
     private static final String PASSABLE = "rwx--x--x";
 
     private static final String PRIVATE = "rwx------";
@@ -30,7 +31,7 @@ public record PoolFolder(Path stateDir, String pool, Path path) {
     private static final List<String> PARTS =
             List.of("containers", "containers-snapshots", "custom", "custom-snapshots", "images");
 
-    /// Returns the directory that a pool has unless its source is another one.
+    /// Returns a pool's default directory, `storage-pools/POOL` in the state directory.
     public static PoolFolder inStateDir(Path stateDir, String pool) {
         return new PoolFolder(stateDir, pool, stateDir.resolve(POOLS).resolve(pool));
     }
@@ -55,7 +56,8 @@ public record PoolFolder(Path stateDir, String pool, Path path) {
         }
     }
 
-    /// Lays out the directory, which must exist unless it is in the state directory.
+    /// Creates the pool's subdirectories and ownership marker. The pool's directory must exist,
+    /// unless it is in the state directory.
     ///
     /// @throws ApiException 400 if it holds more than an earlier attempt has left
     public void create() {
@@ -79,7 +81,8 @@ public record PoolFolder(Path stateDir, String pool, Path path) {
             for (var entry : entries.toList()) {
                 if (entry.endsWith(OWNER)) {
                     if (belongsToAnother()) {
-                        // each pool would claim the other's volumes
+                        // Refuses to share the directory, since each pool would claim the other's
+                        // volumes.
                         throw new ApiException(
                                 400, "Source path '" + path + "' is used by another storage pool");
                     }
@@ -123,7 +126,8 @@ public record PoolFolder(Path stateDir, String pool, Path path) {
         }
     }
 
-    /// Removes what [#create] has made, unless it holds volumes.
+    /// Removes the pool's subdirectories and ownership marker; 400 if volumes or snapshots are
+    /// left.
     public void delete() {
         demandNoVolumes();
         try {

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Maps the names of one pool's volumes and snapshots to its objects. Thread-safe.
+/// Maps the names of one pool's volumes and snapshots to its storage objects: ZFS datasets or LVM
+/// logical volumes. Thread-safe.
 ///
 /// Objects keep their random IDs for life. Renaming, restoring and deleting each take effect by
 /// changing one [Label], so a crash leaves the old state or the new one. An object is destroyed
@@ -62,7 +63,8 @@ public final class Catalog {
         return volumes;
     }
 
-    /// Returns the ID of the object that holds a volume's files or one of its snapshots.
+    /// Returns the ID of the dataset or logical volume that holds a volume's files or one of its
+    /// snapshots.
     ///
     /// @param snapshot may be [VolumeDriver#CURRENT]
     /// @throws ApiException 404 if there is none
@@ -72,7 +74,7 @@ public final class Catalog {
                 : snapshot(volume, snapshot).id();
     }
 
-    /// Creates an empty volume, and returns its object.
+    /// Creates an empty volume, and returns the ID of its dataset or logical volume.
     public synchronized String create(VolumeName volume, long bytes) {
         var id = ids.get();
         var label = firstLabel(volume, id);
@@ -92,7 +94,8 @@ public final class Catalog {
         return new Label.Volume(volume, id, 1);
     }
 
-    /// Creates an empty object that lasts until [#release], [#commit] or the daemon's end.
+    /// Creates a working copy, an empty temporary dataset or logical volume, and returns its ID. It
+    /// is kept until [#release], [#commit] or the daemon's exit.
     public synchronized String createWorkingCopy(long bytes) {
         var id = ids.get();
         change(Set.of(id), Label.UNUSED, () -> store.create(id, Label.UNUSED, bytes));
@@ -100,7 +103,8 @@ public final class Catalog {
         return id;
     }
 
-    /// Creates an object like [#createWorkingCopy], with the files of a volume or snapshot.
+    /// Clones a volume or snapshot to a temporary dataset or logical volume, and returns the ID of
+    /// that working copy.
     public synchronized String cloneWorkingCopy(VolumeName volume, String snapshot) {
         var origin = id(volume, snapshot);
         var id = ids.get();
@@ -113,14 +117,16 @@ public final class Catalog {
         return workingCopies.contains(id);
     }
 
-    /// Destroys a working copy unless it has been committed.
+    /// Destroys a temporary dataset or logical volume, unless [#commit] has made it a volume's
+    /// storage.
     public synchronized void release(String workingCopy) {
         if (workingCopies.remove(workingCopy)) {
             destroyUnused();
         }
     }
 
-    /// Makes a working copy, or the object of a volume without snapshots, hold a volume's files.
+    /// Replaces a volume's files atomically, by relabelling another dataset or logical volume as
+    /// its storage: a working copy, or that of a volume without snapshots.
     public synchronized void commit(VolumeName volume, String id) {
         discardSuperseded();
         var old = volume(volume).label();
@@ -136,8 +142,8 @@ public final class Catalog {
         relabel(old.id(), new Label.Volume(to, old.label().volumeId(), old.label().generation()));
     }
 
-    /// Deletes a volume if it exists. Its snapshots go first, so that a repetition still finds
-    /// them.
+    /// Deletes a volume if it exists. Its snapshots are deleted first, so that a retry after a
+    /// crash still finds them.
     public synchronized void delete(VolumeName volume) {
         find(volume)
                 .ifPresent(found -> {
@@ -185,14 +191,16 @@ public final class Catalog {
                 });
     }
 
-    /// Reads the labels again, and destroys what earlier deletions had to leave.
+    /// Reloads the labels from the host, and destroys the datasets or logical volumes that earlier
+    /// deletions could not.
     public synchronized void tidy() {
         cache = null;
         discardSuperseded();
         destroyUnused();
     }
 
-    /// Drops the cached labels.
+    /// Drops the cached labels of the pool's datasets or logical volumes, so that the next call
+    /// reads them from the host.
     public synchronized void refresh() {
         cache = null;
     }
@@ -250,7 +258,8 @@ public final class Catalog {
                 .toList();
     }
 
-    /// Returns a test for the labels of which a higher generation exists.
+    /// Returns a test for outdated labels: those whose volume or snapshot also has a label of a
+    /// higher generation.
     private Predicate<Label> superseded() {
         var highest = new HashMap<String, Long>();
         labels().values()
@@ -274,7 +283,8 @@ public final class Catalog {
         };
     }
 
-    /// Must precede each change that takes a generation away, or a lower one would be valid again.
+    /// Labels the outdated generations of volumes and snapshots as unused. Must precede each change
+    /// that removes the highest generation, or a lower one would be valid again.
     private void discardSuperseded() {
         discard(superseded());
     }
@@ -292,7 +302,8 @@ public final class Catalog {
         change(Set.of(id), label, () -> store.relabel(object, label));
     }
 
-    /// Runs a command that gives objects a label. If it fails, it may still have taken effect.
+    /// Runs a ZFS or LVM command that sets a label, and updates the cache. A failure drops the
+    /// cache, since the command may still have taken effect.
     private void change(Set<String> objects, Label label, Runnable command) {
         var labels = labels();
         cache = null;
@@ -301,6 +312,7 @@ public final class Catalog {
         cache = labels;
     }
 
+    /// Destroys the datasets or logical volumes that are labelled as unused, except working copies.
     /// Failures are only logged: the deletion has taken effect, and [#tidy] tries again.
     private void destroyUnused() {
         try {

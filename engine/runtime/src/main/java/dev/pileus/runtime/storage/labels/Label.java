@@ -8,20 +8,20 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 
-/// Says what a dataset or logical volume holds. The text is stored on the object, and has only
-/// characters that LVM's tags and ZFS's user properties accept.
+/// Records which volume or snapshot a ZFS dataset or LVM logical volume holds. Its text is stored
+/// in a ZFS user property or an LVM tag, and has only characters that both accept.
 public sealed interface Label {
-    /// The format's version, which begins each text.
+    /// The version of the label format, which begins each label's text.
     String VERSION = "v1";
 
     Label UNUSED = new Unused();
 
     String text();
 
-    /// The files of a volume.
+    /// The label of the dataset or logical volume that holds a volume's current files.
     ///
     /// @param volumeId stays the same when the volume is renamed or gets other files
-    /// @param generation of the objects with one volume ID, only the highest is valid
+    /// @param generation of the labels with one volume ID, only the highest is valid
     record Volume(VolumeName name, String volumeId, long generation) implements Label {
         @Override
         public String text() {
@@ -31,7 +31,7 @@ public sealed interface Label {
         }
     }
 
-    /// A snapshot of the volume with that ID.
+    /// The label of a snapshot of the volume with the ID `volumeId`.
     ///
     /// @param generation of a volume's snapshots with one name, only the highest is valid
     record Snapshot(String name, String volumeId, long generation) implements Label {
@@ -42,7 +42,8 @@ public sealed interface Label {
         }
     }
 
-    /// A working copy, or what has been deleted but not yet destroyed.
+    /// The label of a dataset or logical volume that is a temporary working copy, or is deleted but
+    /// not yet destroyed.
     record Unused() implements Label {
         @Override
         public String text() {
@@ -50,7 +51,7 @@ public sealed interface Label {
         }
     }
 
-    /// Reads the result of [#text].
+    /// Parses a label from its stored text, as written by [#text].
     ///
     /// @throws ApiException 500 for any other text, since ignoring it would hide a volume
     static Label parse(String text) {

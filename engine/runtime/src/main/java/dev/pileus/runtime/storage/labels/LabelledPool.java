@@ -12,8 +12,8 @@ import java.util.HexFormat;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What all users of one pool in this daemon share: its catalog and the directory of its mounts.
-/// Thread-safe.
+/// The state of one ZFS or LVM pool that is shared within the daemon: its catalog of volumes and
+/// the directory of its mounts. Thread-safe.
 public final class LabelledPool {
     private static final Logger LOG = LoggerFactory.getLogger(LabelledPool.class);
     private static final StorageTool UMOUNT = new StorageTool("umount", "mount");
@@ -25,13 +25,13 @@ public final class LabelledPool {
     private final Catalog catalog;
     private final Path mounts;
 
-    /// Creates the object without accessing the host.
+    /// Creates a pool's shared state without accessing the host.
     public LabelledPool(LabelStore store, Path stateDir, String pool) {
         this.catalog = new Catalog(store, LabelledPool::newId);
         this.mounts = stateDir.resolve("storage-pools").resolve(pool);
     }
 
-    /// Returns a random ID for an object.
+    /// Returns a random ID for a dataset, logical volume or snapshot.
     public static String newId() {
         return HexFormat.of().toHexDigits(RANDOM.nextLong());
     }

@@ -17,8 +17,8 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The base of drivers whose volumes and snapshots are objects in a [Catalog]. A snapshot is read
-/// through a clone, so that it can be deleted while it is open.
+/// The base of the ZFS and LVM drivers, which find their volumes and snapshots through a [Catalog].
+/// A snapshot is read through a clone, so that it can be deleted while it is open.
 public abstract class LabelledVolumes extends MountedVolumes {
     public static final Set<PoolFeature> FEATURES =
             Set.of(PoolFeature.INSTANCES, PoolFeature.COPY_ON_WRITE, PoolFeature.QUOTAS);
@@ -34,11 +34,11 @@ public abstract class LabelledVolumes extends MountedVolumes {
         this.catalog = pool.catalog();
     }
 
-    /// Mounts an object on an existing directory.
+    /// Mounts the dataset or logical volume with this ID on an existing directory.
     protected abstract void attach(String id, Path point);
 
-    /// Releases what the host holds of an object that has been unmounted, unless it is still in
-    /// use.
+    /// Releases the host's resources for an unmounted dataset or logical volume, such as its active
+    /// device, unless it is still in use.
     protected void detach(String id) {}
 
     /// Gives a staged volume the quota of the one that it replaces, as far as its files allow.
@@ -227,8 +227,8 @@ public abstract class LabelledVolumes extends MountedVolumes {
         LabelledPool.unmount(pool.workingCopies().resolve(id));
     }
 
-    /// Unmounts a working copy and destroys it, unless it has been committed. What is busy is left
-    /// to [#tidy].
+    /// Unmounts a temporary dataset or logical volume and destroys it, unless it has been committed
+    /// as a volume's storage. A busy one is left to [#tidy].
     protected final void release(String id) {
         try {
             unmountWorkingCopy(id);

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/// The file in the state directory that a pool without another source lives in.
+/// The loop file in the state directory that backs a ZFS or LVM pool without another `source`.
 public record LoopFile(Path stateDir, String pool) {
     private static final StorageTool WIPEFS = new StorageTool("wipefs", "util-linux");
     private static final long GIB = 1L << 30;
@@ -43,7 +43,7 @@ public record LoopFile(Path stateDir, String pool) {
         PoolDevice.provide(path(), PoolDevice.loopSize(stateDir, config));
     }
 
-    /// Lets the file grow to the key `size`.
+    /// Enlarges the loop file to the pool's `size` key, if that is set.
     ///
     /// @throws ApiException 500 if the file is missing
     public void grow(Map<String, String> config) {

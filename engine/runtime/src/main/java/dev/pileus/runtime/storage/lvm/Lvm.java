@@ -7,14 +7,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The tool of LVM, and its reports.
+/// Runs the `lvm` program and parses its reports on volume groups and logical volumes.
 final class Lvm {
     static final StorageTool LVM = new StorageTool("lvm", "lvm2");
 
     private static final String VOLUME_COLUMNS =
             "lv_name,segtype,pool_lv,lv_size,data_percent,vg_extent_size,lv_tags";
 
-    /// Limits a report in bytes; LVM's metadata area fills up long before.
+    /// The maximum size of an `lvs` or `vgs` report in bytes; LVM's metadata area fills up long
+    /// before.
     private static final int REPORT = 1 << 26;
 
     private Lvm() {}
@@ -91,7 +92,7 @@ final class Lvm {
                 .toList();
     }
 
-    /// Returns a size as an argument, rounded up to whole sectors.
+    /// Formats a size in bytes as an argument of LVM's commands, rounded up to 512-byte sectors.
     static String size(long bytes) {
         return Math.ceilDiv(bytes, 512) + "s";
     }

@@ -50,11 +50,12 @@ public final class LvmDriver implements PoolDriver {
                     .userKeys()
                     .build();
 
-    /// LVM runs it whenever it activates a thin pool.
+    /// The program `thin_check`, which LVM runs whenever it activates a thin pool.
     private static final StorageTool THIN_CHECK =
             new StorageTool("thin_check", "thin-provisioning-tools");
 
-    /// Exists also if device-mapper is a module that has not been loaded yet.
+    /// The control device of device-mapper, which exists even if its module has not been loaded
+    /// yet.
     private static final Path DEVICE_MAPPER = Path.of("/dev/mapper/control");
 
     private final Path stateDir;

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/// Where a pool lives, according to its keys.
+/// The device, volume group and thin pool of an LVM storage pool, as its config names them.
 ///
 /// @param device the loop file or block device; without meaning for an existing volume group
 record LvmSource(Backing backing, Path device, String group, String thinPool) {
@@ -14,7 +14,8 @@ record LvmSource(Backing backing, Path device, String group, String thinPool) {
     static final String GROUP = "lvm.vg_name";
     static final String THIN_POOL = "lvm.thinpool_name";
 
-    /// Device-mapper's names have 127 bytes for the group and a volume, with each hyphen doubled.
+    /// The maximum length of a volume group's or thin pool's name, counting hyphens twice:
+    /// device-mapper doubles them, and has 127 bytes for the group and a volume together.
     private static final int LONGEST = 56;
 
     private static final Pattern NAME = Pattern.compile("(?!-|\\.\\.?$)[\\w+.-]+");
@@ -28,9 +29,9 @@ record LvmSource(Backing backing, Path device, String group, String thinPool) {
         EXISTING
     }
 
-    /// Reads the keys without accessing the host.
+    /// Parses an LVM pool's config without accessing the host.
     ///
-    /// @throws ApiException 400 if they contradict each other, or LVM would refuse a name
+    /// @throws ApiException 400 if the keys contradict each other, or LVM would refuse a name
     static LvmSource of(LoopFile loop, Map<String, String> config) {
         var source = config.getOrDefault(SOURCE, "");
         var thinPool = checked(config.getOrDefault(THIN_POOL, "IncusThinPool"), THIN_POOL);

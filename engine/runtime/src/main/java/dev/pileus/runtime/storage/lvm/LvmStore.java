@@ -93,7 +93,8 @@ record LvmStore(String group, String thinPool) implements LabelStore {
         LVM.run(command.toArray(String[]::new));
     }
 
-    /// LVM refuses to remove a volume that is open, as it is while any namespace has it mounted.
+    /// Removes the unused logical volumes, and returns the IDs of those that are gone. LVM refuses
+    /// to remove one that is open, as it is while any namespace has it mounted.
     @Override
     public Set<String> destroyUnused(Set<String> unused, Set<String> spared) {
         var command = new ArrayList<>(List.of("lvremove", "--yes"));

@@ -43,7 +43,8 @@ final class LvmVolumes extends LabelledVolumes {
         var id = catalog.create(volume, size);
         try {
             type.format(store.activate(id), false);
-            // programs such as initdb refuse a directory that is not empty
+            // Deletes lost+found, since programs such as initdb refuse a directory that is not
+            // empty.
             Files.deleteIfExists(prepare(volume).resolve("lost+found"));
         } catch (IOException | ApiException e) {
             delete(volume);
@@ -67,7 +68,8 @@ final class LvmVolumes extends LabelledVolumes {
     protected void attach(String id, Path point) {
         var device = store.activate(id);
         var type = BlockFileSystem.of(device);
-        // initializing the inode tables would take space in every clone
+        // Mounts ext4 with noinit_itable, since initializing the inode tables would take space in
+        // every clone.
         var options =
                 type.mountOptions(
                         type == BlockFileSystem.EXT4
@@ -89,7 +91,8 @@ final class LvmVolumes extends LabelledVolumes {
         store.deactivate(id);
     }
 
-    /// Without a quota, a volume has the default size or keeps a larger one.
+    /// Resizes a logical volume and its file system. For 0 (no quota), the volume gets the default
+    /// size or keeps a larger one.
     @Override
     public void resize(VolumeName volume, long bytes) {
         var id = catalog.id(volume, CURRENT);
@@ -105,7 +108,8 @@ final class LvmVolumes extends LabelledVolumes {
         if (wanted > present.size()) {
             store.extend(id, wanted);
         }
-        // also if the size is the same, in case an earlier call was interrupted
+        // Grows the file system even if the volume's size is unchanged, in case an earlier call was
+        // interrupted.
         try (var files = open(volume, CURRENT)) {
             var device = store.activate(id);
             if (!BlockFileSystem.of(device).growMounted(device, files.path())) {
@@ -116,7 +120,8 @@ final class LvmVolumes extends LabelledVolumes {
         }
     }
 
-    /// Builds the smaller volume beside the old one, so that a failure or crash damages nothing.
+    /// Shrinks a volume by building a smaller logical volume beside it and then switching over, so
+    /// that a failure or crash damages nothing.
     private void shrink(VolumeName volume, String id, long bytes) {
         var type = BlockFileSystem.of(store.activate(id));
         checkSize(type, bytes);

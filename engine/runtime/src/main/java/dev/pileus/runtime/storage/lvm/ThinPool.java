@@ -20,9 +20,9 @@ import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The thin pool and volume group that hold a pool. The tag `pileus_owner` on the thin pool
-/// identifies the member and the pool. Either has the tag `pileus_created`, from the step that
-/// creates it, only if the driver did so.
+/// The LVM thin pool and volume group that hold a storage pool. The tag `pileus_owner` on the thin
+/// pool identifies the member and the storage pool. A thin pool or group that the driver creates
+/// gets the tag `pileus_created` in the same command.
 final class ThinPool {
     static final String FORCE_REUSE = "lvm.vg.force_reuse";
     static final String GROUP_METADATA = "lvm.metadata_size";
@@ -203,8 +203,8 @@ final class ThinPool {
         }
     }
 
-    /// Deactivates a volume group in a loop file and detaches that. The host looks after other
-    /// groups.
+    /// Deactivates the volume group and detaches its loop device, if the pool is in a loop file.
+    /// Other volume groups are left to the host.
     void deactivate() {
         if (source.backing() == Backing.LOOP_FILE
                 && Lvm.group(source.group())
@@ -215,7 +215,8 @@ final class ThinPool {
         }
     }
 
-    /// Attaches the loop file of a created pool, and returns whether the thin pool is this pool's.
+    /// Attaches the loop file, if the storage pool has one, and returns whether the thin pool
+    /// exists and belongs to this storage pool.
     boolean open() {
         if (source.backing() == Backing.LOOP_FILE
                 && config.containsKey(LvmSource.SOURCE)
@@ -274,7 +275,8 @@ final class ThinPool {
         }
         var devices = Lvm.devices(source.group());
         LVM.run("vgremove", source.group());
-        // of several devices, the administrator has added some
+        // Removes the physical volume only if it is the only one; otherwise the administrator has
+        // added devices.
         if (devices.size() == 1) {
             LVM.run("pvremove", devices.getFirst());
         }

@@ -20,7 +20,7 @@ final class Zfs {
     private static final Duration PAUSE = Duration.ofMillis(100);
     private static final String COLUMNS = "name,property,value,source";
 
-    /// Limits a listing in bytes; enough for 100,000 datasets.
+    /// The maximum size of a `zfs get` listing in bytes; enough for 100,000 datasets.
     private static final int LISTING = 1 << 27;
 
     private Zfs() {}
@@ -41,7 +41,7 @@ final class Zfs {
             return name.contains("@");
         }
 
-        /// Returns the name of a snapshot's file system, or its own.
+        /// Returns the dataset's name without its `@SNAPSHOT` part.
         String fileSystem() {
             return name.split("@", 2)[0];
         }
@@ -98,7 +98,8 @@ final class Zfs {
                 .toList();
     }
 
-    /// Runs a command, and again while ZFS is busy, as zfs-fuse is for a moment after an unmount.
+    /// Runs a command, and retries while ZFS reports "busy", as zfs-fuse does for a moment after an
+    /// unmount.
     ///
     /// @param patience the sum of the pauses after which the command fails
     static void runWhenIdle(StorageTool tool, Duration patience, String... arguments) {

@@ -127,7 +127,8 @@ public final class ZfsDriver implements PoolDriver {
         shared(pool, source).pool().catalog().refresh();
     }
 
-    /// Exports only a zpool in a loop file. The host itself looks after those on devices.
+    /// Unmounts the pool's volumes, and exports its zpool if that is in a loop file and
+    /// `zfs.export` is on. Zpools on devices are left to the host.
     @Override
     public void deactivate(String pool, Map<String, String> config) {
         var loop = new LoopFile(stateDir, pool);
@@ -156,7 +157,8 @@ public final class ZfsDriver implements PoolDriver {
             root.importZpool();
         }
         if (root.isOwn()) {
-            // each round waits a second for deleted volumes that are still busy
+            // Retries destroying deleted volumes that are still busy; each round waits a second for
+            // them.
             for (var round = 0; round < CLEARING_ROUNDS && root.leftover().isPresent(); round++) {
                 shared(pool, source).pool().clear();
             }

@@ -17,14 +17,14 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The zpool or dataset that holds a pool. Its user property `pileus:owner` names the member and
-/// the pool; `pileus:created` is set, in the same step that creates it, only if the driver did so.
+/// The zpool or dataset that holds a storage pool. Its user property `pileus:owner` names the
+/// member and the pool. If the driver creates it, the same command also sets `pileus:created`.
 final class ZfsRoot {
     private static final Logger LOG = LoggerFactory.getLogger(ZfsRoot.class);
     private static final String OWNER = "pileus:owner";
     private static final String CREATED = "pileus:created";
 
-    /// An empty file system takes less than this.
+    /// The bytes up to which a ZFS file system counts as empty.
     private static final long EMPTY = 1 << 20;
 
     private final ZfsSource source;
@@ -80,7 +80,8 @@ final class ZfsRoot {
     }
 
     private void takeOver() {
-        // an import would mount the zpool's file systems before they could be checked
+        // Refuses to import the zpool: that would mount its file systems before they could be
+        // checked.
         if (!Zfs.isImported(source.zpool())) {
             throw new ApiException(
                     400,
@@ -200,7 +201,8 @@ final class ZfsRoot {
             command.add("-N");
         }
         if (source.backing() == Backing.LOOP_FILE) {
-            // no other host can be using the file, but this one's ID may have changed
+            // Forces the import: no other host can be using the loop file, but this host's ID may
+            // have changed.
             command.addAll(
                     List.of(
                             "-f",

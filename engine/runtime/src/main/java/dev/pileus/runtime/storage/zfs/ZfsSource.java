@@ -9,7 +9,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Where a pool lives, according to its keys `source` and `zfs.pool_name`.
+/// The zpool or dataset of a storage pool and its devices, as the keys `source` and `zfs.pool_name`
+/// name them.
 ///
 /// @param dataset the zpool or dataset that holds the pool
 /// @param layout the words that precede the devices in `zpool create`, such as `mirror`
@@ -22,7 +23,8 @@ record ZfsSource(Backing backing, String dataset, List<String> layout, List<Path
             Pattern.compile(
                     "(?!mirror|raidz|draid|spare|log(/|$)|c\\d)[A-Za-z][\\w.:-]*(/(?!\\.\\.?(/|$))[\\w.:-]+)*");
 
-    /// Leaves room for the names of volumes and snapshots within the 255 bytes of ZFS.
+    /// The maximum length of the pool's dataset name. It leaves room for the names of volumes and
+    /// snapshots within the 255 bytes of ZFS.
     private static final int LONGEST = 200;
 
     enum Backing {
@@ -31,9 +33,9 @@ record ZfsSource(Backing backing, String dataset, List<String> layout, List<Path
         EXISTING
     }
 
-    /// Reads the keys without accessing the host.
+    /// Parses a ZFS pool's config without accessing the host.
     ///
-    /// @throws ApiException 400 if they contradict each other, or ZFS would refuse the name
+    /// @throws ApiException 400 if the keys contradict each other, or ZFS would refuse the name
     static ZfsSource of(LoopFile loop, Map<String, String> config) {
         var source = config.getOrDefault(SOURCE, "");
         var name = config.getOrDefault(POOL_NAME, "");

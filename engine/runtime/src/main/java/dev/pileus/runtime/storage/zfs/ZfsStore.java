@@ -28,10 +28,10 @@ final class ZfsStore implements LabelStore {
     private static final Logger LOG = LoggerFactory.getLogger(ZfsStore.class);
     private static final String LABEL = "pileus:label";
 
-    /// `zfs mount -a` must not mount a volume under a name that it once had.
+    /// The property that keeps `zfs mount -a` from mounting a volume at the path of a former name.
     private static final String MANUAL_MOUNT = "canmount=noauto";
 
-    /// A file system that has no data of its own takes less than this.
+    /// The bytes up to which a ZFS file system counts as having no data beyond its snapshots.
     private static final long OVERHEAD = 1 << 20;
 
     private final String parent;
@@ -47,7 +47,7 @@ final class ZfsStore implements LabelStore {
         return parent;
     }
 
-    /// Returns the full name of an object.
+    /// Returns the full ZFS name of the file system or snapshot with this ID.
     synchronized String name(String id) {
         return snapshots.getOrDefault(id, parent + "/" + id);
     }
@@ -144,8 +144,9 @@ final class ZfsStore implements LabelStore {
         }
     }
 
-    /// Hands the snapshots of an unused file system over to a clone that needs them. Otherwise the
-    /// files that the clone has deleted since would take space for as long as it exists.
+    /// Runs `zfs promote` on one live clone of a deleted file system, and returns whether it found
+    /// one. Otherwise the files that the clone has deleted since would take space for as long as it
+    /// exists.
     private boolean promoteOne(Tree tree, Set<String> failed) {
         for (var dataset : tree.unused()) {
             for (var snapshot : tree.snapshots(dataset).reversed()) {
@@ -162,7 +163,8 @@ final class ZfsStore implements LabelStore {
         return false;
     }
 
-    /// Frees what unused file systems hold beyond the snapshots that keep them alive.
+    /// Rolls deleted file systems that snapshots keep alive back to their last snapshot, to free
+    /// the data written since.
     private static void dropOwnData(Tree tree) {
         for (var dataset : tree.unused()) {
             var kept = tree.snapshots(dataset);

@@ -24,16 +24,17 @@ final class ZfsVolumes extends LabelledVolumes {
     private static final String WANTED = "pileus:size";
     private static final String FIGURES = String.join(",", USED, QUOTA, WANTED);
 
-    /// Allows for writes between reading a dataset's size and setting it as its quota.
+    /// The bytes added to a dataset's present size when that becomes its quota, to allow for writes
+    /// in between.
     private static final long MARGIN = 1 << 20;
 
     private final ZfsStore store;
     private final boolean cloneCopies;
 
-    /// Creates the volumes without accessing the host.
+    /// Creates the volume driver of one ZFS pool without accessing the host.
     ///
     /// @param cloneCopies whether copies of instances and custom volumes share blocks with their
-    ///   origin
+    ///     origin
     ZfsVolumes(LabelledPool pool, ZfsStore store, boolean cloneCopies) {
         super(pool);
         this.store = store;
@@ -79,7 +80,8 @@ final class ZfsVolumes extends LabelledVolumes {
         }
     }
 
-    /// Sets the quota, or stops the growth of a dataset that exceeds it.
+    /// Sets a dataset's `refquota`. If its files exceed that size, sets the quota just above the
+    /// present use, which stops further growth.
     private static void limit(String dataset, long bytes) {
         try {
             Zfs.set(dataset, QUOTA, bytes == 0 ? "none" : bytes);
@@ -91,7 +93,8 @@ final class ZfsVolumes extends LabelledVolumes {
         }
     }
 
-    /// Also lowers the quotas that the files have kept above the wanted size.
+    /// Completes deferred deletions, and lowers the quotas that had to stay above the wanted size
+    /// because the files did not fit.
     @Override
     public void tidy() {
         super.tidy();
