@@ -14,9 +14,9 @@ import java.util.Optional;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 
-/// The images of all projects.
+/// Defines the table of the images of all projects.
 final class ImageTable implements TableDefinition<ImageTable.Held> {
-    /// An image and its copies on the members.
+    /// A table row: an image, and whether it is stored on one member or replicated to several.
     record Held(Image image, Phrase copies, boolean isOnlyCopy, boolean isReplicated) {
         Tone tone() {
             return isOnlyCopy ? Tone.CAUTION : isReplicated ? Tone.OK : Tone.NEUTRAL;

@@ -33,13 +33,14 @@ import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
-/// The instances of all projects, in the columns of `incus list`, and what they use.
+/// Defines the table of the instances of all projects, with the columns of `incus list` and their
+/// resource usage.
 final class InstanceTable implements TableDefinition<InstanceTable.Row> {
-    /// An instance.
+    /// A table row: an instance with its addresses, migratability and resource usage.
     ///
     /// @param silent whether its member does not answer
     /// @param mobility whether it can be migrated, or why not
-    /// @param usage empty unless the instance runs and is in sight
+    /// @param usage empty unless the instance is running and its row is visible
     record Row(
             Instance instance,
             List<String> ipv4,
@@ -47,7 +48,7 @@ final class InstanceTable implements TableDefinition<InstanceTable.Row> {
             boolean silent,
             Phrase mobility,
             Optional<UsageSample> usage) {
-        /// Returns the sum of some figures; empty if one is unknown.
+        /// Returns the sum of the given usage metrics; empty if one of them is unknown.
         OptionalDouble figure(Figure... parts) {
             return usage.filter(sample ->
                             Stream.of(parts).allMatch(part -> sample.of(part).isPresent()))
@@ -59,7 +60,8 @@ final class InstanceTable implements TableDefinition<InstanceTable.Row> {
                     .orElse(OptionalDouble.empty());
         }
 
-        /// Takes the addresses and the usage from the state, and drops the rest of it.
+        /// Creates a row with the instance's addresses and usage, and drops the rest of its runtime
+        /// state.
         static Row of(Instance instance, boolean silent, Phrase mobility, UsageLog usage) {
             return new Row(
                     instance.state() == null ? instance : instance.withState(null),
@@ -72,14 +74,16 @@ final class InstanceTable implements TableDefinition<InstanceTable.Row> {
                             : usage.current(InstanceKey.of(instance)));
         }
 
-        /// Returns whether the row was made from this very object, which then has no state.
+        /// Returns whether the row holds this very `Instance` object (by reference), which is
+        /// possible only for an instance without runtime state.
         @SuppressWarnings("ReferenceEquality")
         boolean shows(Instance other) {
             return instance == other;
         }
     }
 
-    /// What a row depends on besides its instance.
+    /// The cluster data that a row depends on besides its instance; rows are reused only while it
+    /// is unchanged.
     ///
     /// @param silent the members that do not answer
     /// @param failing the members whose last probe has failed
@@ -170,8 +174,8 @@ final class InstanceTable implements TableDefinition<InstanceTable.Row> {
                 : Optional.empty();
     }
 
-    /// Reuses the rows of unchanged instances: each poll of 100 states would otherwise predict the
-    /// mobility of all 20,000 again.
+    /// Returns one row per instance. Reuses the rows of unchanged instances: otherwise each poll of
+    /// 100 instance states would recompute the migratability of all 20,000 instances.
     @Override
     public List<Row> rows(ClusterImage image) {
         var now = Basis.of(image);

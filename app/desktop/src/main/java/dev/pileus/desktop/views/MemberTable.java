@@ -22,14 +22,15 @@ import java.util.stream.Stream;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
-/// The members, with the columns of `incus cluster list`. The status comes early, where no long
-/// text can push it out of sight.
+/// Defines the table of cluster members, with the columns of `incus cluster list`. The status
+/// column comes early, where no long text can push it out of view.
 final class MemberTable implements TableDefinition<MemberTable.Row> {
     private final Supplier<Map<String, MemberHost>> hosts;
 
-    /// A member.
+    /// A table row: a cluster member and the details of its host.
     ///
-    /// @param host empty unless the member answers and has been in sight
+    /// @param host version, kernel and hardware; empty unless the member answers and its row has
+    ///     been visible
     record Row(MemberImage image, Optional<MemberHost> host) {
         ClusterMember member() {
             return image.member();

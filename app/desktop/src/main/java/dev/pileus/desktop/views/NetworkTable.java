@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 
-/// The networks that the cluster manages, of all projects.
+/// Defines the table of the managed networks of all projects.
 final class NetworkTable implements TableDefinition<Network> {
     @Override
     public View.Place place() {

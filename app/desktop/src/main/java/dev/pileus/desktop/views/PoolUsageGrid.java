@@ -43,7 +43,7 @@ final class PoolUsageGrid {
     private static final double POOL_WIDTH = 240;
     private static final double BAR_WIDTH = 60;
 
-    /// From this share on, a pool is shown as nearly full.
+    /// The used fraction at or above which a pool is shown as nearly full.
     private static final double NEARLY_FULL = 0.9;
 
     private final Actions.Selection selection;
@@ -53,6 +53,8 @@ final class PoolUsageGrid {
     private final VBox node;
     private List<String> pools = List.of();
 
+    /// A table row: one member and the usage of each storage pool on it.
+    ///
     /// @param usages by pool name; lacks pools for which the member reports no usage
     private record Row(String member, Tone tone, Map<String, Usage> usages) {
         static Row of(MemberImage member) {
@@ -158,7 +160,7 @@ final class PoolUsageGrid {
         }
     }
 
-    /// A click selects the pool.
+    /// A cell that shows a pool's usage on one member as a bar and text. A click selects the pool.
     private final class UsageCell extends TableCell<Row, Row> {
         private final String pool;
         private final ProgressBar bar = new ProgressBar(0);

@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 
-/// The profiles of all projects.
+/// Defines the table of the profiles of all projects.
 final class ProfileTable implements TableDefinition<Profile> {
     @Override
     public View.Place place() {

@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 
-/// The projects of the cluster.
+/// Defines the table of the cluster's projects.
 final class ProjectTable implements TableDefinition<Project> {
     @Override
     public View.Place place() {

@@ -20,7 +20,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignD;
 
 /// The storage pools, with their usage summed over the cluster.
 final class StoragePoolTable implements TableDefinition<StoragePoolTable.Row> {
-    /// A storage pool.
+    /// A table row: a storage pool with its usage across the cluster.
     ///
     /// @param used bytes, summed over the members that report usage
     /// @param total bytes, summed over the members that report usage
@@ -32,7 +32,8 @@ final class StoragePoolTable implements TableDefinition<StoragePoolTable.Row> {
                             .flatMap(member -> member.load().stream())
                             .flatMap(load ->
                                     Optional.ofNullable(load.pools().get(pool.name())).stream())
-                            // every member reports the same usage for a shared pool
+                            // Counts a shared pool once, since every member reports the same usage
+                            // for it.
                             .limit(image.capabilities().isShared(pool) ? 1 : image.members().size())
                             .toList();
             return new Row(

@@ -29,8 +29,8 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
-/// A view with one table. While it is not on the screen it does not follow the cluster; it catches
-/// up when it is shown.
+/// Controls a view that shows one table of entities. While the view is hidden it ignores cluster
+/// updates; it catches up when it is shown.
 final class TableController<T> {
     private final TableDefinition<T> listing;
     private final Shell shell;
@@ -112,8 +112,8 @@ final class TableController<T> {
         lifetime.follow(position, _ -> states.update());
     }
 
-    /// Returns the rows from the first visible one on, then all others; none while the table is
-    /// hidden.
+    /// Returns the entities in the order in which their states are wanted: from the first visible
+    /// row on, then all others. Returns none while the table is hidden.
     ///
     /// @param position of the scroll bar, from 0 to 1
     private Stream<Entity> rowsFrom(double position) {
@@ -263,10 +263,10 @@ final class TableController<T> {
             tokens = List.copyOf(tokens);
         }
 
-        /// One condition.
+        /// One term of a table filter, such as `status:running` or `-web`.
         ///
-        /// @param field empty: any
-        /// @param value in lower case
+        /// @param field the field to search; empty for all fields
+        /// @param value the text to find, in lower case
         record Token(boolean wanted, String field, String value) {}
 
         static TableFilter parse(String typed) {

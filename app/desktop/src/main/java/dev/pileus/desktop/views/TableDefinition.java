@@ -17,13 +17,14 @@ import org.kordamp.ikonli.Ikon;
 ///
 /// @param <T> the row type; a row that equals its previous value is not redrawn
 interface TableDefinition<T> {
-    /// Returns the view's place, which also names its texts: `views.members.title`,
-    /// `views.members.none`.
+    /// Returns the view's identifier, which also forms its message keys, such as
+    /// `views.members.title` and `views.members.none`.
     View.Place place();
 
     Ikon icon();
 
-    /// Returns the part of the cluster image that the rows are read from.
+    /// Returns the part of the `ClusterImage` (members, instances, ...) that the rows are read
+    /// from.
     UnreadPart.Part part();
 
     List<Column<T>> columns();
@@ -31,14 +32,15 @@ interface TableDefinition<T> {
     /// Returns an example filter for the prompt of the filter field.
     String filter();
 
-    /// Returns why a filter may miss some of the rows.
+    /// Returns a warning if this filter may miss matching rows, because the filtered values are not
+    /// loaded for all of them.
     default Optional<Phrase> filterCaution(String filter, int rows) {
         return Optional.empty();
     }
 
     List<T> rows(ClusterImage image);
 
-    /// Returns the entity that identifies a row across cluster images.
+    /// Returns the entity that identifies a row across updates of the cluster state.
     Entity entity(T row);
 
     /// Returns the ID of the action behind the add button; empty if there is none.
@@ -58,7 +60,7 @@ interface TableDefinition<T> {
 
     CountBadge badge(ClusterImage image);
 
-    /// Returns the badge while one project is chosen.
+    /// Returns the row count for the navigation list while a single project is selected.
     default CountBadge badge(ClusterImage image, String project) {
         return badge(image);
     }

@@ -34,9 +34,9 @@ public final class CheckList {
     /// The status of a [Check].
     public enum Mark {
         DONE,
-        /// In progress.
+        /// The check or step is in progress.
         RUNNING,
-        /// Not started yet.
+        /// The check or step has not started yet.
         OPEN,
         DOUBTFUL,
         FAILED;

@@ -7,14 +7,16 @@ import java.util.function.Consumer;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 
-/// Asks for one of several values.
+/// A single-page wizard that asks the user to pick one value from a drop-down list.
 public final class ChoiceWorkflow extends FormWorkflow {
     private final StringProperty value;
     private final Phrase label;
     private final List<String> choices;
     private final Consumer<String> finished;
 
-    /// @param choices the first is preselected
+    /// Creates a wizard that passes the picked value to `finished`.
+    ///
+    /// @param choices the values to offer; the first is preselected
     public ChoiceWorkflow(
             Tasks tasks,
             Phrase title,

@@ -64,8 +64,8 @@ public final class CopyBox {
         return box;
     }
 
-    /// Writes the file and returns the outcome for the button. It may hold a token, so on POSIX
-    /// file systems only its owner can read it.
+    /// Writes the text to a file and returns the button's new label: saved, or the error. The text
+    /// may be a token, so on POSIX file systems only the file's owner can read it.
     private static Phrase saved(Path file, String text) {
         try {
             Files.deleteIfExists(file);

@@ -8,11 +8,11 @@ import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.GridPane;
 
-/// Names and values in two columns.
+/// Renders a two-column table of names and values.
 public final class FactTable {
     private FactTable() {}
 
-    /// A line of the table.
+    /// A row of the table: a name and its value.
     ///
     /// @param code whether the value is monospaced, for comparing it character by character
     public record Fact(Phrase name, Phrase value, boolean code) {

@@ -82,7 +82,7 @@ public final class Form {
         return page;
     }
 
-    /// Returns the texts in the page's language.
+    /// Returns the localised messages in the page's language.
     public Messages messages() {
         return messages;
     }
@@ -97,7 +97,8 @@ public final class Form {
         return heading(title, () -> explanation);
     }
 
-    /// Adds the page's title and an explanation that is updated when one of the causes changes.
+    /// Adds the page's title and an explanation that is recomputed whenever one of the observable
+    /// `causes` changes.
     public Form heading(Phrase title, Supplier<Phrase> explanation, ObservableValue<?>... causes) {
         var hint = label("quiet-text");
         follow(() -> hint.setText(messages.text(explanation.get())), causes);
@@ -119,7 +120,7 @@ public final class Form {
         return block(label("quiet-text", text));
     }
 
-    /// Begins a section; what follows belongs to it.
+    /// Begins a titled section, which holds the fields that are added after it.
     public Form section(Phrase title) {
         sectionTitle = label("field-title", title);
         section = new VBox(WITHIN_SECTION, sectionTitle);
@@ -203,9 +204,9 @@ public final class Form {
         return field(id, new PasswordField(), value);
     }
 
-    /// Adds a field for a token; see [TokenArea].
+    /// Adds a text area for a join or trust token; see [TokenArea].
     ///
-    /// @param enter what Enter does
+    /// @param enter runs when the user presses Enter
     public Form token(String id, StringProperty value, Runnable enter) {
         return field(id, new TokenArea(enter), value);
     }
@@ -223,7 +224,8 @@ public final class Form {
         box.setEditable(true);
         box.setMaxWidth(Double.MAX_VALUE);
         box.getEditor().setId(id);
-        // Bind both: otherwise the box overwrites typed text with its previous value.
+        // Binds both the combo box's value and its editor's text: otherwise the box overwrites
+        // typed text with its previous value.
         box.valueProperty().bindBidirectional(value);
         box.getEditor().textProperty().bindBidirectional(value);
         lifetime.atEnd(() -> {
@@ -319,7 +321,8 @@ public final class Form {
         return add(label("field-note", text));
     }
 
-    /// Adds a note that is updated when one of the causes changes, and hidden while it is empty.
+    /// Adds a note that is recomputed whenever one of the observable `causes` changes, and hidden
+    /// while it is empty.
     public Form note(Supplier<Note> note, ObservableValue<?>... causes) {
         var label = label("field-note");
         follow(
@@ -334,8 +337,8 @@ public final class Form {
         return add(label);
     }
 
-    /// Adds content that is recomputed when one of the causes changes, and hidden while it is
-    /// absent.
+    /// Adds content that is recomputed whenever one of the observable `causes` changes, and hidden
+    /// while it is absent.
     public Form changing(
             String id, Supplier<Optional<Node>> content, ObservableValue<?>... causes) {
         var place = new VBox();
@@ -344,7 +347,8 @@ public final class Form {
                 () -> {
                     var node = content.get();
                     show(node.isPresent(), place);
-                    // re-adding the same node would take its focus away
+                    // Replaces the node only if it differs: adding the same node again would take
+                    // its focus away.
                     if (!place.getChildren().equals(node.stream().toList())) {
                         place.getChildren().setAll(node.stream().toList());
                     }

@@ -33,7 +33,7 @@ public abstract class FormWorkflow extends WizardWorkflow<FormWorkflow.Page> {
         return false;
     }
 
-    /// Whether the form holds all that [#finish] needs.
+    /// Returns whether the form's input is complete and valid, so that [#finish] can be called.
     protected abstract boolean isComplete();
 
     protected abstract void finish();

@@ -17,7 +17,9 @@ public final class NameWorkflow extends FormWorkflow {
     private final Function<String, Optional<Phrase>> check;
     private final Consumer<String> finished;
 
-    /// @param check returns what is wrong with a name that is not empty
+    /// Creates a wizard that passes the entered name to `finished`.
+    ///
+    /// @param check returns the validation error for a name that is not empty
     public NameWorkflow(
             Tasks tasks,
             Phrase title,

@@ -29,7 +29,7 @@ final class OptionList {
             button.setId(option.id());
             button.setToggleGroup(group);
             button.getStyleClass().add("verdict-title");
-            // arrow keys change the selection without firing an action event
+            // Listens to the selection, since arrow keys change it without firing an action event.
             button.selectedProperty()
                     .addListener((_, _, selected) -> {
                         if (selected) {

@@ -25,13 +25,14 @@ public final class StepsBar extends HBox {
         getStyleClass().add("steps");
     }
 
-    /// Marks one of the names as current; the steps before it are done.
+    /// Marks the step with this title as current, and the steps before it as done.
     void show(Phrase step) {
         show(names.indexOf(step));
         setAccessibleText(messages.text(step));
     }
 
-    /// Marks the step with this index as current; all are done if it is their number.
+    /// Marks the step with this index as current. An index equal to the number of steps marks all
+    /// as done.
     public void show(int current) {
         getChildren().clear();
         for (int index = 0; index < names.size(); index++) {

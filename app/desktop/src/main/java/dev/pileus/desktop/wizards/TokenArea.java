@@ -10,7 +10,9 @@ import javafx.scene.input.KeyEvent;
 final class TokenArea extends TextArea {
     private static final int ROWS = 5;
 
-    /// @param enter what Enter does
+    /// Creates an empty text area for a token.
+    ///
+    /// @param enter runs when the user presses Enter
     TokenArea(Runnable enter) {
         setPrefRowCount(ROWS);
         setMinHeight(48);

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class WizardController<P> {
     private static final int LONGEST_WORDS = 400;
 
-    /// Dialog width in pixels with a side panel; the next constant is the width without one.
+    /// The width in pixels of a wizard dialog with a side panel or a wide page.
     private static final int WIDE = 960;
 
     private static final int NARROW = 640;
@@ -70,6 +70,8 @@ final class WizardController<P> {
     @FXML private Button cancel;
     @FXML private Button next;
 
+    /// Creates the controller that displays `workflow` in the wizard frame.
+    ///
     /// @param leave closes the wizard
     WizardController(
             WizardWorkflow<P> workflow, Messages messages, Lifetime lifetime, Runnable leave) {
@@ -170,7 +172,8 @@ final class WizardController<P> {
             return;
         }
         focused = opened;
-        // a ScrollPane attaches its content only when CSS is applied; until then it has no scene
+        // Applies CSS first: until then a ScrollPane has not attached its content, which therefore
+        // has no scene.
         scene.getRoot().applyCss();
         scene.getRoot().layout(); // a list makes its rows only then
         firstInput(page)
@@ -198,7 +201,8 @@ final class WizardController<P> {
     private void advanceFromChoice(KeyEvent key) {
         boolean choice =
                 key.getTarget() instanceof ToggleButton || key.getTarget() instanceof CheckBox;
-        // a ListView would consume Enter and Escape from the fields in its rows
+        // Also handles Enter and Escape in the fields of the member grid, whose ListView would
+        // consume them.
         boolean inGrid =
                 key.getTarget() instanceof Node target
                         && page.lookup(".member-grid") instanceof ListView<?> grid

@@ -27,7 +27,9 @@ public final class WizardDialog {
     private final Optional<Content> content = Optional.of(new Frame());
     private boolean shown;
 
-    /// @param lifetime of this run; the workflow is closed with it
+    /// Creates the dialog for a wizard without showing it.
+    ///
+    /// @param lifetime the lifetime of the dialog; its end also closes the workflow
     public WizardDialog(Shell shell, WizardWorkflow<?> workflow, Lifetime lifetime) {
         this.shell = shell;
         this.workflow = workflow;
@@ -105,8 +107,8 @@ public final class WizardDialog {
         }
     }
 
-    /// Ends the wizard when another dialog replaces it, but not when one only covers it, such as
-    /// the plan for its input: the user may go back.
+    /// Ends the wizard when another dialog replaces it. A dialog that only covers it, such as the
+    /// review of its plan, does not end it, since the user may go back.
     private void endWhenReplaced(Optional<Content> dialog) {
         var below =
                 Stream.iterate(

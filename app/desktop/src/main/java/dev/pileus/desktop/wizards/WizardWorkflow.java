@@ -65,8 +65,9 @@ public abstract class WizardWorkflow<P> implements AutoCloseable {
         return question.filter(_ -> changesCluster(page()));
     }
 
-    /// Returns the consent to a plan that the wizard's pages show in place of the plan dialog. It
-    /// covers a production cluster only while the confirmation box is ticked.
+    /// Returns the user's consent to a plan that the wizard shows on its own pages instead of in
+    /// the plan dialog. The consent covers a production cluster only while the confirmation box is
+    /// ticked.
     protected final Consent consent() {
         return new Consent(true, List.of(), Optional.empty(), question.isPresent() && agreed.get());
     }
@@ -114,7 +115,7 @@ public abstract class WizardWorkflow<P> implements AutoCloseable {
     /// Returns the title of the Next button; empty to hide the button.
     protected abstract Optional<Phrase> nextTitle(P page);
 
-    /// Whether the page holds all that [#advance] needs.
+    /// Returns whether the page's input is complete and valid, so that [#advance] can be called.
     protected abstract boolean isComplete(P page);
 
     /// Processes the input of a complete page when the user presses Next.
@@ -170,7 +171,8 @@ public abstract class WizardWorkflow<P> implements AutoCloseable {
         return state.get().page();
     }
 
-    /// Whether [#next] would do something.
+    /// Returns whether [#next] may advance: no work is pending, the page is complete, and any
+    /// required confirmation is ticked.
     public final boolean isReady() {
         return state.get().waiting().isEmpty()
                 && isComplete(page())
@@ -244,7 +246,8 @@ public abstract class WizardWorkflow<P> implements AutoCloseable {
         state.set(State.at(page));
     }
 
-    /// Returns to the page before, keeping the current attempt.
+    /// Returns to the previous page without cancelling the current attempt's background work or
+    /// releasing its resources.
     protected final void dropPage() {
         state.set(State.at(pagesBefore.pop()));
     }
@@ -253,12 +256,13 @@ public abstract class WizardWorkflow<P> implements AutoCloseable {
         state.set(new State<>(page(), Optional.empty(), Optional.of(error)));
     }
 
-    /// The first page that was shown.
+    /// Returns the page on which the wizard started.
     protected final P firstPage() {
         return pagesBefore.isEmpty() ? page() : pagesBefore.getLast();
     }
 
-    /// Cancels the current attempt and begins a new one.
+    /// Cancels the background work of the current attempt, releases its resources, and begins a new
+    /// attempt.
     ///
     /// @return the new attempt's lifetime, with which to register the resources opened for it
     protected final Lifetime newAttempt() {
@@ -336,7 +340,7 @@ public abstract class WizardWorkflow<P> implements AutoCloseable {
                     Phrase.of("wizard.unexpected.advice"));
         }
 
-        /// Returns why something failed, followed by the request if it was one.
+        /// Returns a failure's error message, followed by the API request if a request failed.
         public static String wordsOf(Throwable failure) {
             return ErrorTexts.plain(failure);
         }

@@ -4,7 +4,8 @@ import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 
-/// Builds the remarks of the plans in this package.
+/// Builds the cautions and obstacles shown by the plans that grant, restrict and revoke client
+/// access.
 final class AccessTexts {
 
     private AccessTexts() {}

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// Restricts a client to projects, or gives it full access.
+/// The plan that restricts a trusted client to projects, or gives it full access.
 ///
 /// @param locksOut whether this console gives up its own rights, and so cannot undo it
 public record ClientRestriction(
@@ -31,7 +31,8 @@ public record ClientRestriction(
         obstacles = List.copyOf(obstacles);
     }
 
-    /// Writes the new scope, unless the client has neither that nor the old one.
+    /// Sets a client's restriction to `after`. Fails if the current restriction is neither `before`
+    /// nor `after`, since it was then changed elsewhere.
     public record Change(String fingerprint, ClientScope before, ClientScope after)
             implements Task {
 
@@ -95,7 +96,8 @@ public record ClientRestriction(
                 : List.of(new Step(name, text("action"), Phrase.verbatim(""), command(), change));
     }
 
-    /// The stock clients change a restriction only in an editor, or by a raw request.
+    /// Returns the equivalent `query` command, since `incus` and `lxc` change a restriction only in
+    /// an editor or by a raw request.
     private String command() {
         var body =
                 new TreeMap<>(

@@ -47,7 +47,8 @@ public record ClientRevocation(
                 commands);
     }
 
-    /// Returns the settings by which a client can keep or regain the access that it loses.
+    /// Returns a caution for each server setting by which a client could keep or regain the access
+    /// that it loses: `core.trust_ca_certificates` and `core.trust_password`.
     static List<Remark> bypasses(ClusterImage image, boolean losesAccess) {
         var bypasses = new ArrayList<Remark>();
         if (losesAccess

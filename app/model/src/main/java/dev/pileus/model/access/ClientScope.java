@@ -8,7 +8,7 @@ import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.List;
 
-/// What a client may use.
+/// The access rights of a trusted client: full access, or a restriction to a list of projects.
 ///
 /// @param projects sorted; empty unless it is restricted
 public record ClientScope(boolean restricted, List<String> projects) {
@@ -53,7 +53,8 @@ public record ClientScope(boolean restricted, List<String> projects) {
                                         "access.noProject", Phrase.firstOf(missing, NAMED, ", "))));
     }
 
-    /// Returns a caution if the client could take over the hosts.
+    /// Returns a caution if the client could take over the hosts: it has full access, or access to
+    /// a project without `restricted=true`.
     List<Remark> cautions(ClusterImage image) {
         if (!restricted) {
             return List.of(AccessTexts.remark(Tone.CAUTION, "full"));

@@ -16,8 +16,8 @@ import java.util.Optional;
 /// @param operation the id of the operation that holds it on the server
 public record OpenToken(String operation, TrustToken token, ClientScope scope) {
 
-    /// Returns the open tokens by name. Those issued by a member that is down are not listed, and
-    /// cannot be used either.
+    /// Returns the unused trust tokens, sorted by name. Those issued by a member that is down are
+    /// not listed, and cannot be used either.
     public static List<OpenToken> in(ClusterImage image) {
         return image.operations().stream()
                 .flatMap(operation -> of(operation).stream())

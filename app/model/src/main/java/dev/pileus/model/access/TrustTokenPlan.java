@@ -17,7 +17,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// Issues a trust token. The token is then among the [OpenToken]s, and never part of the outcome.
+/// The plan that issues a trust token. The token then appears among the [OpenToken]s; the plan's
+/// outcome never contains it.
 ///
 /// @param validity how long the token will be valid
 public record TrustTokenPlan(
@@ -52,8 +53,9 @@ public record TrustTokenPlan(
                 name, scope, validity(image), cautions.toList(), obstacles, commands);
     }
 
-    /// Returns what is wrong with the name for a new token. The stock clients revoke a token by its
-    /// name, so it must be unique, and cannot hold the colon that ends the name of a remote.
+    /// Returns the validation error for a new token's name, if any. `incus` and `lxc` revoke a
+    /// token by its name, so it must be unique and must not contain a colon, which ends the name of
+    /// a remote.
     public static Optional<Phrase> checkName(ClusterImage image, String name) {
         if (name.isBlank()
                 || name.chars().anyMatch(one -> one == ':' || Character.isISOControl(one))) {
@@ -114,7 +116,8 @@ public record TrustTokenPlan(
         return command.line();
     }
 
-    /// The client of LXD 5.0 issues tokens only on its default remote.
+    /// Returns raw API commands that issue and list the token, since `lxc` 5.0 issues tokens only
+    /// on its default remote.
     private String rawCommands() {
         var body =
                 new TreeMap<>(

@@ -9,8 +9,8 @@ import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.List;
 
-/// Revokes a trust token. One that is gone is an obstacle and no success, since a client may have
-/// used it.
+/// The plan that revokes a trust token. A token that no longer exists counts as an error, not a
+/// success, since a client may have used it.
 public record TrustTokenRevocation(
         String operation, String name, List<Remark> obstacles, StockCommands commands)
         implements StepPlan {

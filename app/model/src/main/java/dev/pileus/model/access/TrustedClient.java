@@ -14,12 +14,13 @@ import java.util.Optional;
 
 /// An entry of the trust store.
 ///
-/// @param own whether this console is connected with it
+/// @param own whether this console is connected with the entry's certificate
 public record TrustedClient(Certificate entry, boolean own) {
 
     private static final int SHORT = 12;
 
-    /// Returns all entries but those of servers; this console's first, then by name.
+    /// Returns the trust store's entries except those of type `server`: this console's entry first,
+    /// the rest by name.
     public static List<TrustedClient> in(ClusterImage image) {
         return image.certificates().stream()
                 .map(entry -> of(image, entry))

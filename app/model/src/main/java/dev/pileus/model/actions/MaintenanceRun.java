@@ -24,7 +24,8 @@ import org.slf4j.LoggerFactory;
 public final class MaintenanceRun {
     private static final Logger LOG = LoggerFactory.getLogger(MaintenanceRun.class);
 
-    /// How long all members may be unreachable before the wait ends. Longer than a daemon restart.
+    /// How long all members may be unreachable before the wait for the operation is given up;
+    /// longer than a daemon restart takes.
     private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(2);
 
     private final ServerApi server;
@@ -61,8 +62,8 @@ public final class MaintenanceRun {
         return new Ending.Done();
     }
 
-    /// Stops an ephemeral instance by force if it does not shut down, as an evacuation does, and
-    /// accepts that it is gone already.
+    /// Runs one step. As in an evacuation, an ephemeral instance that does not shut down is stopped
+    /// by force; one that is already gone counts as stopped.
     private Ending run(PlanStep step) {
         var ending = new Request(server, step, silence, false).run();
         if (!(step.sentence() instanceof Sentence.StopEphemeral)) {
@@ -96,7 +97,7 @@ public final class MaintenanceRun {
     /// @param silence how long all members may be unreachable
     /// @param force whether a stop does not wait for the instance to shut down
     private record Request(ServerApi server, PlanStep step, Duration silence, boolean force) {
-        /// The timeout of one wait request. The operation itself may take hours.
+        /// The timeout of one request that waits for the operation, which itself may take hours.
         private static final Duration NEWS = Duration.ofMinutes(1);
 
         private static final int SECONDS_TO_STOP = 30;
@@ -193,8 +194,8 @@ public final class MaintenanceRun {
             }
         }
 
-        /// Returns whether the cluster works, but has lost the step's member; false if the cluster
-        /// cannot be asked.
+        /// Returns whether the cluster answers but the member that is being evacuated or restored
+        /// is offline; false if the cluster cannot be asked.
         private boolean isOffline() {
             var member = step.sentence().member();
             try {
@@ -206,7 +207,8 @@ public final class MaintenanceRun {
             }
         }
 
-        /// Sends a request to the member, since a maintenance status hides that it is offline.
+        /// Returns whether the member answers a request, since a maintenance status such as
+        /// Evacuated hides that it is offline.
         private boolean answers(String member) {
             try {
                 server.server().get(member);

@@ -18,7 +18,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Compares a plan with the members and instances as they are after its run.
+/// Compares an evacuation or restore plan with the state of the members and instances after its
+/// run.
 final class PlanCheck {
     private final Plan plan;
     private final Map<String, MemberStatus> members;

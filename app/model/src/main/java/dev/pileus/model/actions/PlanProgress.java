@@ -14,7 +14,8 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// The progress of a running plan for each instance, derived from one cluster image.
+/// The progress of a running evacuation or restore for each instance, derived from one snapshot of
+/// the cluster's state.
 ///
 /// @param stages in the plan's order
 public record PlanProgress(SequencedMap<InstanceKey, Stage> stages) {
@@ -39,9 +40,9 @@ public record PlanProgress(SequencedMap<InstanceKey, Stage> stages) {
         DONE
     }
 
-    /// Derives the stages from the progress text of the member's operation and from the instances
-    /// themselves. Servers begin instances in order, but may handle several at once: one that comes
-    /// before the current one and should move is done only when it has left.
+    /// Derives each instance's stage from the progress text of the member's operation and from the
+    /// instance's state. Servers start on instances in order but may handle several at once, so an
+    /// earlier instance that should move counts as done only when it has left its member.
     public static PlanProgress of(Plan plan, ClusterImage image) {
         var present = present(plan.member(), image);
         var goals = Goal.of(plan);

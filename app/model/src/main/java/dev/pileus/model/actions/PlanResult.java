@@ -25,7 +25,8 @@ public record PlanResult(Plan plan, Ending ending, List<InstanceResult> instance
                         .allMatch(one -> one.verdict() == InstanceResult.Verdict.AS_PLANNED);
     }
 
-    /// Returns false if the instances could not be read afterwards.
+    /// Returns whether the instances were compared with the plan after the run; false if they could
+    /// not be read.
     public boolean isChecked() {
         return !instances.isEmpty() || Goal.of(plan).isEmpty();
     }
@@ -45,7 +46,7 @@ public record PlanResult(Plan plan, Ending ending, List<InstanceResult> instance
                 .count();
     }
 
-    /// How the server's part of a plan ended.
+    /// How the server-side operation of an evacuation or restore ended.
     public sealed interface Ending {
         record Done() implements Ending {}
 
@@ -77,14 +78,15 @@ public record PlanResult(Plan plan, Ending ending, List<InstanceResult> instance
         /// How the state of an instance compares with the plan.
         public enum Verdict {
             AS_PLANNED,
-            /// Moved, but to another member than predicted.
+            /// The instance was moved, but to a different member than predicted.
             ELSEWHERE,
-            /// Still on its original member and not handled.
+            /// The instance is still on its original member and was not handled.
             NOT_MOVED,
-            /// Stopped and in need of a manual start: it was planned to run, or it ran before and
-            /// no restore will start it.
+            /// The instance is stopped and needs a manual start: it was planned to run, or it ran
+            /// before and no restore will start it.
             LEFT_STOPPED,
-            /// In its planned place, but running although it was planned to be stopped.
+            /// The instance is on its planned member, but runs although it was planned to be
+            /// stopped.
             STILL_RUNS,
             /// There is no such instance any more.
             GONE

@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// The plan that replaces the cluster certificate. A failed check is an obstacle, a doubtful one a
-/// caution.
+/// The plan that replaces the cluster certificate. A failed certificate check blocks the plan; a
+/// doubtful one only adds a caution.
 ///
 /// @param before the fingerprint of the current cluster certificate
 public record CertificateChange(
@@ -33,7 +33,8 @@ public record CertificateChange(
         checks = List.copyOf(checks);
     }
 
-    /// The side that asks for the replacement, and whose connection must outlive it.
+    /// The clock and callbacks of the client that requests the replacement, whose connection must
+    /// survive the change of certificate.
     ///
     /// @param time decides whether the certificate is valid now
     /// @param expect receives the certificates that the connection must accept from then on
@@ -99,7 +100,8 @@ public record CertificateChange(
         return new Remark(Tone.DANGER, Phrase.of(key), Phrase.of(key + ".detail"));
     }
 
-    /// Only the names and the dates can be doubtful.
+    /// Returns the caution for a doubtful check. Only two checks can be doubtful: the subject
+    /// alternative names and the expiry date.
     private static Remark caution(CertificateCheck check) {
         return new Remark(
                 Tone.CAUTION,

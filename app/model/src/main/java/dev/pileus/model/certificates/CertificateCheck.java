@@ -40,7 +40,8 @@ public sealed interface CertificateCheck {
         FAILS
     }
 
-    /// Checks the validity period. Doubtful if it ends within 30 days.
+    /// Checks the certificate's validity period. The verdict is `DOUBTFUL` if it ends within 30
+    /// days.
     record Dates(Verdict verdict, Instant from, Instant until) implements CertificateCheck {}
 
     /// Checks the subject alternative names. Members verify each other by any DNS name of the
@@ -57,8 +58,8 @@ public sealed interface CertificateCheck {
     /// Checks the extended key usage: some certificates are for clients or for signing only.
     record Usage(Verdict verdict) implements CertificateCheck {}
 
-    /// Checks that all members are online: one that misses the change rejects the others
-    /// afterwards.
+    /// Checks that all members are online, since a member that misses the certificate change
+    /// rejects the other members afterwards.
     ///
     /// @param silent the members that are not known to answer, in any status
     record Online(Verdict verdict, List<String> silent) implements CertificateCheck {
@@ -146,7 +147,7 @@ public sealed interface CertificateCheck {
         }
     }
 
-    /// Gives a host its one spelling. Returns a wildcard name unchanged.
+    /// Returns the canonical form of a host name or IP address. Returns a wildcard name unchanged.
     private static String canonical(String host) {
         return HostAddress.tryParse(host).map(HostAddress::host).orElse(host);
     }

@@ -64,7 +64,8 @@ public final class CertificateReplacement {
         return HostAddress.tryParse(host).flatMap(HostAddress::ip).isPresent();
     }
 
-    /// Replaces the certificate without any guard.
+    /// Replaces the cluster certificate directly, without the plan runner's checks for read-only
+    /// connections, obstacles and consent.
     ///
     /// @deprecated run the plan of a `ClusterRequest.ReplaceCertificate`
     @Deprecated
@@ -129,7 +130,7 @@ public final class CertificateReplacement {
                 }
                 latest = Presented.OLD;
             } catch (ClientException | IllegalArgumentException notNow) {
-                // retry: the member may be restarting its listener
+                // Ignores the failure and polls again: the member may be restarting its listener.
             }
         } while (System.nanoTime() < end && Pause.of(POLL_INTERVAL));
         return latest;

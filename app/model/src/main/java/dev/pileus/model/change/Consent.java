@@ -5,8 +5,8 @@ import dev.pileus.model.text.Remark;
 import java.util.List;
 import java.util.Optional;
 
-/// What the user has seen and agreed to. It covers a plan only as far as the plan warns of nothing
-/// else.
+/// What the user has seen of a plan and agreed to. It does not cover a plan that has cautions or an
+/// acknowledgement beyond those recorded here.
 ///
 /// @param reviewed whether the user has seen a plan
 /// @param cautions the cautions that it showed
@@ -30,7 +30,8 @@ public record Consent(
         return new Consent(true, plan.cautions(), plan.acknowledgement(), false);
     }
 
-    /// Returns a copy that also confirms the production cluster.
+    /// Returns a copy in which the user has also confirmed that a production cluster may be
+    /// changed.
     public Consent onProduction() {
         return new Consent(reviewed, cautions, acknowledgement, true);
     }

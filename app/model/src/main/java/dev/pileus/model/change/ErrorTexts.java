@@ -18,8 +18,8 @@ public final class ErrorTexts {
         };
     }
 
-    /// Returns the text for a place that cannot translate: the English reason, then the request on
-    /// a line of its own.
+    /// Describes an exception for callers that cannot localise: the English reason, then the failed
+    /// request on a line of its own.
     public static String plain(Throwable failure) {
         return failure instanceof ClientException failed
                 ? failed.reason() + "\n" + request(failed)
@@ -30,12 +30,12 @@ public final class ErrorTexts {
         return Objects.requireNonNullElse(failure.getMessage(), failure.getClass().getSimpleName());
     }
 
-    /// Returns a text without the request that it may name.
+    /// Returns an error text without its description of the failed request.
     public static Phrase reason(Phrase text) {
         return text instanceof Phrase.Failed failed ? failed.reason() : text;
     }
 
-    /// Returns the request that a text names; empty if it names none.
+    /// Returns the description of the failed request in an error text; empty if it has none.
     public static String request(Phrase text) {
         return text instanceof Phrase.Failed failed ? failed.request() : "";
     }

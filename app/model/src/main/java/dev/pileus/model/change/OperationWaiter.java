@@ -28,8 +28,8 @@ public final class OperationWaiter {
         return finish(server, accepted, limit, _ -> {});
     }
 
-    /// Waits for a background operation in the same way, passing the progress that the server
-    /// reports (0 to 1) to `share`.
+    /// Waits for a background operation, tries to cancel it if the user cancels the plan, and
+    /// passes the progress that the server reports (0 to 1) to `share`.
     public static Optional<Operation> finish(
             ServerApi server, Accepted accepted, Duration limit, DoubleConsumer share) {
         if (!(accepted instanceof Accepted.Running(var operation))) {
@@ -64,7 +64,8 @@ public final class OperationWaiter {
         try {
             operation.share().ifPresent(share);
         } catch (FailedException stopped) {
-            // the user has cancelled; the caller must cancel the operation and wait for its end
+            // Ignores the user's cancellation here: the caller must cancel the operation and wait
+            // for its end.
         }
     }
 

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
-/// The only code that executes plans. It refuses a plan on the same guards whether a dialog, a
-/// gesture or a command asks for it. Thread-safe.
+/// The only code that executes plans. It applies the same checks (read-only connection, obstacles,
+/// user consent) whether a dialog, a gesture or a command starts the plan. Thread-safe.
 public final class PlanRunner {
     private final ServerApi server;
     private final Supplier<ConnectionMark> mark;
@@ -30,8 +30,8 @@ public final class PlanRunner {
         return new PlanRunner(connection.api(), connection::mark);
     }
 
-    /// Gives a plan access to the server. Only the runner creates one, so no caller can skip the
-    /// guards.
+    /// Gives a plan access to the server. Only the runner can create a permit, so no caller can
+    /// skip its checks.
     public static final class Permit {
         private final ServerApi server;
 
@@ -92,8 +92,8 @@ public final class PlanRunner {
                 : Outcome.failed(refusals);
     }
 
-    /// Runs a plan like [#run], for a caller that shows no progress and reacts to the kind of a
-    /// failure.
+    /// Runs a plan like [#run], but without progress reports, and throws on failure so that the
+    /// caller can react to the exception's type.
     ///
     /// @throws dev.pileus.client.ClientException of the first step that failed with one
     /// @throws StepPlan.FailedException if the plan is refused or fails in another way
@@ -118,12 +118,12 @@ public final class PlanRunner {
 
         @Override
         public void tell(Phrase what, double share) {
-            // not shown
+            // Ignores the overall progress: only the first failure is recorded.
         }
 
         @Override
         public void tell(Object row, PlanSheet.State state) {
-            // not shown
+            // Ignores the row states: only the first failure is recorded.
         }
     }
 }

@@ -31,7 +31,7 @@ public record PlanSheet(
         remarks = List.copyOf(remarks);
     }
 
-    /// What happens to one object, e.g. an instance.
+    /// A row of the plan dialog's table: what the change does to one entity, e.g. an instance.
     ///
     /// @param key identifies the row in progress reports
     /// @param tone the colour of the action and of the impact on users
@@ -52,7 +52,7 @@ public record PlanSheet(
     public record Approval(
             String title, boolean possible, boolean destructive, String acknowledgement) {
 
-        /// Returns a copy whose check box also confirms a statement, which comes first.
+        /// Returns a copy with `statement` prepended to the text of the confirmation check box.
         public Approval confirming(String statement) {
             return new Approval(
                     title, possible, destructive, (statement + " " + acknowledgement).strip());

@@ -11,8 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// A change that the user sees before it runs. It is computed from an image of the cluster, without
-/// asking a server; equal changes show and do the same. [PlanRunner] runs it.
+/// A change to the cluster that the user reviews before it runs. It is computed from a snapshot of
+/// the cluster's state, without asking a server; equal changes show and do the same. [PlanRunner]
+/// runs it.
 public interface PlannedChange {
     /// Returns the localized content of the plan dialog.
     PlanSheet sheet(Messages messages);
@@ -59,7 +60,8 @@ public interface PlannedChange {
         return Optional.empty();
     }
 
-    /// Derives the row states from a cluster image while the change runs, by row key.
+    /// Derives the progress of each table row, by row key, from the current cluster state while the
+    /// change runs.
     default Map<Object, State> states(ClusterImage now) {
         return Map.of();
     }
@@ -81,7 +83,7 @@ public interface PlannedChange {
 
         /// Reports the exception that has ended a step, which the outcome holds only as text.
         default void failed(RuntimeException cause) {
-            // the outcome says it
+            // Does nothing by default: the outcome already describes the failure.
         }
 
         /// Returns whether the user has cancelled the remaining steps.
@@ -89,7 +91,8 @@ public interface PlannedChange {
             return false;
         }
 
-        /// Returns whether an earlier attempt has completed the row.
+        /// Returns whether an earlier attempt has completed the step of this table row, so that a
+        /// retry skips it.
         default boolean isDone(Object row) {
             return false;
         }
@@ -117,8 +120,8 @@ public interface PlannedChange {
             return new Outcome(false, remarks, Map.of(), Optional.empty());
         }
 
-        /// Returns the outcome of an undo: after a success, it first says that the change was
-        /// undone.
+        /// Returns this outcome worded for an undo: after a success, its first remark says that the
+        /// change was undone.
         public Outcome asUndo() {
             if (!isDone) {
                 return this;

@@ -23,7 +23,7 @@ import java.util.stream.Gatherers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs the steps of a plan and collects their failures. Each instance serves one run.
+/// Runs the steps of a plan and collects their failures. An executor is used for one run only.
 final class StepExecutor {
     private static final Logger LOG = LoggerFactory.getLogger(StepExecutor.class);
 

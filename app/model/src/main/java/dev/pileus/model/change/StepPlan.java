@@ -26,7 +26,8 @@ public interface StepPlan extends PlannedChange {
     /// subject of the failed step as `{0}`.
     String key();
 
-    /// Returns the format arguments of all these messages except `failed`.
+    /// Returns the format arguments of the plan's messages `title`, `subtitle`, `run`, `activity`
+    /// and `done`.
     List<Object> arguments();
 
     List<Step> steps();
@@ -51,8 +52,8 @@ public interface StepPlan extends PlannedChange {
         return text("subtitle");
     }
 
-    /// Returns the result after all steps have succeeded. A green one leaves the window by itself,
-    /// so one that the user must act on needs another tone.
+    /// Returns the message shown after all steps have succeeded. One with the tone `OK` disappears
+    /// after a timeout, so a result that the user must act on needs another tone.
     default Remark result() {
         return new Remark(Tone.OK, text("done"));
     }
@@ -81,7 +82,7 @@ public interface StepPlan extends PlannedChange {
         return "plan.effect";
     }
 
-    /// Returns the rows of the table; by default, one per step.
+    /// Returns the rows of the plan dialog's table; by default, one per step.
     default List<PlanSheet.Row> rows(Messages messages) {
         return steps().stream().map(step -> step.row(messages)).toList();
     }
@@ -104,7 +105,8 @@ public interface StepPlan extends PlannedChange {
         /// Reports whether the user has cancelled the plan; bound while a task runs.
         ScopedValue<BooleanSupplier> STOPPED = ScopedValue.newInstance();
 
-        /// Receives how a step that succeeds differs from its plan; bound while a task runs.
+        /// Receives descriptions of how a successful step's result differs from what was planned;
+        /// bound while a task runs.
         ScopedValue<Consumer<Phrase>> DIFFERENCES = ScopedValue.newInstance();
 
         /// Sends the requests and blocks until they have completed.

@@ -1,4 +1,5 @@
-/// How a change is shown and run: the contract of all plans, and the runner that guards them.
+/// How a change to the cluster is shown and run: the interface of all plans, and the runner that
+/// checks and executes them.
 @NullMarked
 package dev.pileus.model.change;
 

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// How far a build is, as a table of servers and phases. Immutable.
+/// The progress of a cluster build, as a table of servers and phases. Immutable.
 public final class BuildProgress {
     private final List<BuildStep> steps;
     private final Map<BuildStep, State> states;
@@ -48,11 +48,11 @@ public final class BuildProgress {
         }
     }
 
-    /// A server, or the whole cluster.
+    /// A row of the progress table, for one server or for the steps that concern the whole cluster.
     ///
     /// @param phases one state for each of the [#columns]
-    /// @param step the one that runs or has failed; else empty
-    /// @param spoken the row for a screen reader
+    /// @param step the title of the step that is running or has failed; otherwise empty
+    /// @param spoken the row's text for a screen reader
     public record Row(Phrase name, List<State> phases, Phrase step, Phrase spoken) {
         public Row {
             phases = List.copyOf(phases);
@@ -75,14 +75,16 @@ public final class BuildProgress {
         return new BuildProgress(steps, changed);
     }
 
-    /// Returns the progress of a build that has ended: a step that was running has failed.
+    /// Returns a copy for a build that has ended, in which every step that was still running is
+    /// marked as failed.
     public BuildProgress stopped() {
         var changed = new HashMap<>(states);
         changed.replaceAll((_, state) -> state == State.RUNNING ? State.FAILED : state);
         return new BuildProgress(steps, changed);
     }
 
-    /// Returns how many steps are done, and the first one that runs.
+    /// Returns a status message with the number of completed steps and the title of the first
+    /// running step.
     public Remark summary() {
         var current = steps.stream().filter(step -> state(step) == State.RUNNING).findFirst();
         var done = steps.stream().filter(step -> state(step) == State.DONE).count();
@@ -101,7 +103,8 @@ public final class BuildProgress {
         return phases().stream().map(BuildProgress::title).toList();
     }
 
-    /// Returns a row for each server, and last one for the steps that concern all.
+    /// Returns a row for each server, followed by a row for the steps that concern the whole
+    /// cluster.
     public List<Row> rows() {
         var phases = phases();
         return steps.stream()
@@ -115,7 +118,8 @@ public final class BuildProgress {
                 .toList();
     }
 
-    /// Returns the failed step with the causes and the advice; empty if the build is complete.
+    /// Returns an error message with the build's failed step, the causes and advice; empty if the
+    /// build is complete.
     public static Optional<Remark> failure(CloudBuild.Outcome outcome) {
         if (outcome.isDone()) {
             return Optional.empty();
@@ -137,7 +141,7 @@ public final class BuildProgress {
                                         .toList())));
     }
 
-    /// Returns what a step does, after the name of its server.
+    /// Returns a build step's title, prefixed with the name of its server.
     static Phrase title(BuildStep step) {
         return Phrase.of("cloud.review.step", name(step.member()), NoticeTexts.of(step.title()));
     }
@@ -189,7 +193,7 @@ public final class BuildProgress {
         return states.getOrDefault(step, State.PENDING);
     }
 
-    /// A phase is done only when all its steps are.
+    /// Returns the combined state of a phase's steps; `DONE` only if all of them are done.
     private State state(List<BuildStep> phase) {
         var all = phase.stream().map(this::state).toList();
         return Stream.of(State.FAILED, State.RUNNING, State.PENDING, State.DONE)

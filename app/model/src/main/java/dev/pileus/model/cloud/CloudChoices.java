@@ -20,19 +20,23 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The choices for the chosen servers, with what else may be chosen. Each edit returns a copy.
+/// The user's storage and network settings for the servers of a cluster build, with the
+/// alternatives that those servers support. Each edit returns a copy.
 public record CloudChoices(Survey survey, CloudSpec spec) {
-    /// The delays that are offered for healing, in seconds; 0 for never.
+    /// The delays that are offered for automatic healing of an offline member, in seconds; 0 for
+    /// never.
     public static final List<Integer> HEALING_DELAYS =
             List.of(0, 60, 120, CloudProposal.USUAL_HEAL_AFTER, 900);
 
-    /// Returns the defaults, or the choices of an unfinished set-up.
+    /// Returns the default settings for the surveyed servers, or the settings of an unfinished
+    /// cluster build on them.
     public static CloudChoices proposed(Survey survey, String newId) {
         return new CloudChoices(survey, CloudProposal.of(survey, newId));
     }
 
-    /// Carries the choices over to a later survey, perhaps of other servers. Untouched defaults are
-    /// proposed anew. A disk that has changed loses its use, and with it the consent to erase it.
+    /// Carries the settings over to a later survey, perhaps of other servers. Unedited defaults are
+    /// computed again. A disk that has changed loses its assignment, and with it the consent to
+    /// erase it.
     public CloudChoices forServers(Survey now) {
         var fresh = proposed(now, spec.id());
         if (!fresh.spec.id().equals(spec.id())
@@ -53,7 +57,8 @@ public record CloudChoices(Survey survey, CloudSpec spec) {
         return new CloudChoices(now, spec.withMembers(Stream.concat(kept, added).toList()));
     }
 
-    /// Returns the same choices for a survey that was taken after their build had failed.
+    /// Returns the unchanged settings with a new survey of the servers, taken after their build had
+    /// failed.
     public CloudChoices afterFailure(Survey now) {
         var names = spec.members().stream().map(CloudSpec.Member::name).collect(Collectors.toSet());
         return new CloudChoices(now.only(names), spec);
@@ -72,7 +77,7 @@ public record CloudChoices(Survey survey, CloudSpec spec) {
         return survey.server(name).flatMap(SurveyedServer::report);
     }
 
-    /// Returns why these choices cannot be built, if so.
+    /// Returns why no cluster can be built with these settings; empty if one can.
     public Optional<Remark> obstacles() {
         var obstacles = CloudPlan.of(spec, survey).obstacles();
         return obstacles.isEmpty()
@@ -85,18 +90,21 @@ public record CloudChoices(Survey survey, CloudSpec spec) {
                                         obstacles.stream().map(NoticeTexts::of).toList())));
     }
 
-    /// Returns whether a disk with data has a use, but no consent to erase it.
+    /// Returns whether a disk that holds data is assigned to a pool without the user's consent to
+    /// erase it.
     public boolean lacksConsent() {
         return spec.members().stream()
                 .anyMatch(one -> new DiskUses(this, one.name()).lacksConsent());
     }
 
-    /// Returns the drivers for the local pool; the last one is empty, for no such pool.
+    /// Returns the storage drivers offered for the local pool; the last entry is the empty string,
+    /// for no local pool.
     public List<String> localDrivers() {
         return Stream.concat(CloudProposal.localDrivers(survey).stream(), Stream.of("")).toList();
     }
 
-    /// Returns why the other drivers are not offered, with one server for each.
+    /// Returns why each unavailable storage driver is not offered for the local pool, naming one
+    /// server that lacks it.
     public List<Remark> missingDrivers() {
         return HostReport.Feature.LOCAL_DRIVERS.stream()
                 .flatMap(driver -> CloudProposal.lacking(survey, driver).stream().limit(1))
@@ -121,7 +129,8 @@ public record CloudChoices(Survey survey, CloudSpec spec) {
         return reasons(CloudProposal.networkObstacles(survey, kind));
     }
 
-    /// Sets the driver. One that takes no disk leaves the disks of the local pool unused.
+    /// Sets the local pool's storage driver. With `dir` or no driver, the disks assigned to the
+    /// local pool become unused.
     public CloudChoices withLocalDriver(String driver) {
         var changed = with(spec.withLocalDriver(driver));
         return changed.localTakesDisk()
@@ -129,7 +138,7 @@ public record CloudChoices(Survey survey, CloudSpec spec) {
                 : changed.withEach(one -> one.withDisks(Optional.empty(), one.osds()));
     }
 
-    /// Turns Ceph on, with the free disks, or off.
+    /// Enables Ceph and assigns the free disks to it, or disables Ceph and releases its disks.
     public CloudChoices withCeph(boolean on) {
         if (on == spec.ceph().isPresent()) {
             return this;
@@ -147,7 +156,7 @@ public record CloudChoices(Survey survey, CloudSpec spec) {
                         on, ceph.publicNetwork(), ceph.internalNetwork(), ceph.healAfter()));
     }
 
-    /// Sets the delay of healing; 0 for never.
+    /// Sets the delay in seconds before an offline member is healed automatically; 0 for never.
     public CloudChoices withHealing(int seconds) {
         return withCephSettings(ceph ->
                 new CloudSpec.Ceph(
@@ -201,7 +210,8 @@ public record CloudChoices(Survey survey, CloudSpec spec) {
         return with(spec.withCeph(spec.ceph().map(change)));
     }
 
-    /// Gives Ceph the free disks that the local pool does not need; its only one, if need be.
+    /// Assigns a member's free disks to Ceph, except the local pool's disk. If that is the only
+    /// free disk, Ceph takes it from the local pool.
     private CloudSpec.Member withFreeDisksForCeph(CloudSpec.Member member) {
         var free =
                 report(member.name()).map(HostReport::disks).orElse(List.of()).stream()

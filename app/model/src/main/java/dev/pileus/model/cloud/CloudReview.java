@@ -19,7 +19,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// What a build would do, in the words of the review.
+/// Describes what a cluster build would do, for the review page that the user sees before starting
+/// it.
 public final class CloudReview {
     private static final int MOST_NAMES = 12;
 
@@ -64,7 +65,8 @@ public final class CloudReview {
                 .toList();
     }
 
-    /// Returns whether the consent to another review's erasures covers those of this one.
+    /// Returns whether every disk that this plan erases is also erased by `other`, so that the
+    /// consent to `other` covers it.
     public boolean erasesNoMoreThan(CloudReview other) {
         return Set.copyOf(other.plan.erasures()).containsAll(plan.erasures());
     }
@@ -73,7 +75,8 @@ public final class CloudReview {
         return erasesNoMoreThan(other) && other.erasesNoMoreThan(this);
     }
 
-    /// Returns the obstacles or else the verdict, and the cautions.
+    /// Returns the build's obstacles or, if there are none, the verdict on its fault tolerance,
+    /// followed by the cautions.
     public List<Remark> remarks() {
         var cautions = plan.cautions();
         return Stream.concat(
@@ -88,7 +91,8 @@ public final class CloudReview {
                 .toList();
     }
 
-    /// Returns which failures the cluster would survive; in green only if no verdict warns.
+    /// Returns which failures the planned cluster would survive. The tone is `OK` only if none of
+    /// the plan's verdicts is a warning.
     Optional<Remark> verdict() {
         var verdicts = plan.verdicts();
         var tone =
@@ -115,8 +119,8 @@ public final class CloudReview {
         return Phrase.firstOf(names, MOST_NAMES, ", ");
     }
 
-    /// Names the pool and its driver; only the driver for an existing pool, which may have any
-    /// name.
+    /// Describes the local storage pool by name and driver; when servers are added, by driver only,
+    /// since the existing pool may have any name.
     public Phrase localPool() {
         if (choices.isAddition() && !spec.localDriver().isEmpty()) {
             return Phrase.verbatim(spec.localDriver());
@@ -153,7 +157,7 @@ public final class CloudReview {
                 : new Phrase.Joined(" · ", List.of(kind, Phrase.verbatim(network.underlay())));
     }
 
-    /// Returns the delay of healing, such as `after 5 min`.
+    /// Formats the delay before automatic healing, such as `after 5 min`.
     public static Phrase healing(int seconds) {
         return seconds == 0
                 ? Phrase.of("cloud.disks.healing.never")
@@ -164,7 +168,8 @@ public final class CloudReview {
         return plan.steps().stream().map(BuildProgress::title).toList();
     }
 
-    /// Writes the choices as a preseed, and returns what to tell the user.
+    /// Writes the build's settings to a preseed file, and returns the confirmation message for the
+    /// user.
     public Remark saveAnswers(Path file) throws IOException {
         Files.writeString(file, CloudPreseed.write(spec, choices.survey()));
         return new Remark(

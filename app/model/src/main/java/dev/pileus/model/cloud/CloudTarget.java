@@ -28,21 +28,23 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Where servers go: into a new cluster, or into a connected one. Every method but [#isNew] blocks.
+/// The destination of the servers in a build: a new cluster, or the connected cluster. Every method
+/// but [#isNew] blocks.
 public abstract sealed class CloudTarget {
     private CloudTarget() {}
 
-    /// How a complete build ends for the console.
+    /// The result of a completed cluster build, as the console reports it.
     ///
     /// @param connection the name under which a new cluster was saved
-    /// @param remarks the success, and the warnings of the build
+    /// @param remarks the success message, and the warnings of the build
     public record Result(Optional<String> connection, List<Remark> remarks) {
         public Result {
             remarks = List.copyOf(remarks);
         }
     }
 
-    /// Returns a cluster that is yet to be built. It will trust the console and be saved.
+    /// Returns the target for building a new cluster. The cluster will trust the console's
+    /// certificate, and its connection will be saved.
     ///
     /// @param self the console's name in the cluster's trust store
     public static CloudTarget newCluster(OwnIdentity own, String self, ConnectionBook book) {
@@ -57,9 +59,9 @@ public abstract sealed class CloudTarget {
         return this instanceof Fresh;
     }
 
-    /// Runs the reviewed plan. An interrupt lets no further step begin.
+    /// Runs the reviewed build plan. After the thread is interrupted, no further step begins.
     ///
-    /// @param confirmed whether the user has agreed to the review's erasures
+    /// @param confirmed whether the user has agreed to erase the disks that the review lists
     /// @param listener is called on any thread, one call at a time
     public final CloudBuild.Outcome build(
             CloudReview review, boolean confirmed, Consumer<BuildProgress> listener)
@@ -90,7 +92,8 @@ public abstract sealed class CloudTarget {
 
     abstract Optional<ExistingCluster> existing();
 
-    /// Returns the client that the cluster is to trust.
+    /// Returns the client certificate to add to a new cluster's trust store; empty for an existing
+    /// cluster.
     abstract Optional<CloudBuild.Client> client() throws IOException;
 
     abstract Optional<String> save(ClusterFacts cluster) throws IOException;
@@ -118,7 +121,8 @@ public abstract sealed class CloudTarget {
                             self, PemCertificates.text(List.of(own.get().certificate()))));
         }
 
-        /// Names the connection after the first member, and never replaces that of another cluster.
+        /// Saves the new cluster's connection under the name of its first member, with a number
+        /// appended if another connection has that name.
         @Override
         Optional<String> save(ClusterFacts cluster) throws IOException {
             var pin = Optional.of(new Fingerprint(cluster.fingerprint()));
@@ -166,7 +170,8 @@ public abstract sealed class CloudTarget {
                             new ApiDaemon(connection.api()), connection.cephServices()));
         }
 
-        /// Refuses a read-only connection, whose flag guards neither the new servers nor Ceph.
+        /// Returns no client, and throws for a read-only connection: its read-only flag would not
+        /// stop the changes to the new servers or to Ceph.
         @Override
         Optional<CloudBuild.Client> client() {
             if (connection.mark().readOnly()) {

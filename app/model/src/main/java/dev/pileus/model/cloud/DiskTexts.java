@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Describes disks.
+/// Formats the size, type and model of a server's disks for display.
 final class DiskTexts {
     private DiskTexts() {}
 
@@ -23,7 +23,7 @@ final class DiskTexts {
                 " ", List.of(new Phrase.Bytes(disk.size()), Phrase.verbatim(type)));
     }
 
-    /// Returns the size, the type and the model.
+    /// Returns a disk's size, type and model.
     static Phrase description(HostReport.Disk disk) {
         return disk.model().isBlank()
                 ? kind(disk)

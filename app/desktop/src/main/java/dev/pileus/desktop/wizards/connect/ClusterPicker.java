@@ -14,7 +14,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Maps saved connections and remotes of the stock clients to entries of the cluster picker.
+/// Maps saved connections and the remotes of the `incus` and `lxc` clients to entries of the
+/// cluster picker.
 final class ClusterPicker {
     private static final String SAVED = "saved:";
 
@@ -30,7 +31,8 @@ final class ClusterPicker {
         return SAVED + saved.name();
     }
 
-    /// Returns whether an id has the form of a saved connection's, and not of a remote's.
+    /// Returns whether a picker entry's ID denotes a saved connection rather than a remote of
+    /// `incus` or `lxc`.
     static boolean isSaved(String id) {
         return id.startsWith(SAVED);
     }
@@ -53,7 +55,8 @@ final class ClusterPicker {
                         .map(Offer::connection);
     }
 
-    /// Returns the entry for an open connection: that of its saved connection or remote, if any.
+    /// Returns the picker entry for an open connection, preferring that of the matching saved
+    /// connection or client remote.
     ClusterEntry entry(SavedConnection connection) {
         return book.named(connection.name())
                 .filter(saved -> sameServer(saved, connection))
@@ -62,7 +65,8 @@ final class ClusterPicker {
                 .orElseGet(() -> saved(connection));
     }
 
-    /// Returns the server's remote name in a stock client; empty if no client has it.
+    /// Returns the name of the server's remote in the `incus` or `lxc` client; empty if neither has
+    /// one.
     String stockName(SavedConnection connection) {
         return offerOf(connection).map(Offer::name).orElse("");
     }
@@ -102,7 +106,7 @@ final class ClusterPicker {
                 Tone.NEUTRAL);
     }
 
-    /// The first address, and how many more there are.
+    /// Describes the endpoints by the first address and the number of further ones.
     private static Phrase briefly(List<Endpoint> endpoints) {
         var first = ConnectionNames.addressOf(endpoints.getFirst());
         return endpoints.size() == 1

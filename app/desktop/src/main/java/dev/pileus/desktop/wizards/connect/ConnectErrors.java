@@ -18,6 +18,8 @@ import java.util.function.Consumer;
 final class ConnectErrors {
     private final Consumer<SavedConnection> retry;
 
+    /// Creates the converter with the action behind its offer to use the console's own certificate.
+    ///
     /// @param retry opens a connection with the console's own certificate
     ConnectErrors(Consumer<SavedConnection> retry) {
         this.retry = retry;

@@ -36,7 +36,7 @@ final class ConnectInputs {
         BY_EYE,
         SAME,
         DIFFERENT,
-        /// The pasted text is no fingerprint.
+        /// The pasted text is not a valid fingerprint.
         UNREADABLE;
 
         static Comparison of(String pasted, Fingerprint presented) {
@@ -57,7 +57,7 @@ final class ConnectInputs {
 
     final ObjectProperty<Way> way = new SimpleObjectProperty<>(Way.FOUND);
 
-    /// The selected remote of a stock client.
+    /// The selected remote of the `incus` or `lxc` client.
     final ObjectProperty<Optional<Offer>> offer = new SimpleObjectProperty<>(Optional.empty());
 
     final StringProperty address = new SimpleStringProperty("");
@@ -67,7 +67,8 @@ final class ConnectInputs {
 
     final StringProperty socket = new SimpleStringProperty("");
 
-    /// The fingerprint that the presented one is compared with.
+    /// The fingerprint that the user has pasted, for comparison with that of the certificate that
+    /// the server presents.
     final StringProperty expected = new SimpleStringProperty("");
 
     final ObjectProperty<Introduction> introduction =

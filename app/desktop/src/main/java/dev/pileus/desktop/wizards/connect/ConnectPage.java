@@ -12,7 +12,8 @@ sealed interface ConnectPage {
     /// Asks which server to connect to.
     record Choose() implements ConnectPage {}
 
-    /// A connection that was picked elsewhere is being opened.
+    /// Shows progress while a connection that was chosen outside the wizard, e.g. in the cluster
+    /// picker, is opened.
     record Reach(SavedConnection connection) implements ConnectPage {}
 
     /// Asks for the passphrase of the client's private key.
@@ -49,14 +50,16 @@ sealed interface ConnectPage {
 
     /// The source of the expected fingerprint.
     enum Expectation {
-        /// The certificate pinned by a saved connection or a stock client.
+        /// The expected fingerprint is pinned by a saved connection or by the `incus` or `lxc`
+        /// client.
         PIN,
         TOKEN
     }
 
-    /// The server does not trust this console yet.
+    /// Asks how to add the console's certificate to the trust store of a server that does not trust
+    /// it yet.
     ///
-    /// @param certificate the file with the certificate that it should trust
+    /// @param certificate the file with the certificate that the server should trust
     record Trust(Opening.NotTrusted refusal, Path certificate) implements ConnectPage {
         SavedConnection connection() {
             return refusal.connection();

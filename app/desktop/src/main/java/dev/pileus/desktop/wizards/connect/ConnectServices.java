@@ -51,8 +51,9 @@ public record ConnectServices(
         book.remember(cluster);
     }
 
-    /// Saves the marks of an open connection, and nothing else if it is saved already: its pin may
-    /// have been replaced since it was opened.
+    /// Saves the marks of an open connection, such as production or read-only. Of an already saved
+    /// connection it changes nothing else, since the pinned certificate may have been replaced
+    /// after it was opened.
     public void rememberMark(ClusterConnection cluster) throws IOException {
         if (!book.mark(new ConnectionNames(book).proposed(cluster), cluster.mark())) {
             remember(cluster);

@@ -41,7 +41,8 @@ final class ConnectWizard {
         new WizardDialog(shell, workflow, lifetime).show();
     }
 
-    /// Opens a connection that is known already.
+    /// Opens a saved connection or client remote; shows the wizard only if that is slow or needs
+    /// the user's input.
     void open(SavedConnection connection) {
         var lifetime = begin();
         var wait = shell.await(Phrase.of("connect.wait.open", connection.name()));

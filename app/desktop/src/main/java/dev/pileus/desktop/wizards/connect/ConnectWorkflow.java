@@ -41,7 +41,7 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
     private final ConnectErrors errors = new ConnectErrors(this::useOwnCertificate);
     private volatile @Nullable ClusterConnection handedOver;
 
-    /// Begins with the choice of a server.
+    /// Creates the connect wizard, starting on the page that asks for a server.
     ///
     /// @param finished gets the open cluster
     ConnectWorkflow(
@@ -71,7 +71,8 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
     /// @param connection as it was saved, or as it was picked
     record Result(ClusterConnection cluster, SavedConnection connection) {}
 
-    /// Begins to open a connection that was picked elsewhere.
+    /// Creates the wizard and immediately starts opening a connection that was chosen outside it,
+    /// e.g. in the cluster picker.
     static ConnectWorkflow opening(
             SavedConnection connection,
             ConnectServices services,
@@ -177,7 +178,8 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
         }
     }
 
-    /// Also clears the secrets and closes the connection, unless it was passed to the receiver.
+    /// Cancels background work, clears the entered secrets, and closes the cluster connection
+    /// unless it was delivered as the wizard's result.
     @Override
     public void close() {
         inputs.forgetSecrets();
@@ -195,7 +197,8 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
                 .map(other -> Phrase.of("connect.name.taken", ConnectionNames.addressOf(other)));
     }
 
-    /// Opens the connection with the console's certificate instead of a stock client's.
+    /// Opens the connection with the console's own certificate instead of that of the `incus` or
+    /// `lxc` client.
     void useOwnCertificate(SavedConnection connection) {
         open(connection.presenting(new IdentityChoice.Own()));
     }
@@ -240,7 +243,7 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
                 () -> services.connector().open(connection));
     }
 
-    /// Decrypts the key, then repeats the attempt that needed it.
+    /// Decrypts the client's private key with the entered passphrase, then tries to connect again.
     private void unlock(SavedConnection connection) {
         var passphrase = inputs.passphrase.get().toCharArray();
         var token = inputs.way.get() == ConnectInputs.Way.TOKEN ? inputs.token.get() : "";
@@ -287,8 +290,9 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
         return Phrase.of("connect.wait.trust", ConnectionNames.addressOf(connection));
     }
 
-    /// Opens a connection in the background. Unless it is passed to the receiver, it is closed when
-    /// the next attempt begins or the wizard ends, even if it is established only after that.
+    /// Opens a connection in the background. Unless it is delivered as the wizard's result, it is
+    /// closed when the next attempt begins or the wizard ends, even if it is established only after
+    /// that.
     private void reach(Phrase what, Callable<Opening> work) {
         var attempt = newAttempt();
         await(
@@ -310,7 +314,8 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
     private void arrived(Opening opening) {
         if (page() instanceof ConnectPage.Unlock
                 && !(opening instanceof Opening.IdentityUnusable)) {
-            // the key is unlocked or replaced, so neither "Back" nor a new attempt needs that page
+            // Drops the passphrase page: the key is unlocked or replaced, so neither "Back" nor a
+            // new attempt needs it.
             dropPage();
         }
         switch (opening) {
@@ -368,7 +373,8 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
         };
     }
 
-    /// Asks for a name, unless the connection was picked elsewhere and opened unchanged.
+    /// Asks for a name for the opened connection. Finishes at once instead if the connection was
+    /// chosen outside the wizard and opened unchanged.
     private void opened(ClusterConnection cluster) {
         if (firstPage() instanceof ConnectPage.Reach(var picked)
                 && picked.equals(cluster.connection())) {

@@ -41,7 +41,7 @@ public final class Connections {
     private final ClusterPicker picker;
     private final ConnectWizard wizard;
 
-    /// Shows nothing until [#start()].
+    /// Creates the manager of the cluster picker's connections; nothing is shown until [#start()].
     ///
     /// @param receiver gets each cluster that was opened
     public Connections(
@@ -60,7 +60,7 @@ public final class Connections {
         this.wizard = new ConnectWizard(shell, tasks, services, remotes, this::opened);
     }
 
-    /// Gets a cluster that was opened, and shows it instead of the one before.
+    /// Receives a newly opened cluster and shows it in place of the previous one.
     @FunctionalInterface
     public interface Receiver {
         /// Takes ownership of an opened cluster connection.
@@ -107,12 +107,13 @@ public final class Connections {
                 lifetime);
     }
 
-    /// Opens the wizard.
+    /// Opens the wizard that connects to another cluster, after a confirmation if unfinished work
+    /// would be lost.
     public void add() {
         shell.unfinished().beforeSwitching(wizard::ask);
     }
 
-    /// Opens what a user named on the command line.
+    /// Opens the cluster that the user named on the command line.
     public void open(Target target) {
         tasks.start(
                 "resolve target",

@@ -27,7 +27,7 @@ public final class LastCluster {
     private final Settings settings;
     private final Connections connections;
 
-    /// Reads and writes nothing yet.
+    /// Creates the object without reading or writing the settings; [#keep] and [#reopen] do that.
     public LastCluster(
             Shell shell,
             Tasks tasks,
@@ -41,6 +41,8 @@ public final class LastCluster {
         this.connections = connections;
     }
 
+    /// The settings section that records which cluster was opened last.
+    ///
     /// @param last the id of the cluster's entry in the picker; empty if none was opened yet
     record Remembered(String last) {}
 
@@ -113,7 +115,8 @@ public final class LastCluster {
         }
     }
 
-    /// Shows the reason until a cluster is opened.
+    /// Shows a notice with the reason why the last cluster could not be reopened; it stays until a
+    /// cluster is opened.
     private void tell(SavedConnection connection, Phrase reason) {
         var notice =
                 WindowNotice.of(

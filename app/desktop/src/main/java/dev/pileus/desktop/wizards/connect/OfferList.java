@@ -18,8 +18,8 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
-/// Lists the remotes of this machine's stock clients for selection, followed by the errors met
-/// while reading their configuration.
+/// Lists the remotes of this machine's `incus` and `lxc` clients for selection, followed by the
+/// errors met while reading their configuration.
 final class OfferList extends VBox {
     private static final int MOST_ROWS = 4;
     private static final double ROW = 54;
@@ -104,7 +104,7 @@ final class OfferList extends VBox {
             first.setAlignment(Pos.CENTER_LEFT);
             lines = new VBox(3, first, where);
             lines.setAlignment(Pos.CENTER_LEFT);
-            // never wider than the list: long lists of addresses are cut
+            // Keeps the cell no wider than the list, so that a long list of addresses is truncated.
             setPrefWidth(0);
         }
 

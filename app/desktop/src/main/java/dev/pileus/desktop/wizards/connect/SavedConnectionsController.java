@@ -33,6 +33,8 @@ final class SavedConnectionsController {
     @FXML private VBox entries;
     @FXML private Label fault;
 
+    /// Creates the controller of the dialog that edits the saved connections in `book`.
+    ///
     /// @param lifetime outlives the dialog, so that a change completes even if the dialog is closed
     /// @param changed gets the old and the renamed connection; the latter is empty after a removal
     SavedConnectionsController(
@@ -97,7 +99,8 @@ final class SavedConnectionsController {
         return entry;
     }
 
-    /// Creates a button that asks for confirmation on the first press and removes on the second.
+    /// Creates a button that asks for confirmation on the first press and removes the saved
+    /// connection on the second.
     private Button removeButton(SavedConnection connection) {
         var remove = new Button(messages.text("connect.book.remove"));
         remove.setMinWidth(Button.USE_PREF_SIZE);

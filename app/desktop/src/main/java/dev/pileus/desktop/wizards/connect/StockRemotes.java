@@ -45,7 +45,8 @@ final class StockRemotes {
         }
     }
 
-    /// Returns the latest result; empty until the first read has finished.
+    /// Returns the remotes and configuration errors of the latest read; empty until the first read
+    /// has finished.
     ReadOnlyObjectProperty<Optional<Found>> found() {
         return found.getReadOnlyProperty();
     }

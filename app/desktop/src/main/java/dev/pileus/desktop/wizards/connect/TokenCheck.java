@@ -58,7 +58,8 @@ final class TokenCheck extends FormWorkflow {
                 .changing("token-servers", () -> servers(form), answers);
     }
 
-    /// There is nothing to cancel.
+    /// Returns true, so that the button reads Close instead of Cancel: checking a token changes
+    /// nothing.
     @Override
     protected boolean isEnd(Page page) {
         return true;

@@ -23,11 +23,11 @@ sealed interface TokenReading {
     /// The field is empty.
     record Nothing() implements TokenReading {}
 
-    /// A token that can be read.
+    /// A join or trust token that was decoded successfully.
     ///
     /// @param name of the new member or client
     /// @param fingerprint of the certificate that the addresses present
-    /// @param expiresAt empty when it never does
+    /// @param expiresAt empty if the token never expires
     record Usable(
             Purpose purpose,
             String name,
@@ -50,7 +50,7 @@ sealed interface TokenReading {
 
     record Unusable(Phrase why) implements TokenReading {}
 
-    /// Decodes a token of either purpose, even an expired one.
+    /// Decodes a join token or a trust token, even an expired one.
     static TokenReading of(String text) {
         if (text.isBlank()) {
             return new Nothing();

@@ -18,7 +18,8 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/// Draws the ways to make a server trust the console's certificate.
+/// Draws the page that adds the console's certificate to a server's trust store: by trust token, by
+/// trust password or by hand.
 final class TrustPage {
     private static final String CLIENT = "pileus";
 

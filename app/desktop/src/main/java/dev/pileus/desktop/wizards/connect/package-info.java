@@ -1,5 +1,5 @@
-/// Connects to a cluster by address, trust token, Unix socket or remote of the stock clients, and
-/// lists the saved connections in the cluster picker.
+/// Connects to a cluster by address, trust token, Unix socket or remote of the `incus` and `lxc`
+/// clients, and lists the saved connections in the cluster picker.
 @NullMarked
 package dev.pileus.desktop.wizards.connect;
 
