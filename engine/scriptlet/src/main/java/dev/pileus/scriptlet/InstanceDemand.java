@@ -7,7 +7,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/// The result of `get_instance_resources`. A limit that is not set counts as 0 for a container, and
+/// The CPU, memory and disk needs of an instance, as the scriptlet function
+/// `get_instance_resources` returns them. A limit that is not set counts as 0 for a container, and
 /// as its default for a virtual machine.
 ///
 /// @param memorySize in bytes
@@ -21,7 +22,8 @@ record InstanceDemand(long cpuCores, long memorySize, long rootDiskSize) {
 
     static InstanceDemand of(PlacementRequest request) {
         var instance = request.instance();
-        // Incus gives a relocation no type, so the defaults of virtual machines do not apply.
+        // Skips the default limits of virtual machines for a relocation, whose request has no
+        // instance type in Incus.
         boolean machine =
                 instance.type().equals(Instance.VIRTUAL_MACHINE)
                         && request.reason() != PlacementRequest.Reason.RELOCATION;
@@ -48,8 +50,8 @@ record InstanceDemand(long cpuCores, long memorySize, long rootDiskSize) {
         return value.isEmpty() ? fallback : value;
     }
 
-    /// Counts a number, a set of pinned CPUs such as `0-3,8`, or a topology such as
-    /// `sockets=2,cores=4`.
+    /// Returns the number of CPUs in a `limits.cpu` value: a count, a set of pinned CPUs such as
+    /// `0-3,8`, or a topology such as `sockets=2,cores=4`.
     private static long cores(String limit, boolean machine) {
         if (limit.matches("\\d{1,18}")) {
             return Long.parseLong(limit);
@@ -74,7 +76,7 @@ record InstanceDemand(long cpuCores, long memorySize, long rootDiskSize) {
         return cores;
     }
 
-    /// Refuses a percentage, as Incus does.
+    /// Parses a size such as `2GiB` into bytes. Refuses a percentage, as Incus does.
     private static long bytes(String size, String what) {
         var match = SIZE.matcher(size);
         if (!match.matches()) {

@@ -12,15 +12,18 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
 
-/// Converts each field of a record when a scriptlet first reads it, and reports the read. Suits
-/// records that stay in memory anyway, since it charges nothing for them. Not thread-safe.
+/// Converts each field of an API record to a Starlark value when a scriptlet first reads it, and
+/// reports the read to a listener. Suits records that stay in memory anyway, since their size is
+/// not charged to the run's memory budget. Not thread-safe.
 final class LazyValues implements ValueSource {
-    /// The cost of converting one record to JSON.
+    /// The Starlark execution steps charged for converting one API record to JSON.
     private static final int STEPS_PER_TREE = 150;
 
     private final IdentityHashMap<Object, JsonNode> trees = new IdentityHashMap<>();
     private final Consumer<String> reads;
 
+    /// Creates a converter that reports which fields the scriptlet reads.
+    ///
     /// @param reads receives the type and field of each read, as in `ResourcesMemory.used`
     LazyValues(Consumer<String> reads) {
         this.reads = reads;

@@ -23,7 +23,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The functions that a placement scriptlet can call, and the target that it has set, for one run.
+/// The built-in functions of one placement scriptlet run, and the member that the run has chosen
+/// with `set_target`.
 final class PlacementBuiltins {
     private static final int MOST_LOG_LINES = 1000;
 
@@ -85,7 +86,8 @@ final class PlacementBuiltins {
         return NoneValue.NONE;
     }
 
-    /// Ignores an invalid name after a valid one, as Incus does.
+    /// Implements `set_target`. A name that is not a candidate member is an error, but is ignored
+    /// after an earlier valid call, as in Incus.
     private Value setTarget(BuiltinCall call) {
         var name = memberName(call);
         if (candidates.contains(name)) {
@@ -133,7 +135,7 @@ final class PlacementBuiltins {
         return ask("[]ClusterMember", () -> cluster.members(group));
     }
 
-    /// Leaves `used_by` empty, as Incus does.
+    /// Implements `get_project`. Leaves the project's `used_by` empty, as Incus does.
     private Value project(BuiltinCall call) {
         var name = optional(call.bind(0, "name"), 0);
         return ask(

@@ -10,17 +10,18 @@ import tools.jackson.databind.node.ObjectNode;
 ///
 /// @param instance the instance, with the configuration and devices of its profiles included
 public record PlacementRequest(Reason reason, String project, NewInstance instance) {
-    /// The occasion of a placement.
+    /// The reason why an instance needs a member, which a scriptlet sees as `request.reason`.
     public enum Reason {
         NEW,
-        /// A move that a user asked for.
+        /// A move of an existing instance that a user has requested.
         RELOCATION,
-        /// An evacuation, also one that heals the cluster.
+        /// The evacuation of a member, including the automatic one of cluster healing.
         EVACUATION,
         REBALANCE
     }
 
-    /// Returns the `request` argument. Incus fills only some fields for an existing instance.
+    /// Returns the scriptlet's `request` argument as JSON. For an existing instance, it has only
+    /// the fields that Incus fills.
     ObjectNode toJson() {
         ObjectNode json = Json.mapper().valueToTree(instance);
         if (reason != Reason.NEW) {

@@ -36,7 +36,7 @@ public final class PlacementScriptlet {
 
     /// A message of `log_info`, `log_warn` or `log_error`.
     public record LogLine(Level level, String text, SourcePosition position) {
-        /// The function that was called.
+        /// The severity of a log message, given by the `log_*` function that the scriptlet called.
         public enum Level {
             INFO,
             WARN,
@@ -55,7 +55,7 @@ public final class PlacementScriptlet {
         return compile(source, Set.of());
     }
 
-    /// Compiles a scriptlet as a server does that lacks some of the functions.
+    /// Compiles a scriptlet as a server would that lacks the named built-in functions.
     public static PlacementScriptlet compile(String source, Set<String> missingFunctions) {
         var names = new HashSet<>(PlacementBuiltins.NAMES);
         names.removeAll(missingFunctions);
@@ -66,15 +66,17 @@ public final class PlacementScriptlet {
         }
     }
 
-    /// Checks the scriptlet as Incus does when the key is set: runs the top level, without the
-    /// cluster's functions, and checks the function's name and parameters.
+    /// Checks the scriptlet as Incus does when `instances.placement.scriptlet` is set: runs its
+    /// top-level code without the cluster's built-in functions, and checks that it defines
+    /// `instance_placement` with the required parameters.
     ///
     /// @throws ScriptletException if Incus would refuse the value
     public void validate() {
         validate(RunLimits.DEFAULT.steps());
     }
 
-    /// Checks the scriptlet like [#validate()], and stops its top level after that many steps.
+    /// Checks that Incus would accept the scriptlet, like [#validate()], but limits its top-level
+    /// code to `steps` execution steps.
     public void validate(long steps) {
         var limits = new RunLimits(steps, RunLimits.DEFAULT.bytes(), RunLimits.DEFAULT.depth());
         var global = phase("", () -> program.run(Map.of(), new RunBudget(limits))).get(FUNCTION);
@@ -91,7 +93,8 @@ public final class PlacementScriptlet {
                             .formatted(FUNCTION, global.type()),
                     null);
         }
-        // Incus sorts both lists only if they have the same length.
+        // Matches the error message of Incus, which sorts the found and the expected parameter
+        // names only if both lists have the same length.
         boolean sameLength = function.parameterNames().size() == PARAMETERS.size();
         var found =
                 sameLength

@@ -16,7 +16,10 @@ final class RecordValue implements StructuredValue {
     private final Set<String> names;
     private final Function<String, Value> fields;
 
-    /// @param fields returns the same value whenever it is given the same one of the names
+    /// Creates a Starlark value for an API record with the given type and field names.
+    ///
+    /// @param fields returns a field's value by name; must return the same value on every call for
+    ///     that name
     RecordValue(String type, Set<String> names, Function<String, Value> fields) {
         this.type = type;
         this.names = names;
@@ -31,7 +34,7 @@ final class RecordValue implements StructuredValue {
         return Optional.of(fields.apply(name));
     }
 
-    /// Returns the names in quotes, which is how `dir` lists them in Incus.
+    /// Returns the field names, each in quotes, which is how `dir` lists them in Incus.
     @Override
     public List<String> fieldNames() {
         return names.stream().map(name -> '"' + name + '"').toList();

@@ -17,13 +17,14 @@ public final class ScriptletException extends RuntimeException {
 
     /// The reason why a scriptlet gave no result.
     public enum Kind {
-        /// It does not compile, or does not define its function correctly.
+        /// The scriptlet does not compile, or does not define `instance_placement` correctly.
         INVALID,
-        /// It called `fail`.
+        /// The scriptlet refused the placement by calling `fail`.
         REFUSED,
-        /// An operation failed, or the function returned a value.
+        /// The scriptlet had a runtime error, or its function returned a value other than `None`.
         FAILED,
-        /// It ran out of steps, memory, depth or time. Incus, which limits only time, may go on.
+        /// The scriptlet exceeded its limit of steps, memory, nesting depth or time. Incus, which
+        /// limits only time, may run it to its end.
         STOPPED
     }
 
@@ -45,7 +46,8 @@ public final class ScriptletException extends RuntimeException {
                 kind, prefix + cause.getMessage(), cause.position().orElse(null));
     }
 
-    /// Cuts a text that a scriptlet made to a length that suits logs and responses.
+    /// Truncates a scriptlet's log or error message to 4,096 characters, so that it suits logs and
+    /// responses.
     static String shorten(String text) {
         return text.length() > LONGEST_TEXT ? text.substring(0, LONGEST_TEXT) + "…" : text;
     }
@@ -58,8 +60,8 @@ public final class ScriptletException extends RuntimeException {
         return Optional.ofNullable(position);
     }
 
-    /// Returns the message, followed by line and column for a fault at run time. A refusal stays as
-    /// its author wrote it, and a syntax error starts with its position.
+    /// Returns the error message, with line and column appended for a runtime error. The message of
+    /// a `fail` call gets no position, and that of a syntax error already starts with one.
     public String describe() {
         var message = Objects.requireNonNull(getMessage());
         return position == null || kind == Kind.INVALID || kind == Kind.REFUSED

@@ -10,8 +10,8 @@ import java.util.function.Supplier;
 
 /// Runs scriptlets on threads of their own, with a time limit.
 ///
-/// These are platform threads: a busy virtual thread would keep its carrier from all other work.
-/// Only a few run at once in a process, since each may use its whole allowance of memory.
+/// These are platform threads, since a busy virtual thread would block its carrier thread for all
+/// other work. At most three run at once in a process, since each may use its whole memory budget.
 public final class ScriptletThreads {
     private static final int MOST_AT_ONCE = 3;
     private static final long STACK_BYTES = 2L << 20;
@@ -20,11 +20,11 @@ public final class ScriptletThreads {
 
     private ScriptletThreads() {}
 
-    /// Returns the result of a task, or throws what it throws.
+    /// Runs a task on a scriptlet thread, and returns its result or rethrows its exception.
     ///
-    /// @param limit counts from the start of the task, not while it waits for its turn
+    /// @param limit counts from the start of the task, not while it waits for a free thread
     /// @throws ScriptletException if the time is up or the calling thread is interrupted; the task
-    ///   is then interrupted
+    ///     is then interrupted
     public static <T> T call(Duration limit, Supplier<T> task) {
         var future = new FutureTask<>(task::get);
         try {

@@ -2,13 +2,15 @@ package dev.pileus.scriptlet;
 
 import dev.pileus.starlark.value.Value;
 
-/// Converts the arguments of a scriptlet, and the answers to its questions, to Starlark values.
+/// Converts the arguments of a scriptlet, and the results of its cluster queries such as
+/// `get_instances`, to Starlark values.
 interface ValueSource {
-    /// Converts a record, a list or a number.
+    /// Converts an API record, a list or a number to a Starlark value.
     ///
-    /// @param type as in `api-types.txt`
+    /// @param type the name of its API type, as in `api-types.txt`
     Value of(String type, Object source);
 
-    /// Returns the steps that a question to the cluster costs.
+    /// Returns the execution steps charged for each cluster query of a scriptlet, such as
+    /// `get_instances`.
     int stepsPerQuestion();
 }
