@@ -31,6 +31,8 @@ final class BackupWiring {
     private final ImportService imports;
     final BackupsService backups;
 
+    /// Creates the export, import and backup services.
+    ///
     /// @param delivery transfers imported instances to other members
     BackupWiring(
             BaseWiring base,

@@ -126,7 +126,8 @@ final class BaseWiring {
         }
     }
 
-    /// Returns the clock in the server's time zone, which schedules and names of snapshots follow.
+    /// Returns the clock in the server's time zone, which is used for snapshot schedules and
+    /// snapshot names.
     Clock localClock() {
         return sources.time().withZone(ZoneId.systemDefault());
     }

@@ -83,7 +83,7 @@ final class ClusterWiring {
     private final EventSources eventSources = new EventSources();
     private final Forwarder forwarder;
 
-    /// Puts the services together.
+    /// Creates the clustering services.
     ///
     /// @param client sends messages to the other members
     /// @param definitions provides the member hooks for pools, networks and instances
@@ -165,6 +165,8 @@ final class ClusterWiring {
                         base.sources.time()));
     }
 
+    /// Creates the API routes for clustering and operations, and registers their message handlers.
+    ///
     /// @param handlers receives the handlers of cluster and operation messages
     /// @param trusted tests whether a caller still has the trust that it had when it connected
     List<Routes> routes(
@@ -204,8 +206,9 @@ final class ClusterWiring {
                 new TunnelRoutes(peers.database()::current, base.global, trusted));
     }
 
-    /// Starts the heartbeats and the other background tasks. Those that concern membership also run
-    /// while the gate is closed, and must work on the schema of every earlier release.
+    /// Starts the heartbeats and the other background tasks. The membership tasks also run while
+    /// this member waits for a schema upgrade, and so must work on the schema of every earlier
+    /// release.
     ///
     /// @param chores additional periodic tasks for the leader
     MemberTasks start(UpgradeGate gate, List<Runnable> chores) {
@@ -264,7 +267,7 @@ final class ClusterWiring {
                                 })));
     }
 
-    /// Returns tasks that each pass one of the given tasks to the runner.
+    /// Wraps each task so that running it passes the task to `runner`, which decides when it runs.
     private static List<Runnable> each(List<Runnable> tasks, Consumer<Runnable> runner) {
         return tasks.stream().<Runnable>map(task -> () -> runner.accept(task)).toList();
     }

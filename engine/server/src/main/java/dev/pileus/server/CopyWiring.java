@@ -12,11 +12,14 @@ import java.time.Duration;
 
 /// Creates the services for copies between servers.
 final class CopyWiring {
-    /// How long secrets are valid; the other server may try several addresses first.
+    /// How long the websocket secrets of a copy operation are valid; the other server may try
+    /// several addresses first.
     private static final Duration EXPIRY = Duration.ofMinutes(2);
 
     private CopyWiring() {}
 
+    /// Creates the handler of requests that copy instances and volumes to or from another server.
+    ///
     /// @param delivery transfers received instances to other members
     static CopyRequests requests(
             BaseWiring base,

@@ -54,7 +54,7 @@ public final class Daemon implements AutoCloseable {
     private final StopSequence stopping = new StopSequence(shutdown, this::endInstances);
     private Runnable endInstances = () -> {};
 
-    /// What has been started, the newest first.
+    /// The started components, the newest first, which is the order in which they are closed.
     private final Deque<AutoCloseable> running = new ConcurrentLinkedDeque<>();
 
     private Daemon(StateDirectory directory) {
@@ -86,13 +86,14 @@ public final class Daemon implements AutoCloseable {
         shutdown.request(false);
     }
 
-    /// Performs a requested shutdown up to the close: evacuates this member if so configured, lets
-    /// the operations end, and stops the remaining instances.
+    /// Performs the steps of a requested shutdown that precede closing the daemon: evacuates this
+    /// member if so configured, waits for running operations, and stops the remaining instances.
     void leaveHost() {
         stopping.run();
     }
 
-    /// Lets the operations end and closes the daemon, after a [#leaveHost] that is in progress.
+    /// Waits for running operations and closes the daemon. If a shutdown by [#leaveHost] is in
+    /// progress, waits for it first.
     void stop() {
         try {
             stopping.run();
@@ -192,7 +193,8 @@ public final class Daemon implements AutoCloseable {
         gate.migrateIfStandalone();
 
         started(clusterWiring.start(gate, moves.chores()));
-        // whatever reads other tables than those of membership starts behind the gate
+        // Defers the services that read tables other than the membership tables until the database
+        // has this release's schema.
         gate.whenOpen(() -> started(instances.start(moves, storage)));
         gate.whenOpen(() -> started(backups.start()));
         endInstances =
@@ -281,7 +283,8 @@ public final class Daemon implements AutoCloseable {
         return part;
     }
 
-    /// Closes the HTTP server last, so that it can report the end to clients that asked for it.
+    /// Stops all components in reverse order of their start. Closes the HTTP server last, so that
+    /// it can still answer the clients that requested the shutdown.
     @Override
     public synchronized void close() {
         var servers = new ArrayList<HttpServer>();

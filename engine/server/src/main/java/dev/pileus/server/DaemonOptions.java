@@ -56,7 +56,8 @@ public record DaemonOptions(Path stateDir, String group, Level logLevel) {
         var stateDir =
                 values.getOrDefault("--state-dir", environment.getOrDefault("PILEUS_DIR", ""));
         if (stateDir.isEmpty()) {
-            // an unset variable must not turn the current directory into a state directory
+            // Refuses an empty path: an unset variable must not make the current directory the
+            // state directory.
             throw new IllegalArgumentException("say where: --state-dir DIR, or PILEUS_DIR=DIR");
         }
         var level = values.getOrDefault("--log-level", "info").toLowerCase(Locale.ROOT);

@@ -58,9 +58,9 @@ final class DefinitionWiring {
     private final WarningsService warnings;
     private final ResourcesService resources;
 
-    /// Puts the services together.
+    /// Creates the pool, network, project, profile, warning and resource services.
     ///
-    /// @param peers the other members
+    /// @param peers sends messages to the other members
     DefinitionWiring(BaseWiring base, Path stateDir, Peers peers) {
         this.base = base;
         this.peers = peers;

@@ -31,7 +31,8 @@ final class HostFacts {
     }
 
     private static List<String> architectures(String java) {
-        // Java says "arm" for every 32-bit ARM host, and images say it for ARMv6
+        // Maps Java's "arm", which stands for every 32-bit ARM host, to armv7l; in image metadata
+        // "arm" means ARMv6.
         var known = Architecture.named(java.equals("arm") ? "armv7l" : java).runnable();
         return known.isEmpty() ? List.of(java) : known;
     }

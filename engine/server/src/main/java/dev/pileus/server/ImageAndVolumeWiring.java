@@ -74,9 +74,9 @@ final class ImageAndVolumeWiring {
     final CustomVolumeRefresh refresh;
     final VolumeRecovery recovery;
 
-    /// Puts the services together.
+    /// Creates the image and custom volume services.
     ///
-    /// @param pools opens this member's pools
+    /// @param pools opens this member's storage pools
     ImageAndVolumeWiring(BaseWiring base, Path stateDir, LocalPools pools, Peers peers) {
         pulls =
                 new DifferencePulls(
@@ -187,6 +187,8 @@ final class ImageAndVolumeWiring {
         return List.of(copies::repair, imageCache::deleteUnused, imageUpdates::updateAll);
     }
 
+    /// Creates the API routes for images, image aliases, volumes and volume snapshots.
+    ///
     /// @param instances provides the service that publishes instances as images
     List<Routes> routes(
             TargetForwarding forwarding,

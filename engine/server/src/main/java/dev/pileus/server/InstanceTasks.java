@@ -51,7 +51,8 @@ final class InstanceTasks implements AutoCloseable {
     /// Runs cleanup on separate threads, since deleting files may take hours.
     private final ScheduledExecutorService tidying = clock("tidying-");
 
-    /// Polls the fans on a separate thread, since that blocks while the cluster has no quorum.
+    /// Polls the fan networks on separate threads, since that blocks while the cluster has no
+    /// quorum.
     private final ScheduledExecutorService fans = clock("fans-");
 
     /// Gives each start task its own thread, since one may wait for days and must not block others.
@@ -163,7 +164,8 @@ final class InstanceTasks implements AutoCloseable {
         moves.shared.schedule(this::everyAlone);
     }
 
-    /// Repeats work on a thread of its own, since shared storage may not answer for a long time.
+    /// Runs a task periodically, each run on a thread of its own, since shared storage may not
+    /// answer for a long time. Skips a run while the previous one is still in progress.
     private void everyAlone(Duration period, Work work) {
         var free = new Semaphore(1);
         every(
@@ -217,7 +219,7 @@ final class InstanceTasks implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {
-            // an interrupt means that the daemon is stopping
+            // Logs only at debug level after an interrupt, which means that the daemon is stopping.
             LOG.atLevel(Thread.currentThread().isInterrupted() ? Level.DEBUG : Level.ERROR)
                     .setCause(e)
                     .log("Cannot look after instances and their networks");

@@ -88,7 +88,7 @@ final class InstanceWiring implements AutoCloseable {
     private final InstanceTasks tasks;
     private final InstanceAccessWiring access;
 
-    /// Puts the services together.
+    /// Creates the instance services.
     ///
     /// @param storage provides images and custom volumes
     InstanceWiring(
@@ -239,6 +239,8 @@ final class InstanceWiring implements AutoCloseable {
                 sources.time());
     }
 
+    /// Creates the API routes for instances, their snapshots and network leases.
+    ///
     /// @param moves migrates instances to other members
     List<Routes> routes(
             Forwarder forwarder,
@@ -269,7 +271,7 @@ final class InstanceWiring implements AutoCloseable {
         return routes;
     }
 
-    /// Creates the service that makes instances of files from outside the cluster.
+    /// Creates the service that imports instances from backups and from other servers.
     InstanceImport imports(InstanceDelivery delivery) {
         return new InstanceImport(base.global, creation, checks, volumes, delivery);
     }

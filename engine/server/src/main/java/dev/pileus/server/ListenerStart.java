@@ -28,15 +28,17 @@ final class ListenerStart implements AutoCloseable {
         this.retry = CoalescingTask.start("listeners", this::listen);
     }
 
-    /// Makes the first attempt before it returns.
+    /// Opens the TLS listeners, and retries those that fail in the background. The first attempt is
+    /// made before this method returns.
     static ListenerStart begin(ConfigValues settings, MemberListeners listeners) {
         var start = new ListenerStart(settings, listeners);
         start.listen();
         return start;
     }
 
-    /// Makes one attempt, and returns whether another is scheduled. An attempt that needs the port
-    /// of the members' listener is not repeated, since each ends the database's connections.
+    /// Tries once to open the listeners for clients and members, and returns whether a retry is
+    /// scheduled. Does not retry a client address that needs the port of the members' listener,
+    /// since each such attempt ends the database's connections.
     synchronized boolean listen() {
         var clients = settings.value("core.https_address");
         var isLast = listeners.disconnectsMembers(clients);

@@ -33,7 +33,7 @@ final class MoveWiring {
     final SharedPoolWiring shared;
     private final RebalanceWiring rebalancing;
 
-    /// Puts the services together.
+    /// Creates the migration, evacuation, healing and rebalancing services.
     ///
     /// @param instanceWiring provides the instance services
     MoveWiring(

@@ -53,7 +53,7 @@ final class RebalanceWiring {
                 .on(RebalanceService.Shed.class, (request, _) -> shedding.shed(request));
     }
 
-    /// Starts a round if one is due; a periodic task of the leader.
+    /// Starts a round of load rebalancing if one is due; a periodic task of the leader.
     void rebalance() {
         rounds.rebalance();
     }

@@ -29,8 +29,8 @@ final class ServerKey {
         return identity;
     }
 
-    /// Fails if only one of the two files exists: others may know the old certificate, and would
-    /// not trust a newly generated one.
+    /// Fails if only one of `server.crt` and `server.key` exists: clients and members may know the
+    /// old certificate, and would not trust a newly generated one.
     private static void demandNone(IdentityFiles files) throws IOException {
         for (var file : List.of(files.certificate(), files.key())) {
             if (Files.exists(file)) {

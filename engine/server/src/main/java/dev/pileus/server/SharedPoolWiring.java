@@ -16,7 +16,8 @@ import dev.pileus.server.InstanceTasks.Work;
 import java.time.Duration;
 import java.util.function.BiConsumer;
 
-/// Creates the services that heal members, and that look after shared pools.
+/// Creates the services for shared storage pools: healing of offline members, takeover of their
+/// instances, and periodic cleanup.
 final class SharedPoolWiring {
     private static final Duration OFTEN = Duration.ofSeconds(10);
 

@@ -31,14 +31,15 @@ final class ShutdownRequest implements InternalRoutes.Shutdown {
         return forced;
     }
 
-    /// Releases the callers of [#awaitStop].
+    /// Marks the daemon as stopped, which releases the threads blocked in [#awaitStop].
     void stopped() {
         stopped.complete(true);
     }
 
     @Override
     public void awaitStop() {
-        // the stop interrupts all request threads, and this one must still write its response
+        // Waits uninterruptibly and clears the interrupt flag: the shutdown interrupts all request
+        // threads, but this thread must still write its response.
         stopped.join();
         Thread.interrupted();
     }

@@ -12,7 +12,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 
 /// The directory with all of a member's state, locked so that only one daemon uses it at a time.
 final class StateDirectory implements AutoCloseable {
-    /// Lets other users traverse the directory to reach the socket, but not list it.
+    /// The state directory's permissions, which let other users traverse it to reach the socket,
+    /// but not list it.
     private static final String MODE = "rwx--x--x";
 
     private static final String SOCKET = "unix.socket";
@@ -47,7 +48,8 @@ final class StateDirectory implements AutoCloseable {
                 return new StateDirectory(path, lock);
             }
         } catch (OverlappingFileLockException sameProcess) {
-            // reported below
+            // Another daemon in this JVM holds the lock; falls through to the "another daemon runs"
+            // error.
         }
         lock.close();
         throw new IOException("another daemon runs in " + path);

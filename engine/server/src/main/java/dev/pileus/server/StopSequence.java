@@ -9,7 +9,8 @@ final class StopSequence {
     private final ShutdownRequest shutdown;
     private final Runnable endInstances;
 
-    /// Null while the member waits for an upgrade, when it has no operations.
+    /// The service that evacuates this member and waits for its operations. Null while the member
+    /// waits for a schema upgrade, when it has no operations.
     private volatile @Nullable ShutdownService preparation;
 
     private boolean finished;
@@ -23,8 +24,9 @@ final class StopSequence {
         preparation = service;
     }
 
-    /// Lets the operations end. For a shutdown, also evacuates this member first if so configured,
-    /// and stops the remaining instances last. Later calls only wait for the first.
+    /// Waits for running operations before the daemon closes. For a requested shutdown, also
+    /// evacuates this member first if so configured, and stops the remaining instances last. Later
+    /// calls only wait for the first call to finish.
     synchronized void run() {
         if (finished) {
             return;
@@ -37,7 +39,8 @@ final class StopSequence {
             }
             service.drain(shutdown::isForced);
         }
-        // asked again: the request may have arrived during the wait
+        // Checks again for a shutdown request, which may have arrived during the wait for
+        // operations.
         if (shutdown.isRequested()) {
             endInstances.run();
         }

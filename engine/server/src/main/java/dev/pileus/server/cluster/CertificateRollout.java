@@ -104,8 +104,8 @@ public final class CertificateRollout {
         peers.changed();
     }
 
-    /// Fails for an offline member before anything changes. Also probes it, to catch a recent
-    /// outage.
+    /// Fails with 400 if a member is offline, before any certificate is changed. Also probes the
+    /// member, to catch a recent outage.
     private void demandOnline(Member member) {
         if (!members.isOnline(member) || !(isHere(member) || client.answers(member))) {
             throw new ApiException(
@@ -135,14 +135,15 @@ public final class CertificateRollout {
         }
     }
 
-    /// A phase that all members complete before any begins the next.
+    /// A phase of replacing the cluster certificate, which all members complete before any begins
+    /// the next.
     enum Phase {
         ACCEPT,
         PRESENT,
         SETTLE
     }
 
-    /// Requests that a member perform one phase.
+    /// The message that asks a member to perform one phase of replacing the cluster certificate.
     record Step(Phase phase, String fingerprint, ClusterCertificateUpdate certificate)
             implements Message<Done> {
         @Override

@@ -29,7 +29,8 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Bootstraps, joins and leaves a cluster (contract 8.2), one change at a time.
+/// Bootstraps, joins and leaves a cluster, one change at a time. See section 8.2 of
+/// `engine/docs/contract.md`.
 public final class ClusterMembership {
     private final ClusterPeers peers;
     private final Peers client;
@@ -157,8 +158,8 @@ public final class ClusterMembership {
         }
     }
 
-    /// Returns the address at which other members will reach the first one; 400 if unset or a
-    /// wildcard.
+    /// Returns the address at which other members will reach this server once it has bootstrapped
+    /// the cluster; 400 if it is unset or a wildcard.
     private ListenAddress ownAddress() {
         var text =
                 endpoints.clusterAddress().isEmpty()
@@ -222,7 +223,8 @@ public final class ClusterMembership {
             peers.changed();
         }
 
-        /// Logs a failed cleanup and continues, since the cluster has already released this member.
+        /// Runs a hook that removes cluster state from this host. A failure is only logged, since
+        /// the cluster has already released this member.
         private static void leave(MemberHooks owner) {
             try {
                 owner.leave();

@@ -40,7 +40,8 @@ public final class ClusterMessageHandler {
         this.membership = membership;
     }
 
-    /// Registers the handlers for these messages.
+    /// Registers the handlers of the cluster's control messages, such as heartbeats and leave
+    /// requests.
     public void answer(MessageHandlers handlers) {
         handlers.on(HeartbeatDocument.class, (beat, stream) -> hear(beat))
                 .on(
@@ -77,7 +78,8 @@ public final class ClusterMessageHandler {
                         });
     }
 
-    /// Takes over a stopping member's vote; 503 if that fails, as when the leader is stopping too.
+    /// Reassigns a stopping member's database voter role; 503 if that fails, as when the leader is
+    /// stopping too.
     private Done relieve(long member) {
         try {
             roles.beforeStop(member);
@@ -98,7 +100,8 @@ public final class ClusterMessageHandler {
         var beat = document.beat();
         liveness.told(beat.silentTo(peers.here().id()));
         peers.told(beat.database());
-        // a member whose database has failed must count as offline, so that its role is reassigned
+        // Fails the heartbeat if this member's database has failed, so that the member counts as
+        // offline and its database role is reassigned.
         peers.database()
                 .current()
                 .failure()

@@ -9,11 +9,13 @@ import dev.pileus.server.http.RouteTable.Route;
 import dev.pileus.server.http.RouteTable.RouteHandler;
 import java.util.Set;
 
-/// Puts routes behind the [UpgradeGate]. A new route is refused while its member waits, unless it
-/// is listed here; those that are must work on the schema of every earlier release.
+/// Refuses API requests while this member waits for a schema upgrade; see [UpgradeGate]. Only the
+/// routes that this class lists are exempt, and those must work on the schema of every earlier
+/// release.
 public final class GatedRoutes {
-    /// What replication needs, and what an administrator needs to end the wait. `PeerRoutes` checks
-    /// each message itself.
+    /// The routes that are served even while this member waits for a schema upgrade: those that
+    /// database replication needs, and those that an administrator needs to end the wait.
+    /// `PeerRoutes` checks each message itself.
     private static final Set<String> ALWAYS =
             Set.of(
                     "GET /internal/database",
@@ -32,7 +34,8 @@ public final class GatedRoutes {
         this.gate = gate;
     }
 
-    /// Returns the table with the gate in front of its handlers.
+    /// Returns a copy of the route table whose handlers refuse requests while this member waits for
+    /// a schema upgrade.
     public static RouteTable of(RouteTable table, UpgradeGate gate) {
         return table.withHandlers(new GatedRoutes(gate)::guard);
     }
@@ -64,10 +67,12 @@ public final class GatedRoutes {
 
     private static ApiResponse refuse(String route, Caller caller, ApiException refusal) {
         if (route.equals("GET /1.0") && caller.isMember() && !caller.forwarded()) {
-            // members probe this before they open an event stream, and ignore the content
+            // Answers a member's `GET /1.0` with an empty success: members probe it before they
+            // open an event stream, and ignore the content.
             return ApiResponse.done();
         }
-        // the reason names members
+        // Gives untrusted callers only a generic error, since the real reason names cluster
+        // members.
         throw caller.isTrusted()
                 ? refusal
                 : new ApiException(refusal.status(), UpgradeGate.STARTING);
@@ -75,7 +80,8 @@ public final class GatedRoutes {
 
     private static boolean isExempt(String route, Request request) {
         return switch (route) {
-            // members forward changes only to members whose events they receive
+            // Lets members open event streams, since they forward changes only to members whose
+            // events they receive.
             case "GET /1.0/events" -> request.caller().isMember();
             case "DELETE /1.0/cluster/members/{name}" -> RemovalProcedure.isForced(request);
             default -> false;

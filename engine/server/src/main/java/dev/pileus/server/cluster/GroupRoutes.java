@@ -12,7 +12,7 @@ import dev.pileus.server.http.Routes;
 import dev.pileus.server.http.UsedBy;
 import dev.pileus.server.http.routes.NewName;
 
-/// `/1.0/cluster/groups`.
+/// Serves `/1.0/cluster/groups`: lists, creates, edits, renames and deletes cluster groups.
 public final class GroupRoutes implements Routes {
     private static final String GROUPS = "/1.0/cluster/groups";
     private static final String GROUP = GROUPS + "/{name}";

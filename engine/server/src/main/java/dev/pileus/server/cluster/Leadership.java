@@ -28,6 +28,8 @@ final class Leadership implements AutoCloseable {
     private final CoalescingTask duties;
     private volatile boolean closed;
 
+    /// Creates the leader's loop of heartbeat rounds, without starting it.
+    ///
     /// @param leads whether this member is the leader now
     /// @param chores additional tasks to run in each round
     Leadership(
@@ -49,8 +51,8 @@ final class Leadership implements AutoCloseable {
         thread.start();
     }
 
-    /// Starts the next round immediately, after a possible change of the leader, a role or a
-    /// member.
+    /// Starts the next heartbeat round immediately, after a possible change of the leader, a role
+    /// or a member.
     void wake() {
         news.release();
     }
@@ -89,7 +91,8 @@ final class Leadership implements AutoCloseable {
         try {
             roles.rebalance();
         } catch (RuntimeException e) {
-            // the next round continues from the roles reached so far
+            // Only logs the failure: the next round continues the role assignment from the roles
+            // reached so far.
             LOG.warn("Cannot give out the database's roles: {}", e.getMessage());
         }
         for (var chore : chores) {

@@ -18,7 +18,7 @@ public final class MemberEndpoints {
     private final MemberListeners listeners;
     private final TlsContext tls;
 
-    /// Creates an instance.
+    /// Creates the controller of this member's listen addresses and certificate.
     ///
     /// @param member this member's own configuration
     public MemberEndpoints(
@@ -49,7 +49,7 @@ public final class MemberEndpoints {
         listeners.moveMembersTo(address.text());
     }
 
-    /// Restores both addresses after a failed join.
+    /// Restores `core.https_address` and `cluster.https_address` after a failed join.
     void restore(String https, String cluster) {
         config.patch(Map.of(HTTPS, https, CLUSTER, cluster));
         listeners.moveMembersTo(cluster);

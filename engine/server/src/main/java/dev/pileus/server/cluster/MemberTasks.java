@@ -113,7 +113,8 @@ public final class MemberTasks implements AutoCloseable {
             this.roles = roles;
         }
 
-        /// Logs a failed handover instead of throwing, since the shutdown must continue.
+        /// Hands this member's leadership and database vote to other members. Logs a failure
+        /// instead of throwing, since the shutdown must continue.
         void run() {
             if (!peers.here().isClustered()) {
                 return;
@@ -147,7 +148,8 @@ public final class MemberTasks implements AutoCloseable {
         }
     }
 
-    /// Notifies the members that may lead next of a stop, so that they give that member no role.
+    /// Tells the members that could become the next leader that a member is about to stop, so that
+    /// they give it no database role.
     record Departing(long member) implements Message<Done>, Message.Unversioned {
         @Override
         public Class<Done> answer() {
@@ -209,7 +211,8 @@ public final class MemberTasks implements AutoCloseable {
                 } catch (DatabaseException e) {
                     LOG.info("Waits for the cluster's database: {}", e.getMessage());
                 } catch (RuntimeException e) {
-                    // an interrupt means that the daemon is stopping
+                    // Rethrows the error unless the thread was interrupted, which means that the
+                    // daemon is stopping.
                     if (!Thread.currentThread().isInterrupted()) {
                         throw e;
                     }

@@ -23,7 +23,8 @@ import org.slf4j.LoggerFactory;
 final class RecoveredDatabase {
     private static final Logger LOG = LoggerFactory.getLogger(RecoveredDatabase.class);
 
-    /// How long the quorum must be missing before following; longer than an election or a restart.
+    /// How long the quorum must be missing before this member switches to a recovered database;
+    /// longer than an election or a restart.
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
     private static final Duration ATTEMPT = Duration.ofSeconds(3);
@@ -42,7 +43,8 @@ final class RecoveredDatabase {
         this.time = time;
     }
 
-    /// Checks in the background whether to follow the sender's database.
+    /// Checks in the background whether this member should switch to the recovered database of a
+    /// heartbeat's sender.
     ///
     /// @param beat a heartbeat from the leader of another database
     void heardOf(HeartbeatDocument beat) {
@@ -92,7 +94,8 @@ final class RecoveredDatabase {
                 beat.leader());
         var databases = peers.databases();
         try {
-            // follow() checks for missing writes again, once no write is in progress
+            // Switches databases while no write is in progress; `follow` then checks again for
+            // local writes that the recovered database lacks.
             peers.database().change(() -> databases.follow(beat.group(), origin));
         } catch (DatabaseException e) {
             LOG.error("Cannot follow the recovered database: {}", e.getMessage());

@@ -42,7 +42,7 @@ public final class RemovalProcedure {
         this.events = events;
     }
 
-    /// Handles the request, and responds once the member has been removed.
+    /// Handles `DELETE /1.0/cluster/members/NAME`, and responds once the member has been removed.
     ApiResponse remove(Request request) {
         var force = isForced(request);
         var member = removal.check(request.parameter("name"), force);
@@ -64,8 +64,9 @@ public final class RemovalProcedure {
         return request.query("force").equals("1") || request.query("force").equals("true");
     }
 
-    /// Returns the id of the new leader. On a busy host a transfer may time out, and may still take
-    /// effect afterwards.
+    /// Transfers the database leadership to another member, and returns the new leader's id. Tries
+    /// up to three times: on a busy host a transfer may time out, and may still take effect
+    /// afterwards.
     private long handLeadOver() {
         var own = peers.here().id();
         for (var attempt = 1; ; attempt++) {

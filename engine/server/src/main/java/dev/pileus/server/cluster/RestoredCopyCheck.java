@@ -10,7 +10,8 @@ import java.io.UncheckedIOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Raises a warning at startup if this member's state directory is an old copy.
+/// Raises a warning at startup if this member's state directory was restored from a copy that is
+/// older than its last start.
 public final class RestoredCopyCheck implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(RestoredCopyCheck.class);
 

@@ -17,7 +17,7 @@ record RoleRequest(long member) implements Message<RoleRequest.Assigned> {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
     private static final int POLLS = 500;
 
-    /// The role that the member has afterwards.
+    /// The leader's reply: the database role that the joined member has after the assignment.
     record Assigned(DatabaseRole role) {}
 
     @Override
@@ -25,14 +25,15 @@ record RoleRequest(long member) implements Message<RoleRequest.Assigned> {
         return Assigned.class;
     }
 
-    /// Allows for the transfer of a snapshot.
+    /// Returns two minutes, which allows for sending a database snapshot to the new member.
     @Override
     public Duration timeout() {
         return Duration.ofMinutes(2);
     }
 
-    /// Returns once this member has its role and reports it. A failure is only logged: the join is
-    /// complete, and the leader's next round assigns the role.
+    /// Asks the leader to assign this newly joined member its database role, and waits until the
+    /// member reports that role. A failure is only logged: the join is complete, and the leader's
+    /// next round assigns the role.
     static void awaitRole(ClusterPeers peers, Peers client) {
         var own = peers.here().id();
         var leader = peers.roles().leader();

@@ -17,7 +17,7 @@ import java.security.cert.CertificateException;
 import java.util.List;
 
 /// A client for the cluster that this server is joining, connected to the member named in the join
-/// request. Errors use the texts of contract 8.3.
+/// request. Errors use the texts in section 8.3 of `engine/docs/contract.md`.
 final class TargetCluster implements AutoCloseable {
     private final ClusterChange.Join join;
     private final ServerClient client;
@@ -71,7 +71,8 @@ final class TargetCluster implements AutoCloseable {
         }
     }
 
-    /// Releases the reservation and the trust, if any.
+    /// Removes this server's pending membership and its trusted certificate from the target
+    /// cluster, if they exist.
     void giveUp() {
         client.internal().delete("join", join.name());
     }

@@ -30,10 +30,12 @@ public final class UpgradeGate implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(UpgradeGate.class);
     private static final Duration RETRY = Duration.ofSeconds(1);
 
-    /// The pause after a failed migration, each attempt of which writes a backup.
+    /// The pause before a failed schema migration is retried; each attempt writes a backup of the
+    /// database.
     private static final Duration RETRY_MIGRATION = Duration.ofMinutes(1);
 
-    /// How long a readiness check waits for a spare's first read of the schema.
+    /// How long a readiness check waits for the first read of the schema version on a spare, a
+    /// member without a database replica.
     private static final Duration FIRST_READ = Duration.ofSeconds(2);
 
     static final String STARTING = "Daemon is starting up";
@@ -75,8 +77,8 @@ public final class UpgradeGate implements AutoCloseable {
         return open;
     }
 
-    /// Runs the work now if the gate is open, and otherwise in the background once it opens. There
-    /// it is repeated after a database error.
+    /// Runs a task now if the database has this program's schema, and otherwise in the background
+    /// once it has. A deferred task is retried after a database error.
     public void whenOpen(Runnable work) {
         starting.lock();
         try {
@@ -91,10 +93,11 @@ public final class UpgradeGate implements AutoCloseable {
         work.run();
     }
 
-    /// Checks that this member may serve.
+    /// Checks that the database has this program's schema, so that this member may serve requests.
     ///
-    /// @throws ApiException 503 with the reason if it may not
-    /// @throws DatabaseException if it is a spare and cannot read the schema
+    /// @throws ApiException 503 with the reason if it may not serve
+    /// @throws DatabaseException if this member is a spare, without a replica, and cannot read the
+    ///     schema
     public void demandOpen() {
         if (!open) {
             update();
@@ -102,7 +105,8 @@ public final class UpgradeGate implements AutoCloseable {
         }
     }
 
-    /// Checks like [#demandOpen] without needing the database. A spare that cannot reach it passes.
+    /// Throws a 503 error if this member is known to be waiting for a schema upgrade. Unlike
+    /// [#demandOpen], it needs no database: a spare that cannot reach the database passes.
     void demandNotWaiting() {
         try {
             if (!open) {
@@ -121,7 +125,8 @@ public final class UpgradeGate implements AutoCloseable {
         }
     }
 
-    /// Migrates the database of a standalone server, which has no leader's round to wait for.
+    /// Migrates the database schema of a standalone server right away; in a cluster, a periodic
+    /// task of the leader does so.
     public void migrateIfStandalone() {
         if (peers.database().current().localSchemaVersion().isPresent()
                 && !peers.here().isClustered()) {
@@ -188,7 +193,8 @@ public final class UpgradeGate implements AutoCloseable {
         read.countDown();
     }
 
-    /// Returns why this member may not serve; empty if it may.
+    /// Returns why this member may not serve requests with the database's current schema; empty if
+    /// it may.
     private Optional<String> reason(Reader reader, long own) {
         var schema = UpgradeProgress.schema(reader);
         if (schema == Schema.version()) {
@@ -203,7 +209,8 @@ public final class UpgradeGate implements AutoCloseable {
         var message = progress.waitingMessage(Schema.version());
         var cause =
                 failure.map(last -> "; the last attempt has failed: " + last.cause()).orElse("");
-        // its own announcement in the replica shows that this member has caught up with the leader
+        // Reports the wait for the upgrade only once the replica holds this member's own version
+        // announcement, which shows that it has caught up with the leader.
         return progress.members().stream()
                 .filter(member ->
                         member.id() == own && member.version().schema() == Schema.version())
@@ -230,7 +237,8 @@ public final class UpgradeGate implements AutoCloseable {
         }
     }
 
-    /// Drops the deferred work, and waits for any that is running.
+    /// Discards the tasks that wait for the schema upgrade, and waits for one that is already
+    /// running.
     @Override
     public void close() {
         closed = true;

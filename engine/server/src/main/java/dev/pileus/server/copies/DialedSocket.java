@@ -46,7 +46,8 @@ public final class DialedSocket implements CopySocket {
         this.inbox = inbox;
     }
 
-    /// Implements [CopySocket.CopyDialer].
+    /// Opens a websocket to an operation of another server, which must present the operation's
+    /// certificate. Implements [CopySocket.CopyDialer].
     public static CopySocket dial(RemoteOperation operation, String secret, boolean toThisHost)
             throws IOException, InterruptedException {
         var uri = resolved(operation.url(), secret, toThisHost);
@@ -75,7 +76,9 @@ public final class DialedSocket implements CopySocket {
         }
     }
 
-    /// Puts the checked address in place of the name, which could resolve differently next time.
+    /// Returns the websocket URL with the host name replaced by its resolved IP address, since the
+    /// name could resolve differently after the check. Refuses this host's own addresses unless
+    /// `toThisHost` is set.
     private static URI resolved(URI url, String secret, boolean toThisHost) throws IOException {
         var address = InetAddress.getByName(url.getHost());
         if (!toThisHost && OutsideSockets.isThisHost(address)) {
@@ -105,7 +108,8 @@ public final class DialedSocket implements CopySocket {
         }
     }
 
-    /// Describes a failure without its message, which may hold the URL with the secret.
+    /// Describes a connection failure without the exception's message, which may contain the URL
+    /// with the secret.
     private static String reason(@Nullable Throwable failure) {
         return switch (failure) {
             case WebSocketHandshakeException _ ->

@@ -1,4 +1,4 @@
-/// The connections that this member opens to other servers for copies.
+/// The websocket connections that this member opens to other servers to copy instances and volumes.
 @NullMarked
 package dev.pileus.server.copies;
 

@@ -4,7 +4,7 @@ import dev.pileus.domain.caller.Caller;
 
 /// The authorization that a route requires.
 public enum Access {
-    /// Any caller, including untrusted ones.
+    /// Admits any caller, including untrusted ones.
     PUBLIC,
     /// Any trusted caller; a restricted client only for its own projects.
     PROJECT,
@@ -15,6 +15,8 @@ public enum Access {
     /// Requests from other cluster members only, including those that they forward.
     MEMBER;
 
+    /// Returns whether a caller may use a route with this access level.
+    ///
     /// @param project the project that the request addresses
     boolean admits(Caller caller, String project) {
         return switch (this) {

@@ -10,7 +10,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The response of a route (contract 1). Documents are written as JSON; lists are never null.
+/// The response of an API route. Documents are written as JSON in the envelope of section 1 of
+/// `engine/docs/contract.md`; lists are never null.
 public sealed interface ApiResponse {
     /// 200 with a document.
     ///

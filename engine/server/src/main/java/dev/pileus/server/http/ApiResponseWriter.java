@@ -123,7 +123,8 @@ final class ApiResponseWriter {
             throws IOException {
         response.setStatus(stream.status());
         stream.headers().forEach(response.getHeaders()::put);
-        // closed only on success, so that a truncated body does not look complete
+        // Closes the response stream only on success, so that a truncated body does not look
+        // complete.
         var output = Content.Sink.asOutputStream(response);
         try {
             stream.body().writeTo(output);
@@ -174,7 +175,8 @@ final class ApiResponseWriter {
         response.getHeaders().put(HttpHeader.CONTENT_TYPE, "application/json");
     }
 
-    /// The envelope as it is written: always all seven keys, in this order.
+    /// The JSON envelope of every API response. It is always written with all seven keys, in this
+    /// order.
     record ResponseEnvelope(
             String type,
             String status,
@@ -239,6 +241,9 @@ final class ApiResponseWriter {
 
         private ErrorResponses() {}
 
+        /// Returns the error response for an exception, and logs the exception if it is an internal
+        /// error.
+        ///
         /// @param request for the log, such as `PUT /1.0`
         static ApiResponse.Refused of(RuntimeException problem, String request) {
             return switch (problem) {

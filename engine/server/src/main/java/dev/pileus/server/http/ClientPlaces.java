@@ -14,6 +14,8 @@ public final class ClientPlaces {
     private final int each;
     private final Map<String, Semaphore> taken = new ConcurrentHashMap<>();
 
+    /// Creates a limit of concurrent requests per client.
+    ///
     /// @param each the number of permits per client
     public ClientPlaces(int each) {
         this.each = each;
@@ -51,8 +53,9 @@ public final class ClientPlaces {
         }
     }
 
-    /// Returns the caller's key; untrusted callers are keyed by network. Forwarded requests have
-    /// separate permits, or members that forward to each other could deadlock.
+    /// Returns the key of the caller's semaphore: its user name or, if it is untrusted, its
+    /// network. Forwarded requests have separate permits, or members that forward to each other
+    /// could deadlock.
     private static String name(Caller caller) {
         var name = caller.isTrusted() ? caller.username() : Caller.network(caller.address());
         return caller.forwarded() ? "forwarded " + name : name;

@@ -26,10 +26,12 @@ final class ConnectionLimits implements Connection.Listener {
 
     private static final int TOO_MANY = 429;
 
-    /// The key prefix of restricted clients; untrusted ones are keyed by network.
+    /// The prefix of the key under which a restricted client's connections are counted; those of
+    /// untrusted clients are counted by network.
     private static final String CLIENT = "client ";
 
-    /// The counted connections with their owners' keys, oldest first.
+    /// The connections that count against the limits, oldest first, each with the key of its
+    /// restricted client or untrusted network.
     private final Map<Connection, String> open = new LinkedHashMap<>();
 
     private final Numbers most;
@@ -105,7 +107,8 @@ final class ConnectionLimits implements Connection.Listener {
         return HexFormat.of().formatHex(bytes, 0, Math.min(bytes.length, 8));
     }
 
-    /// @return the connection to close to make room, if a limit is exceeded
+    /// Counts a new connection for its network. If that exceeds a limit, returns the connection to
+    /// close to make room.
     private synchronized Optional<Connection> add(Connection connection, String network) {
         open.put(connection, network);
         var crowd =
@@ -120,7 +123,8 @@ final class ConnectionLimits implements Connection.Listener {
                                 .filter(entry -> entry.getValue().equals(owner))
                                 .map(Map.Entry::getKey)
                                 .findFirst());
-        // closing is not immediate, and the next call must not choose it again
+        // Stops counting the evicted connection at once: closing is not immediate, and the next
+        // call must not choose it again.
         oldest.ifPresent(open::remove);
         return oldest;
     }

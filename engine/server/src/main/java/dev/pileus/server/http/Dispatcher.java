@@ -38,10 +38,12 @@ final class Dispatcher {
     private static final Set<String> WITHOUT_DATABASE =
             Set.of("/internal/ready", "/internal/shutdown");
 
-    /// The RFC 7234 warning for stale responses; obsoleted by RFC 9111 without a replacement.
+    /// The value of the `Warning` header on possibly stale responses, from RFC 7234; RFC 9111
+    /// obsoletes it without a replacement.
     private static final String STALE = "110 - \"Response is Stale\"";
 
-    /// How long an answer that is marked as stale still waits for this member's own writes.
+    /// How long a `GET` that is answered from a possibly stale database still waits for this
+    /// member's own writes to be applied.
     private static final Duration OWN_WRITES = Duration.ofSeconds(2);
 
     private final RouteTable table;
@@ -55,6 +57,8 @@ final class Dispatcher {
         this.freshness = freshness;
     }
 
+    /// Authenticates, routes and handles one request. An exception becomes an error response.
+    ///
     /// @param headers the response headers
     ApiResponse answer(org.eclipse.jetty.server.Request exchange, HttpFields.Mutable headers) {
         var uri = exchange.getHttpURI();
@@ -88,8 +92,9 @@ final class Dispatcher {
         }
     }
 
-    /// Returns whether to catch up first: not for members' internal requests, which catching up may
-    /// depend on, nor for a trusted caller's readiness check or shutdown.
+    /// Returns whether this member must catch up with the cluster's database before it handles a
+    /// request. It need not for members' internal requests, which catching up may depend on, nor
+    /// for a trusted caller's readiness check or shutdown.
     private boolean needsNewest(String path, ConnectionPeer peer) {
         return !path.startsWith(INTERNAL)
                 || !(WITHOUT_DATABASE.contains(path)
@@ -175,7 +180,8 @@ final class Dispatcher {
             var connection = exchange.getConnectionMetaData();
             var endPoint = connection.getConnection().getEndPoint();
             if (connection.getConnector() instanceof UnixDomainServerConnector) {
-                // kept with the connection: finding the name reads the host's user database
+                // Caches the Unix socket peer on the connection, since looking up its user name
+                // reads the host's user database.
                 if (connection.getAttribute(LOCAL) instanceof ConnectionPeer.Local known) {
                     return known;
                 }
@@ -196,8 +202,8 @@ final class Dispatcher {
                     return channel.getOption(ExtendedSocketOptions.SO_PEERCRED).user().getName();
                 }
             } catch (IOException | UnsupportedOperationException unknown) {
-                // the name is only for auditing;
-                // the socket's file mode has already granted access
+                // Falls back on an empty user name, which is only for auditing: the socket's file
+                // mode has already granted access.
             }
             return "";
         }
@@ -224,7 +230,8 @@ final class Dispatcher {
         @Override
         public boolean handle(
                 org.eclipse.jetty.server.Request request, Response response, Callback callback) {
-            // some answers take longer than a connection may be idle
+            // Ignores the connection's idle timeout during a request, since some responses take
+            // longer.
             request.addIdleTimeoutListener(timeout -> false);
             threads.execute(() -> serve(request, response, callback));
             return true;
@@ -239,7 +246,8 @@ final class Dispatcher {
                         response,
                         callback);
             } catch (Exception | Error e) {
-                // the connection is broken, or the answer cannot be written: Jetty ends it
+                // Lets Jetty abort the request: the connection is broken, or the response cannot be
+                // written.
                 callback.failed(e);
             }
         }

@@ -5,7 +5,8 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/// The version of a document: SHA-256 over the JSON of what can be edited (contract 1.3).
+/// Computes and checks ETags: the SHA-256 of the JSON of a document's editable fields. See section
+/// 1.3 of `engine/docs/contract.md`.
 final class Etag {
     private Etag() {}
 

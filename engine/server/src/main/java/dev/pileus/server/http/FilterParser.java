@@ -8,7 +8,8 @@ import dev.pileus.api.ApiException;
 /// Unlike in Incus, parentheses may group clauses. They open only where a field is expected, since
 /// a value may be a regular expression such as `(^c1$|^c1.*)`.
 final class FilterParser {
-    /// Each clause may match a regular expression against every object.
+    /// The maximum number of clauses in a filter, since each may match a regular expression against
+    /// every listed object.
     private static final int MAX_CLAUSES = 30;
 
     private static final int MAX_DEPTH = 50;
@@ -22,6 +23,8 @@ final class FilterParser {
         this.text = text;
     }
 
+    /// Parses the whole filter expression.
+    ///
     /// @throws ApiException 400 if the expression is invalid or too large
     Filter parse() {
         var filter = sequence(0);
@@ -82,7 +85,9 @@ final class FilterParser {
         return new FilterClause(field, operator, operand("clause has no value"));
     }
 
-    /// @param missing the error if the text has ended
+    /// Reads the next field name, operator or value, which may be quoted.
+    ///
+    /// @param missing the error message if the expression has ended
     private String operand(String missing) {
         if (atEnd()) {
             throw Filter.refusal(missing);
@@ -90,7 +95,8 @@ final class FilterParser {
         return take('"') ? quoted() : word();
     }
 
-    /// Reads up to a quote that ends a word, so that the text may contain other quotes.
+    /// Reads a quoted operand. Only a quote at the end of a word closes it, so that the operand may
+    /// contain other quotes.
     private String quoted() {
         for (var end = text.indexOf('"', position); end >= 0; end = text.indexOf('"', end + 1)) {
             if (endsWord(end + 1) || (openGroups > 0 && text.charAt(end + 1) == ')')) {
@@ -102,7 +108,8 @@ final class FilterParser {
         throw Filter.refusal("unterminated quote");
     }
 
-    /// Reads up to a blank or, within a group, up to a parenthesis that the word has not opened.
+    /// Reads an unquoted operand up to white space or, within a parenthesized group, up to a
+    /// closing parenthesis that the operand has not opened.
     private String word() {
         var start = position;
         for (var open = 0; !endsWord(position); position++) {

@@ -22,8 +22,9 @@ final class FilterPattern {
     private static final Pattern SYNTAX = Pattern.compile("[\\\\.+*?()|\\[\\]{}^$]");
     private static final Pattern REPETITION = Pattern.compile("(\\)|\\\\E)?\\{(\\d{1,9})\\}");
 
-    /// RE2/J never finishes folding the case of U+1C80 to U+1C88. Finds those letters, ranges that
-    /// may include them, and the escapes that could name them.
+    /// Detects patterns on which RE2/J would hang: it never finishes folding the case of U+1C80 to
+    /// U+1C88. Finds those letters, ranges that may include them, and the escapes that could name
+    /// them.
     private static final Pattern ENDLESS_FOLDING =
             Pattern.compile(
                     "[\\x{1C80}-\\x{1C88}]|\\\\x\\{"
@@ -39,7 +40,8 @@ final class FilterPattern {
         this.size = size;
     }
 
-    /// Reads a value; one that is not a valid regular expression is compared literally.
+    /// Compiles the value of a filter clause; a value that is not a valid regular expression is
+    /// compared literally.
     ///
     /// @throws ApiException 400 if the pattern is too complex
     static FilterPattern of(String value) {
@@ -59,8 +61,8 @@ final class FilterPattern {
         }
     }
 
-    /// Returns an upper bound without compiling: a count after a group multiplies the whole
-    /// pattern.
+    /// Estimates the size of a regular expression with its `{n}` repetitions written out, without
+    /// compiling it. To stay an upper bound, a count after a group multiplies the whole pattern.
     private static long size(String value) {
         double atoms = value.length();
         double copies = 1;
@@ -75,6 +77,8 @@ final class FilterPattern {
         return (long) (atoms * copies);
     }
 
+    /// Returns whether a field's text matches this filter value, regardless of case.
+    ///
     /// @throws ApiException 400 if the pattern is too complex for a text of this length
     boolean matches(String text) {
         if (text.equalsIgnoreCase(value)) {

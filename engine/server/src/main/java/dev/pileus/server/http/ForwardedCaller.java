@@ -36,13 +36,14 @@ public final class ForwardedCaller {
                 TRUST, text(caller.trust()));
     }
 
-    /// Returns whether a header is one of these, which must not be copied from a client's request.
+    /// Returns whether a header is one of the `X-Pileus-Forwarded-` headers, which must not be
+    /// copied from a client's request.
     public static boolean isHeader(String name) {
         return name.toLowerCase(Locale.ROOT).startsWith(PREFIX.toLowerCase(Locale.ROOT));
     }
 
-    /// Returns the original caller if a cluster member sent the headers, otherwise the direct
-    /// caller.
+    /// Returns the original caller from the forwarding headers if a cluster member sent them,
+    /// otherwise the direct caller.
     static Caller of(Caller caller, HttpFields headers) {
         var username = headers.get(USERNAME);
         var protocol = headers.get(PROTOCOL);

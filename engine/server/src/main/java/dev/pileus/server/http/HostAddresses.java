@@ -51,7 +51,7 @@ public final class HostAddresses {
     static final class AddressFormat {
         private AddressFormat() {}
 
-        /// `127.0.0.1:8443` or `[::1]:8443`.
+        /// Formats a socket address as `127.0.0.1:8443` or `[::1]:8443`.
         static String text(InetSocketAddress address) {
             var host = address.getAddress();
             if (host == null) {
@@ -64,8 +64,8 @@ public final class HostAddresses {
                     + address.getPort();
         }
 
-        /// The zone (`%eth0`) is this host's own name of an interface: only link-local addresses
-        /// need it.
+        /// Formats an IPv6 address. Keeps its zone (`%eth0`) only if it is link-local, since the
+        /// zone is an interface name of this host.
         private static String text(Inet6Address address) {
             var text = address.getHostAddress();
             var zone = text.indexOf('%');

@@ -44,7 +44,7 @@ public final class HttpServer implements AutoCloseable {
                     UriCompliance.Violation.AMBIGUOUS_PATH_ENCODING,
                     UriCompliance.Violation.SUSPICIOUS_PATH_CHARACTERS);
 
-    /// The authority for requests without a `Host` header, as HTTP/1.0 allows.
+    /// The host name assumed for requests without a `Host` header, which HTTP/1.0 allows.
     private static final HostPort NOBODY = new HostPort("localhost");
 
     /// Disables Jetty's SNI host check. Clients and members identify a server by fingerprint, and a
@@ -97,6 +97,8 @@ public final class HttpServer implements AutoCloseable {
         return new HttpConnectionFactory(configuration);
     }
 
+    /// Adds a Jetty connector to the running server, and starts listening on it.
+    ///
     /// @throws IOException if it cannot listen
     void add(Connector connector) throws IOException {
         server.addConnector(connector);
@@ -125,7 +127,8 @@ public final class HttpServer implements AutoCloseable {
         return IDLE;
     }
 
-    /// Stops serving. Only requests for the shutdown stay open, until [#close].
+    /// Stops accepting requests and closes the connections. Only requests to `/internal/shutdown`
+    /// stay open, until [#close].
     ///
     /// @throws IOException if the socket file cannot be deleted
     public void drain() throws IOException {
@@ -163,8 +166,8 @@ public final class HttpServer implements AutoCloseable {
             var text = message == null ? "Bad Request" : message.toString();
             response.getHeaders().put(HttpHeader.CONTENT_TYPE, "application/json");
             response.getHeaders().put("X-Content-Type-Options", "nosniff");
-            // Jetty ends the connection, and the client has to know before it sends the next
-            // request
+            // Announces that Jetty closes the connection, so that the client does not send its next
+            // request on it.
             response.getHeaders().put(HttpHeader.CONNECTION, "close");
             var body =
                     new String(

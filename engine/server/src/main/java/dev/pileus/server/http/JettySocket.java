@@ -144,7 +144,8 @@ public final class JettySocket implements Session.Listener, Socket {
         }
         var message = received.poll(timeout.toNanos(), TimeUnit.NANOSECONDS);
         if (message instanceof SocketMessage.Binary) {
-            // not yet: a close that follows would interrupt the caller before it has used the data
+            // Defers the demand for the next frame to the next call: a close frame would interrupt
+            // the caller before it has used this data.
             demandDue.set(true);
         } else if (message != null) {
             session().demand();

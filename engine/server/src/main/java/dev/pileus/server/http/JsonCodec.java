@@ -45,7 +45,7 @@ public final class JsonCodec {
                     .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                     .disable(DeserializationFeature.ACCEPT_EMPTY_STRING_AS_NULL_OBJECT)
                     .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
-                    // all members must compute the same ETags
+                    // Sorts map keys, so that all members compute the same ETags.
                     .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
                     .withCoercionConfig(
                             LogicalType.Textual,

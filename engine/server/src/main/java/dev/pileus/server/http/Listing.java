@@ -17,7 +17,7 @@ public final class Listing {
     /// The time limit for filtering one list.
     private static final Duration LONGEST = Duration.ofSeconds(20);
 
-    /// How long a filter works between two pauses.
+    /// How long filtering a list may run before it pauses briefly to let other requests run.
     private static final Duration SLICE = Duration.ofMillis(10);
 
     private static final Duration PAUSE = Duration.ofNanos(100_000);
@@ -33,9 +33,10 @@ public final class Listing {
         return of(request, objects, url, _ -> Map.of());
     }
 
-    /// Returns the response for a list whose filters know more fields than its objects have.
+    /// Returns the response for a list whose `?filter=` may also test derived boolean fields, which
+    /// the listed objects do not have.
     ///
-    /// @param derived returns those fields of an object
+    /// @param derived returns the derived fields of an object
     public static <T> ApiResponse of(
             Request request,
             List<T> objects,
@@ -56,7 +57,7 @@ public final class Listing {
                 request.wantsObjects() ? chosen.iterator() : chosen.map(url).iterator());
     }
 
-    /// Whether there is a filter.
+    /// Returns whether the request has a non-blank `?filter=` parameter.
     public static boolean isFiltered(Request request) {
         return !request.query("filter").isBlank();
     }
@@ -74,7 +75,8 @@ public final class Listing {
                 throw new ApiException(400, "The filter takes too long: use a simpler one");
             }
             if (System.nanoTime() - resumed.get() > SLICE.toNanos()) {
-                // frees the carrier for other requests, which Thread.yield mostly does not
+                // Parks briefly to free the virtual thread's carrier for other requests, which
+                // `Thread.yield` mostly does not do.
                 LockSupport.parkNanos(PAUSE.toNanos());
                 resumed.set(System.nanoTime());
             }

@@ -20,6 +20,9 @@ final class Multipart {
 
     private Multipart() {}
 
+    /// Writes each part of a multipart request body to a file of its own, and returns the files in
+    /// order.
+    ///
     /// @param type the `Content-Type` header
     /// @param folder the directory to write the parts to
     /// @throws ApiException 400 if the body is not a valid form

@@ -18,7 +18,7 @@ public final class PathTemplate {
         this.segments = segments(text);
     }
 
-    /// The parts between slashes, still encoded.
+    /// Splits a URL path into its segments, without decoding them.
     static List<String> segments(String path) {
         return List.of(path.substring(1).split("/", -1));
     }

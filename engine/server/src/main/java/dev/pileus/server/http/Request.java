@@ -28,8 +28,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// An HTTP request with its authenticated caller. Not thread-safe.
 public final class Request {
-    /// Ends the name of a header that holds another one's bytes percent-encoded. A forwarding
-    /// member adds it, since the JDK's client sends only ASCII.
+    /// The name suffix of a header that carries another header's value percent-encoded. A
+    /// forwarding member adds such a header, since the JDK's HTTP client sends only ASCII.
     public static final String ESCAPED = "-escaped";
 
     /// The maximum size of an unrestricted caller's JSON body, in bytes.
@@ -40,11 +40,11 @@ public final class Request {
     private static final int STRANGERS_LIMIT = 1 << 16;
 
     /// Limits the JSON bodies being received at once from untrusted callers, since each takes
-    /// memory. Restricted clients have a separate limit below.
+    /// memory. Restricted clients have a separate limit.
     private static final Semaphore STRANGERS = new Semaphore(256);
 
-    /// Closes an untrusted caller's connection, freeing its permit, if the body takes longer than
-    /// this.
+    /// The timer that closes an untrusted caller's connection, freeing its permit, if its request
+    /// body takes longer than 10 seconds to arrive.
     private static final Executor STRANGERS_TIME =
             CompletableFuture.delayedExecutor(10, TimeUnit.SECONDS);
 
@@ -110,17 +110,18 @@ public final class Request {
         return value;
     }
 
-    /// A query parameter, empty when missing.
+    /// Returns the first value of a query parameter, or an empty string if it is missing.
     public String query(String name) {
         return query.first(name);
     }
 
-    /// Whether objects are wanted instead of URLs.
+    /// Returns whether `?recursion=` asks for a list of objects instead of URLs.
     public boolean wantsObjects() {
         return recursion() > 0;
     }
 
-    /// 0: URLs, 1: objects, 2: objects with all that belongs to them.
+    /// Returns the `?recursion=` level: 0 for URLs, 1 for objects, 2 for objects with their
+    /// details, such as an instance's state.
     public int recursion() {
         return switch (query("recursion")) {
             case "1" -> 1;
@@ -149,14 +150,14 @@ public final class Request {
         return query("target");
     }
 
-    /// A header, empty when missing.
+    /// Returns the value of a request header, or an empty string if it is missing.
     public String header(String name) {
         var value = exchange.getHeaders().get(name);
         return value == null ? "" : value;
     }
 
-    /// Returns a header that the client sent as UTF-8, also through another member; empty when
-    /// missing.
+    /// Returns a header value decoded as UTF-8, also if another member has forwarded the request;
+    /// empty when missing.
     public String textHeader(String name) {
         var escaped = header(name + ESCAPED);
         return escaped.isEmpty()
@@ -199,7 +200,8 @@ public final class Request {
     public <T> UnaryOperator<T> edit(Class<T> shape) {
         var wanted = document(shape);
         var partial = method().equals("PATCH");
-        // read here, since the function may run after the response has been sent
+        // Reads `If-Match` in advance, since the returned edit function may run after the response
+        // has been sent.
         var version = header("If-Match");
         return current -> {
             Etag.require(version, current);
@@ -338,7 +340,7 @@ public final class Request {
             return query;
         }
 
-        /// The first value, empty when there is none.
+        /// Returns the first value of a query parameter, or an empty string if there is none.
         String first(String name) {
             return all(name).stream().findFirst().orElse("");
         }

@@ -64,7 +64,8 @@ final class RequestDrain extends GracefulHandler {
             network.close();
         } else if (connector instanceof UnixDomainServerConnector unix) {
             var socket = unix.getUnixDomainPath();
-            // Jetty deletes this path when it stops; by then the file may be the next daemon's
+            // Gives Jetty a dummy socket path: it deletes that path when it stops, and by then the
+            // real socket file may belong to the next daemon.
             unix.setUnixDomainPath(socket.resolveSibling("closed.socket"));
             Files.deleteIfExists(socket);
         }

@@ -35,7 +35,9 @@ public final class RouteTable {
         return builder.build();
     }
 
-    /// @param segments of the path, decoded
+    /// Looks up the route for an HTTP method and a path.
+    ///
+    /// @param segments the decoded segments of the path
     Match find(String method, List<String> segments) {
         for (var path : paths) {
             var parameters = path.template.match(segments);
@@ -118,7 +120,7 @@ public final class RouteTable {
         }
     }
 
-    /// One method of one path.
+    /// An API route: the handler and the required access for one HTTP method on one path.
     ///
     /// @param path a template such as `/1.0/certificates/{fingerprint}`
     public record Route(String method, PathTemplate path, Access access, RouteHandler handler) {}

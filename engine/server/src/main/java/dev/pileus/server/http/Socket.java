@@ -49,7 +49,8 @@ public interface Socket {
     sealed interface SocketMessage {
         record Text(String text) implements SocketMessage {}
 
-        /// The buffer belongs to the receiver.
+        /// A binary websocket message, or a part of a long one. The receiver owns the buffer and
+        /// may keep it.
         record Binary(ByteBuffer bytes) implements SocketMessage {}
     }
 }

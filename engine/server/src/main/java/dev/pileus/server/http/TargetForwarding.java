@@ -39,7 +39,8 @@ public final class TargetForwarding {
     }
 
     private boolean isMeantForUs(String target) {
-        // a standalone server is named `none`, which clients may send back as the target
+        // Compares the name even on a standalone server: it is named `none`, which clients may send
+        // back as the target.
         return target.isEmpty() || target.equals(here.name());
     }
 }

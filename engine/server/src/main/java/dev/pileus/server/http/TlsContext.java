@@ -26,7 +26,8 @@ public final class TlsContext {
         factory.setSslContext(context);
         factory.setIncludeCipherSuites(serverCipherSuites(context));
         try {
-            // once started, it is not managed by a listener and so does not stop with one
+            // Starts Jetty's TLS factory here, so that no listener manages it and stopping a
+            // listener does not stop it.
             factory.start();
         } catch (Exception e) {
             throw new IllegalStateException("Jetty does not take the certificate", e);
@@ -62,8 +63,8 @@ public final class TlsContext {
         return factory;
     }
 
-    /// In the order of `jdk.tls.server.cipherSuites`, where that is set. Jetty would take the JDK's
-    /// list for clients.
+    /// Returns the JDK's cipher suites for servers, in the order of `jdk.tls.server.cipherSuites`
+    /// where that is set. Jetty would otherwise take the JDK's list for clients.
     private static String[] serverCipherSuites(SSLContext context) {
         var engine = context.createSSLEngine();
         engine.setUseClientMode(false);
@@ -83,7 +84,8 @@ public final class TlsContext {
         }
     }
 
-    /// An identity with the values that every `GET /1.0` shows, computed once.
+    /// The server's TLS identity with its PEM certificate and fingerprint, which are computed once
+    /// since every `GET /1.0` shows them.
     private record Presented(ClientIdentity identity, String certificate, Fingerprint fingerprint) {
         Presented(ClientIdentity identity) {
             this(identity, PemCertificates.text(identity.chain()), identity.fingerprint());

@@ -28,6 +28,8 @@ public final class TlsListener implements Listener {
         this(server, tls, ConnectionLimits.Numbers.USUAL);
     }
 
+    /// Creates a listener that is not yet bound to an address.
+    ///
     /// @param most the connection limits
     TlsListener(HttpServer server, TlsContext tls, ConnectionLimits.Numbers most) {
         this.server = server;
@@ -48,7 +50,8 @@ public final class TlsListener implements Listener {
         try {
             replace(place);
         } catch (IOException e) {
-            // Jetty's own message only repeats the address
+            // Reports the underlying `BindException`, since Jetty's own message only repeats the
+            // address.
             var cause = e.getCause() instanceof BindException bind ? bind : e;
             throw refusal(next, String.valueOf(cause.getMessage()));
         }

@@ -22,8 +22,9 @@ import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/// `…/backups` of instances and custom volumes. A backup is written on the member that has its
-/// instance or volume, and downloaded from the member that stores it. Any member serves the rest.
+/// Serves `…/backups` of instances and custom volumes. A backup is written on the member that has
+/// its instance or volume, and downloaded from the member that stores it. Any member can list,
+/// show, rename and delete backups.
 public final class BackupRoutes implements Routes {
     private static final String FILE = "application/octet-stream";
 

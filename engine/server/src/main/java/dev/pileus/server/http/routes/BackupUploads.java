@@ -8,8 +8,8 @@ import dev.pileus.server.http.Request;
 import dev.pileus.server.http.TargetForwarding;
 import java.util.Locale;
 
-/// The form of `POST /1.0/instances` and `POST …/volumes/custom` whose body is a backup. Its
-/// options come in `X-Incus-…` or `X-LXD-…` headers.
+/// Handles `POST /1.0/instances` and `POST …/volumes/custom` when the body is a backup archive to
+/// import. The import options come in `X-Incus-…` or `X-LXD-…` headers.
 public final class BackupUploads {
     private final ImportService imports;
     private final TargetForwarding forwarding;
@@ -19,15 +19,16 @@ public final class BackupUploads {
         this.forwarding = forwarding;
     }
 
-    /// Returns whether the body is a file. Ansible sends JSON without a type, so none counts as
-    /// JSON.
+    /// Returns whether the request body is an uploaded file, by its `Content-Type`. A body without
+    /// that header counts as JSON, since Ansible sends JSON that way.
     static boolean isUpload(Request request) {
         return request.header("Content-Type")
                 .toLowerCase(Locale.ROOT)
                 .startsWith("application/octet-stream");
     }
 
-    /// Imports an instance. An archive for a named member is passed on unread.
+    /// Imports an instance from an uploaded backup. If `?target=` names another member, the archive
+    /// is forwarded to it unread.
     ApiResponse instance(Request request) {
         return request.target().startsWith("@")
                 ? instanceHere(request)

@@ -16,8 +16,7 @@ import dev.pileus.server.http.Request;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
-/// The forms of requests about instances, volumes and snapshots that copy them to or from another
-/// server.
+/// Handles the requests that copy an instance, a volume or a snapshot to or from another server.
 public final class CopyRequests {
     private final ThisMember here;
     private final CopySource source;
@@ -45,12 +44,16 @@ public final class CopyRequests {
         return request.document(SendRequest.class).migration();
     }
 
+    /// Starts the operation that sends an instance, or one of its snapshots, to another server.
+    ///
     /// @param snapshot empty for the instance itself
     ApiResponse send(Request request, StoredInstance instance, String snapshot) {
         return ApiResponse.accepted(
                 source.sendInstance(instance, snapshot, request.document(SendRequest.class)));
     }
 
+    /// Starts the operation that sends a custom volume, or one of its snapshots, to another server.
+    ///
     /// @param snapshot empty for the volume itself
     ApiResponse send(Request request, StoredVolume volume, String snapshot) {
         return ApiResponse.accepted(
@@ -58,7 +61,8 @@ public final class CopyRequests {
                         request.project(), volume, snapshot, request.document(SendRequest.class)));
     }
 
-    /// Receives an instance on the member that has it or is to have it.
+    /// Starts receiving an instance from another server. The request is passed to the member that
+    /// hosts the existing instance or, for a new one, to the member that `?target=` names.
     ///
     /// @param existing the instance to refresh, if any
     ApiResponse receive(Request request, NewInstance wanted, Optional<StoredInstance> existing) {

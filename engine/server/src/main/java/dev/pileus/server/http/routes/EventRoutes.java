@@ -39,6 +39,8 @@ public final class EventRoutes implements Routes {
     private final Predicate<Caller> trusted;
     private final ClientPlaces places = new ClientPlaces(MOST);
 
+    /// Creates the route of the event stream.
+    ///
     /// @param trusted tests whether a caller still has the trust that it had when it connected
     public EventRoutes(EventHub events, Predicate<Caller> trusted) {
         this.events = events;
@@ -69,8 +71,9 @@ public final class EventRoutes implements Routes {
                         place));
     }
 
-    /// Returns the filter by origin. Clients get all events. A member gets only this member's
-    /// events or, if this is its event hub, all except its own.
+    /// Returns the filter that selects events by the member on which they originated. Clients get
+    /// all events. A listening member gets only this member's events or, if this member is its
+    /// event hub, all except its own.
     private static BiPredicate<Event, Boolean> audience(Request request, Trust trust) {
         if (!(trust instanceof Trust.Member(var name))) {
             return (event, local) -> true;

@@ -67,7 +67,8 @@ public final class ExecRoutes implements Routes {
         return ApiResponse.done();
     }
 
-    /// Returns whether the client is built on the library of Incus, which connects all channels.
+    /// Returns whether the client will connect the exec operation's control websocket. Clients
+    /// built on the Incus library do, and are recognized by their `User-Agent`.
     private static boolean connectsControl(Request request) {
         return request.header("User-Agent").toLowerCase(Locale.ROOT).contains("incus");
     }

@@ -95,7 +95,7 @@ final class FileHeaders {
                 return OptionalLong.of(id);
             }
         } catch (NumberFormatException e) {
-            // reported below
+            // Falls through to the 400 error for an invalid UID or GID.
         }
         throw new ApiException(400, "Bad file %s: %s".formatted(name, text));
     }
@@ -110,7 +110,7 @@ final class FileHeaders {
                 return OptionalInt.of(mode);
             }
         } catch (NumberFormatException e) {
-            // reported below
+            // Falls through to the 400 error for an invalid file mode.
         }
         throw new ApiException(400, "Bad file mode: " + text);
     }

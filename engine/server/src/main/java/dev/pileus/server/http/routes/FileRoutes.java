@@ -27,7 +27,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiFunction;
 
-/// `/1.0/instances/NAME/files?path=` and `/sftp` (contract 16.2).
+/// Serves `/1.0/instances/NAME/files?path=` and `/sftp`, which read and write an instance's files.
+/// See section 16.2 of `engine/docs/contract.md`.
 public final class FileRoutes implements Routes {
     private static final String FILES = "/1.0/instances/{name}/files";
     private static final String SFTP = "sftp";
@@ -150,7 +151,8 @@ public final class FileRoutes implements Routes {
             Request request, FileTree tree, String path, FileHeaders.Wanted wanted) {
         var opening = wanted.append() ? FileOpenMode.APPEND : FileOpenMode.OVERWRITE;
         try (var file = tree.open(path, opening)) {
-            // each write is a call to the instance's file system, on a thread of its own
+            // Buffers the upload, since each write to the instance's file system is a call on a
+            // thread of its own.
             var content = new BufferedOutputStream(Channels.newOutputStream(file.content()), PIECE);
             request.body().transferTo(content);
             content.flush();

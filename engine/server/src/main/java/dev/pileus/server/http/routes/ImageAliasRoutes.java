@@ -96,8 +96,8 @@ public final class ImageAliasRoutes implements Routes {
                 || images.get(request.project(), alias.target()).isPublic();
     }
 
-    /// Requires access to the project that owns the images: a project without its own shows the
-    /// default project's, which its restricted clients must not change.
+    /// Requires access to the project that owns the images. A project without images of its own
+    /// shows those of the default project, which its restricted clients must not change.
     private void demandOwn(Request request) {
         if (!request.caller().mayUse(images.owner(request.project()))) {
             throw new ApiException(403, "not authorized");

@@ -141,8 +141,8 @@ public final class ImageRoutes implements Routes {
                 404, "Image \"%s\" not found".formatted(request.parameter("fingerprint")));
     }
 
-    /// Requires access to the project that owns the images: a project without its own shows the
-    /// default project's, which its restricted clients must not change.
+    /// Requires access to the project that owns the images. A project without images of its own
+    /// shows those of the default project, which its restricted clients must not change.
     private void demandOwn(Request request) {
         if (!request.caller().mayUse(images.owner(request.project()))) {
             throw new ApiException(403, "not authorized");
@@ -178,7 +178,8 @@ public final class ImageRoutes implements Routes {
         }
 
         private static ApiResponse split(List<ImageFile> files) {
-            // a safe boundary: an image's files cannot contain the image's own fingerprint
+            // Uses the image's fingerprint as the multipart boundary, since the image's own files
+            // cannot contain it.
             var boundary = "image-" + files.getFirst().path().getFileName();
             return new ApiResponse.Stream(
                     200,

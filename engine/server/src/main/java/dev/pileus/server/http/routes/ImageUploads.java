@@ -26,10 +26,12 @@ public final class ImageUploads {
     private static final String FILE = "application/octet-stream";
     private static final String JSON = "application/json";
 
-    /// The length of a tar header, which always holds a NUL byte.
+    /// How many leading bytes of a body are checked to tell an image from JSON: the length of a tar
+    /// header, which always holds a NUL byte.
     private static final int HEAD = 512;
 
-    /// Fewer bytes than any compressed archive with a `metadata.yaml` has.
+    /// The size in bytes below which a body is not taken for an image; any compressed archive with
+    /// a `metadata.yaml` is larger.
     private static final int SMALLEST_IMAGE = 32;
 
     private final ImageImportService intake;
@@ -61,8 +63,9 @@ public final class ImageUploads {
         return source.apply(request, wanted);
     }
 
-    /// Decides by the first bytes if the type does not tell: pylxd sends files without a type,
-    /// Ansible sends JSON without one, and curl calls both a form.
+    /// Returns whether the body is an image file rather than JSON. Decides by its first bytes if
+    /// `Content-Type` does not tell: pylxd sends files without a type, Ansible sends JSON without
+    /// one, and curl labels both as a form.
     private static boolean isUpload(Request request, String type) {
         if (type.startsWith(FORM) || type.startsWith(FILE)) {
             return true;

@@ -78,7 +78,8 @@ public final class InstanceRoutes implements Routes {
     private ApiResponse list(Request request) {
         var project =
                 request.allProjects() && request.caller().isUnrestricted() ? "" : request.project();
-        // a filter may ask for the status, also where only URLs are wanted
+        // Lists only the URLs unless there is a filter: a filter may test the status, which needs
+        // the full instances.
         if (!request.wantsObjects() && !Listing.isFiltered(request)) {
             return ApiResponse.of(lists.urls(project));
         }
@@ -89,8 +90,8 @@ public final class InstanceRoutes implements Routes {
         return request.recursion() > 1 ? RecursionDepth.EVERYTHING : RecursionDepth.OBJECTS;
     }
 
-    /// Falls back on the database if the instance's member is unreachable, unless the state is
-    /// wanted too.
+    /// Returns an instance from the member that hosts it. Falls back on the database if that member
+    /// is unreachable, unless the request asks for the instance's state too.
     private ApiResponse showAnywhere(Request request) {
         try {
             return homes.atHome(this::show).handle(request);
@@ -127,7 +128,8 @@ public final class InstanceRoutes implements Routes {
     private ApiResponse replace(Request request, StoredInstance instance) {
         var restore = request.document(InstanceUpdate.class).restore();
         if (!restore.isEmpty()) {
-            // stock clients send INSTANCE/SNAPSHOT
+            // Strips the instance name, since stock clients send the snapshot to restore as
+            // INSTANCE/SNAPSHOT.
             var snapshot = restore.substring(restore.indexOf('/') + 1);
             return ApiResponse.accepted(snapshots.restoring(instance, snapshot));
         }
@@ -140,7 +142,9 @@ public final class InstanceRoutes implements Routes {
         return ApiResponse.done();
     }
 
-    /// Serves a move away from an offline member here, if the instance is on a shared pool.
+    /// Handles a rename or move of an instance. Serves it on this member if it moves an instance on
+    /// a shared pool away from an offline member, and otherwise on the member that hosts the
+    /// instance.
     private ApiResponse renameAnywhere(Request request) {
         var instance = instances.find(request.project(), request.parameter("name"));
         return !request.target().isEmpty() && offlineMoves.applies(instance)

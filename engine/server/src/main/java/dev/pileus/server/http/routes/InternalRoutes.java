@@ -18,7 +18,7 @@ public final class InternalRoutes implements Routes {
 
     @Override
     public void addTo(RouteTable.Builder table) {
-        // no check needed: a daemon that responds at all has started
+        // Answers the readiness check unconditionally: a daemon that responds at all has started.
         table.get("/internal/ready", Access.TRUSTED, request -> ApiResponse.done())
                 .put("/internal/shutdown", Access.TRUSTED, this::shutDown);
     }

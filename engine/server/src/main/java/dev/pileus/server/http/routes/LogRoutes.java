@@ -8,7 +8,8 @@ import dev.pileus.server.http.Request;
 import dev.pileus.server.http.RouteTable;
 import dev.pileus.server.http.Routes;
 
-/// `/1.0/instances/NAME/logs`.
+/// Serves `/1.0/instances/NAME/logs`: lists, downloads and deletes an instance's log files and
+/// recorded exec output.
 public final class LogRoutes implements Routes {
     private static final String LOGS = "/1.0/instances/{name}/logs";
     private static final String LOG = LOGS + "/{file}";

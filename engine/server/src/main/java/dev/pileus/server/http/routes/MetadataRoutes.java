@@ -13,15 +13,17 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/// `/1.0/metadata/configuration`: the configuration keys with their documentation, in the shape of
-/// Incus 7. It is public, as there. Unsupported keys are left out, since clients offer what is
-/// listed.
+/// Serves `/1.0/metadata/configuration`: the configuration keys with their documentation, in the
+/// format of Incus 7. As in Incus, untrusted clients may read it. Unsupported keys are left out,
+/// since clients offer every listed key.
 public final class MetadataRoutes implements Routes {
-    /// The entities that can have a value for each member.
+    /// Matches the entity types whose configuration keys can have a separate value on each member:
+    /// server, networks and storage pools.
     private static final Pattern SCOPED =
             Pattern.compile("server|network_.+|storage_(?!volume_).+");
 
-    /// The entity whose keys Incus lists with each storage driver.
+    /// The key catalog's entity type for keys common to all storage pools, which Incus lists under
+    /// each storage driver.
     private static final String ALL_POOLS = "storage_all";
 
     @Override
@@ -72,9 +74,10 @@ public final class MetadataRoutes implements Routes {
         return fields;
     }
 
-    /// The groups of keys, by entity and name.
+    /// The response body: the groups of configuration keys, by entity type and group name.
     record Document(Map<String, Map<String, Group>> configs) {}
 
-    /// Each map has one entry: a key's name and its documentation.
+    /// A group of configuration keys. Each map in the list has one entry: a key's name and its
+    /// documentation.
     record Group(List<Map<String, Map<String, String>>> keys) {}
 }
