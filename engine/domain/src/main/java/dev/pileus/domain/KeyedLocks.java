@@ -11,9 +11,10 @@ import java.util.concurrent.locks.ReentrantLock;
 public final class KeyedLocks {
     private final Map<Long, ReentrantLock> locks = new ConcurrentHashMap<>();
 
-    /// Runs the job while holding the object's lock, waiting for the lock if necessary.
+    /// Runs the job while holding the lock of an instance or volume, waiting for the lock if
+    /// necessary.
     ///
-    /// @param row the object's id in the database
+    /// @param row the instance's or volume's id in the database
     public <X extends Exception> void alone(long row, Job<X> job) throws X, InterruptedException {
         var lock = lock(row);
         lock.lockInterruptibly();
@@ -24,17 +25,20 @@ public final class KeyedLocks {
         }
     }
 
-    /// Runs the job like [#alone], but skips it if another thread holds or awaits the lock.
+    /// Runs the job under the lock of an instance or volume, but skips it if another thread holds
+    /// or awaits that lock.
     public <X extends Exception> void unlessBusy(long row, Job<X> job)
             throws X, InterruptedException {
         var _ = within(row, Duration.ZERO, job);
     }
 
-    /// Runs the job like [#alone] if the lock becomes free in time, and returns whether it did.
+    /// Runs the job under the lock of an instance or volume if that lock becomes free in time, and
+    /// returns whether it did.
     public <X extends Exception> boolean within(long row, Duration wait, Job<X> job)
             throws X, InterruptedException {
         var lock = lock(row);
-        // unlike tryLock(), the timed form honours fairness and does not overtake waiting threads
+        // Uses the timed `tryLock`, which unlike the untimed one honours fairness and does not
+        // overtake waiting threads.
         if (!lock.tryLock(wait.toNanos(), TimeUnit.NANOSECONDS)) {
             return false;
         }
@@ -46,7 +50,7 @@ public final class KeyedLocks {
         }
     }
 
-    /// Returns whether a thread holds the object's lock at this moment.
+    /// Returns whether a thread holds the lock of the instance or volume at this moment.
     public boolean isBusy(long row) {
         return lock(row).isLocked();
     }
@@ -75,12 +79,13 @@ public final class KeyedLocks {
             this.row = row;
         }
 
-        /// Returns the database id of the locked object.
+        /// Returns the database id of the locked instance or volume.
         public long row() {
             return row;
         }
 
-        /// Returns the proof for a snapshot of the object, which the same lock covers.
+        /// Returns the proof of locking for a snapshot of the locked instance or volume, which the
+        /// same lock covers.
         public Held snapshot(long id) {
             return new Held(id);
         }

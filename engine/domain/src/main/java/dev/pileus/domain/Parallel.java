@@ -33,8 +33,8 @@ public final class Parallel {
                                 : work.apply(thing);
         var results =
                 things.stream().gather(Gatherers.mapConcurrent(Integer.MAX_VALUE, named)).toList();
-        // mapConcurrent keeps waiting and only restores the flag, but a caller that is being closed
-        // must stop
+        // Throws if the thread was interrupted: `mapConcurrent` keeps waiting and only restores the
+        // flag, but a caller that is being closed must stop.
         if (Thread.currentThread().isInterrupted()) {
             throw new IllegalStateException("Interrupted while others were busy");
         }
@@ -79,7 +79,7 @@ public final class Parallel {
         return thing;
     }
 
-    /// The work for one element.
+    /// The task that is run for each element of a collection, on its own thread.
     @FunctionalInterface
     public interface Job<T> {
         void run(T thing) throws InterruptedException;

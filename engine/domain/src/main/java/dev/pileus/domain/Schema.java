@@ -33,7 +33,7 @@ public final class Schema {
 
     private Schema() {}
 
-    /// Returns the version of the replicated database that this program serves on.
+    /// Returns the schema version of the replicated database that this program requires.
     public static int version() {
         return FILES.size();
     }

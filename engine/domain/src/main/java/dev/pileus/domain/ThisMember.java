@@ -9,7 +9,7 @@ public interface ThisMember {
     /// Returns the member's id in the table `nodes`.
     long id();
 
-    /// The member's name, [#STANDALONE] while it is no part of a cluster.
+    /// Returns this member's name, or [#STANDALONE] while the server is not clustered.
     String name();
 
     default boolean isClustered() {

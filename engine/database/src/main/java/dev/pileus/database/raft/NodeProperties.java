@@ -18,6 +18,8 @@ final class NodeProperties {
 
     private NodeProperties() {}
 
+    /// Returns the Ratis configuration for this member's Raft server.
+    ///
     /// @param alone whether this member is the only voter, which can elect itself without delay
     static RaftProperties of(Path folder, RaftSettings settings, boolean alone) {
         var properties = new RaftProperties();
@@ -27,9 +29,11 @@ final class NodeProperties {
         elections(properties, settings.timing(), alone);
         log(properties, settings.log());
         snapshots(properties, settings.log());
-        // Ratis closes the server after a long JVM pause, such as a laptop's suspend
+        // Raises the JVM pause after which Ratis closes the server to one day, so that it survives
+        // a laptop's suspend.
         RaftServerConfigKeys.setCloseThreshold(properties, TimeDuration.valueOf(1, TimeUnit.DAYS));
-        // Proposers detects retries; Ratis' cache would keep a minute of replies in memory
+        // Limits Ratis' retry cache to one second: `Proposers` detects retries, and the default
+        // would keep a minute of replies in memory.
         RaftServerConfigKeys.RetryCache.setExpiryTime(
                 properties, TimeDuration.valueOf(1, TimeUnit.SECONDS));
         return properties;
@@ -40,16 +44,17 @@ final class NodeProperties {
         var max = millis(timing.electionMax().toMillis());
         RaftServerConfigKeys.Rpc.setTimeoutMin(properties, min);
         RaftServerConfigKeys.Rpc.setTimeoutMax(properties, max);
-        // halved at startup: there is no known leader yet whose pause could be mistaken for a
-        // failure
+        // Shortens the first election timeout: at startup there is no known leader whose pause
+        // could be mistaken for a failure.
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(
                 properties, alone ? millis(5) : min.multiply(0.5));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(
                 properties, alone ? millis(20) : max.multiply(0.5));
-        // keep this short: a leader that lost its majority may be the only electable member when
-        // the majority returns. Ratis also uses it as the JVM pause after which a leader steps down
+        // Keeps the wait after a leader steps down short: a leader that lost its majority may be
+        // the only electable member when the majority returns. Ratis also uses this value as the
+        // JVM pause after which a leader steps down.
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, max);
-        // the delay between attempts to reach an unavailable member
+        // Sets the delay between attempts to reach an unavailable member.
         RaftServerConfigKeys.Rpc.setSleepTime(properties, millis(100));
         RaftServerConfigKeys.setStagingTimeout(
                 properties, TimeDuration.valueOf(20, TimeUnit.SECONDS));
@@ -64,10 +69,11 @@ final class NodeProperties {
         RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
         RaftServerConfigKeys.Log.Appender.setBufferByteLimit(
                 properties, SizeInBytes.valueOf(ENTRY_BYTES + (64 << 10)));
-        // Ratis refuses to start when this is not larger than the limit above
+        // Makes the write buffer larger than the log appender's buffer limit; otherwise Ratis
+        // refuses to start.
         RaftServerConfigKeys.Log.setWriteBufferSize(
                 properties, SizeInBytes.valueOf(ENTRY_BYTES + (128 << 10)));
-        // an offline member must not block log compaction: it gets a snapshot when it returns
+        // Purges the log even if a member is offline; that member gets a snapshot when it returns.
         RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
         RaftServerConfigKeys.Log.setPurgePreservationLogNum(properties, log.keptEntries());
     }

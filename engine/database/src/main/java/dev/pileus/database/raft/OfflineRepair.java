@@ -53,7 +53,7 @@ public final class OfflineRepair implements AutoCloseable {
         return identity.member();
     }
 
-    /// Whether this member has a copy of the data.
+    /// Returns whether this member has a replica of the database.
     public boolean hasReplica() {
         return identity.replica();
     }
@@ -119,7 +119,8 @@ public final class OfflineRepair implements AutoCloseable {
         var old = folder.raft(identity.group());
         var fresh = folder.raft(group);
         try {
-            // until the identity names the new group, the old one is untouched
+            // Copies the group's files before it rewrites the identity file, so that an interrupted
+            // repair leaves the old group untouched.
             var files = files();
             copy(old, fresh);
             files.write(fresh, roles);

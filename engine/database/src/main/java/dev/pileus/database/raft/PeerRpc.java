@@ -96,7 +96,8 @@ final class PeerRpc implements RaftServerRpc {
         return type;
     }
 
-    /// Returns a placeholder that is never bound: streams arrive on the member's single port.
+    /// Returns a placeholder address that is never bound: streams arrive on the member's single
+    /// port.
     @Override
     public InetSocketAddress getInetSocketAddress() {
         return InetSocketAddress.createUnresolved("localhost", 0);
@@ -104,22 +105,23 @@ final class PeerRpc implements RaftServerRpc {
 
     @Override
     public void addRaftPeers(Collection<RaftPeer> peers) {
-        // members are found by their ids
+        // Does nothing: members are reached by their ids, so no addresses need registering.
     }
 
     @Override
     public void handleException(RaftPeerId peer, Exception cause, boolean reconnect) {
-        // the next call reopens a failed channel
+        // Does nothing: the next call reopens a failed channel.
     }
 
     @Override
     public void start() {
-        // nothing to bind: streams arrive on the member's single port
+        // Binds no port: streams arrive on the member's single port.
     }
 
     @Override
     public void close() {
-        // the links belong to the database, which outlives a RaftServer
+        // Leaves the member channels open: they belong to the database, which outlives a
+        // `RaftServer`.
     }
 
     private byte[] call(RaftRpcRequestProto request, RequestKind kind, byte[] content)

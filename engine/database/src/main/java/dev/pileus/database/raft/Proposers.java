@@ -15,9 +15,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps the outcomes of each proposer's recent calls, so that a call that reached the log twice is
-/// applied once. This state is part of the database and must be identical on every replica after
-/// the same entry, so it depends neither on time nor on how entries were grouped.
+/// Keeps the outcomes of the recent write calls of each proposer (a member's process), so that a
+/// call that reached the Raft log twice is applied once. This state is part of the database and
+/// must be identical on every replica after the same entry, so it depends neither on time nor on
+/// how entries were grouped.
 ///
 /// An in-memory copy of `pileus_proposers`, used only by the applier thread. If the transaction
 /// that writes the table fails, the member halts and this copy is no longer used.
@@ -31,8 +32,8 @@ final class Proposers {
                 answers BLOB NOT NULL)
             """;
 
-    /// A proposer is dropped after this many log entries without a call from it. Its retries arrive
-    /// within seconds or never.
+    /// The number of log entries without a write from a proposer after which its stored outcomes
+    /// are dropped. Its retries arrive within seconds or never.
     private static final long REMEMBERED_ENTRIES = 100_000;
 
     /// Idle proposers are dropped by the first write at or after each multiple of this log index.
@@ -55,7 +56,8 @@ final class Proposers {
         return proposers;
     }
 
-    /// Registers a call and raises its proposer's floor. Must be called in log order.
+    /// Registers a write call and raises its proposer's floor, the lowest call number that the
+    /// proposer still awaits. Must be called in log order.
     ///
     /// @return whether the call is new, already answered, or below the floor
     Standing meet(Entry.Write write, long index) {
@@ -76,7 +78,7 @@ final class Proposers {
         }
     }
 
-    /// Adds the statements that bring the table up to date to a batch.
+    /// Adds to a batch the statements that bring the `pileus_proposers` table up to date.
     void books(Batch.Builder batch) {
         for (var id : forgotten) {
             batch.one("DELETE FROM pileus_proposers WHERE id = ?", id);
@@ -114,13 +116,14 @@ final class Proposers {
 
     /// The deduplication state of a call.
     sealed interface Standing {
-        /// Not applied yet, though the current transaction may already contain a copy.
+        /// A write call that is not applied yet, though the current transaction may already contain
+        /// a copy.
         record Open() implements Standing {}
 
-        /// Applied before, with this outcome.
+        /// A write call that was applied before, with its recorded outcome.
         record Answered(WriteOutcome outcome) implements Standing {}
 
-        /// Below its proposer's floor: no longer awaited, and must not be applied.
+        /// A write call that its proposer no longer awaits, and that must not be applied.
         record Settled() implements Standing {}
     }
 
@@ -164,7 +167,8 @@ final class Proposers {
 
     /// The result of submitting a proposal or a read index request to a member's Raft server.
     sealed interface Submission {
-        /// Success. A proposal is committed, and applied on the leader.
+        /// A successful submission. For a proposal, the entry is committed, and applied on the
+        /// leader.
         ///
         /// @param answer the encoded outcome of a proposal; not copied
         @SuppressWarnings("ArrayRecordComponent") // handed on once, compared never
@@ -190,7 +194,8 @@ final class Proposers {
             waiting.remove(call);
         }
 
-        /// Returns the lowest call number that is not settled.
+        /// Returns the lowest call number that is still awaited, or the next number if no call is
+        /// in flight.
         synchronized long floor() {
             return waiting.isEmpty() ? last + 1 : waiting.first();
         }

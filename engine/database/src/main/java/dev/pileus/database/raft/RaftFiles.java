@@ -82,7 +82,7 @@ final class RaftFiles {
         return roles;
     }
 
-    /// The last entry that is on this disk, committed or not.
+    /// Returns the position of the last log entry on this member's disk, committed or not.
     TermIndex last() {
         return last;
     }

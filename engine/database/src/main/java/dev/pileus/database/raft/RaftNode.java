@@ -105,7 +105,8 @@ final class RaftNode implements AutoCloseable {
 
     byte[] answer(RequestKind kind, byte[] content) throws IOException {
         if (resting) {
-            // refused here, because Ratis would log every such request
+            // Refuses the request while the Raft server is closed or being rebuilt, because Ratis
+            // would log every such request.
             throw new WireException("this member's part in the database is not running");
         }
         var present = server;
@@ -137,7 +138,7 @@ final class RaftNode implements AutoCloseable {
         return !resting && view().isAlive();
     }
 
-    /// What this member knows of the group.
+    /// Returns a live view of the Raft group as this member's server knows it.
     GroupView view() {
         return new GroupView(self, this::division);
     }
@@ -208,7 +209,7 @@ final class RaftNode implements AutoCloseable {
         appenders.hurry(member);
     }
 
-    /// Replaces the server with a new one that starts in the role assigned by the membership.
+    /// Replaces the Raft server with a new one that starts in the role assigned by the membership.
     synchronized void rebuild() throws IOException {
         if (closed) {
             return;
@@ -307,9 +308,9 @@ final class RaftNode implements AutoCloseable {
 
     /// How the Raft server starts.
     enum Start {
-        /// Creates a new group, as its only voter.
+        /// Creates a new Raft group with this member as its only voter.
         FORM,
-        /// Recovers from disk, as the only voter.
+        /// Recovers the Raft state from disk, with this member as the only voter.
         ALONE,
         /// Recovers from disk, or starts empty and waits for the leader to add this member.
         REJOIN;

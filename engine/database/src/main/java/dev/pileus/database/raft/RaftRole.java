@@ -2,10 +2,10 @@ package dev.pileus.database.raft;
 
 /// A member's role in the replicated database.
 public enum RaftRole {
-    /// Has a replica and a vote.
+    /// A member that has a replica of the database and a vote in Raft.
     VOTER,
-    /// Has a replica without a vote, ready to become a voter.
+    /// A member that has a replica of the database but no vote, ready to become a voter.
     STANDBY,
-    /// Has no replica, and reads through members that have one.
+    /// A member that has no replica of the database, and reads through members that have one.
     SPARE
 }

@@ -23,7 +23,8 @@ record ReadRequest(long applied, OptionalLong term) {
         return out.toBytes();
     }
 
-    /// Returns the reported term under the sender's id; empty if there is none.
+    /// Returns the sender's Raft term as a map keyed by its member id; empty if the request carries
+    /// no term.
     Map<Long, Long> terms(long sender) {
         return term.isPresent() ? Map.of(sender, term.getAsLong()) : Map.of();
     }

@@ -75,7 +75,8 @@ final class RemoteChanges implements AutoCloseable {
             var signals = signal.count();
             if (lifecycle.readable().isPresent()) {
                 seen.set(NOTHING);
-                // a replica that stops being readable raises the signal
+                // Waits instead of polling while the local replica is readable; the signal is
+                // raised when it stops being readable.
                 signal.awaitAfter(signals, ATTEMPT);
                 continue;
             }
@@ -88,7 +89,10 @@ final class RemoteChanges implements AutoCloseable {
         }
     }
 
-    /// @param wanted an entry to wait for, instead of for the next change
+    /// Polls a database member once for the table changes after a log index, and publishes them to
+    /// the local listeners.
+    ///
+    /// @param wanted a log index to wait for, instead of for the next change
     private void ask(long since, long wanted, Deadline deadline) {
         var request = new ByteWriter().number(since).number(wanted).toBytes();
         var attempt = wanted == NOTHING ? ATTEMPT : MARGIN;
@@ -102,7 +106,8 @@ final class RemoteChanges implements AutoCloseable {
         var status = ReplicaStatus.decode(in.nested());
         learn(status);
         heard.accumulateAndGet(newest, Math::max);
-        // the first reply normally reports all tables, which invalidates every cache
+        // Notifies the local listeners. The first reply normally reports all tables as changed,
+        // which invalidates every cache.
         changes.publish(newest, tables);
         seen.accumulateAndGet(newest, Math::max);
     }

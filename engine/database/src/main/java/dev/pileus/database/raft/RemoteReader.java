@@ -45,7 +45,9 @@ final class RemoteReader {
         return timeout.begin();
     }
 
-    /// @param atLeast an entry that the answering member must have applied
+    /// Runs a query by sending each of its selects to a member that has a replica.
+    ///
+    /// @param atLeast the log index that the answering member must have applied
     <T> T read(Query<T> query, long atLeast, Deadline deadline) {
         return query.ask(
                 new Reader() {
@@ -64,7 +66,8 @@ final class RemoteReader {
         do {
             for (var member : candidates()) {
                 if (cause != null && deadline.passed()) {
-                    // a call with a zero timeout would close a healthy channel
+                    // Stops after the deadline: a call with a zero timeout would close a healthy
+                    // channel.
                     break;
                 }
                 try {

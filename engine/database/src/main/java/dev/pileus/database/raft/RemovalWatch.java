@@ -17,13 +17,16 @@ final class RemovalWatch implements AutoCloseable {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final Duration CALL = Duration.ofSeconds(3);
 
-    /// Spans several heartbeats, which the leader sends every 650 ms by default.
+    /// How long a stand-by may receive nothing before it counts as leaderless. Spans several
+    /// heartbeats, which the leader sends every 650 ms by default.
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(3);
 
-    /// The number of leaderless checks before the others are polled; longer than an election.
+    /// The number of consecutive one-second checks without a leader before the other members are
+    /// polled; longer than an election.
     private static final int QUIET_LOOKS = 4;
 
-    /// The same for a new replica; longer than the leader takes to add it to the group.
+    /// The number of one-second checks without a leader before a new replica polls the other
+    /// members; longer than the leader takes to add it to the group.
     private static final int QUIET_LOOKS_OF_NEWCOMER = 60;
 
     private final RaftSettings settings;

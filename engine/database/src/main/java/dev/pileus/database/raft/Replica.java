@@ -80,7 +80,7 @@ final class Replica implements AutoCloseable {
         }
     }
 
-    /// Where the live file is in its folder.
+    /// Returns the path of the replica's live SQLite file in the given folder.
     static Path file(Path folder) {
         return folder.resolve(FILE);
     }
@@ -107,6 +107,8 @@ final class Replica implements AutoCloseable {
         return read(query, SqliteFile.LONGEST_READ);
     }
 
+    /// Runs a query on the replica with a time limit.
+    ///
     /// @param longest the time after which the query is aborted
     <T> T read(Query<T> query, Duration longest) {
         replacing.readLock().lock();

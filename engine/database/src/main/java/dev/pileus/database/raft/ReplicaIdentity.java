@@ -51,6 +51,8 @@ record ReplicaIdentity(
                 .equals(List.of(member));
     }
 
+    /// Reads the `identity` file in a database folder; empty if there is none.
+    ///
     /// @throws DatabaseException if the file is damaged or newer than this program
     static Optional<ReplicaIdentity> read(Path folder) {
         var file = folder.resolve(FILE);

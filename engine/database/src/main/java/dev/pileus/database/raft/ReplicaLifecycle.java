@@ -72,7 +72,7 @@ final class ReplicaLifecycle implements NodeEvents, AutoCloseable {
         return identity.roles();
     }
 
-    /// Empty on a spare.
+    /// Returns this member's replica and Raft server; empty on a spare.
     Optional<LocalReplica> current() {
         return Optional.ofNullable(local);
     }
@@ -86,6 +86,8 @@ final class ReplicaLifecycle implements NodeEvents, AutoCloseable {
         return Optional.ofNullable(halted);
     }
 
+    /// Checks that this member's database has not halted.
+    ///
     /// @throws DatabaseException with the cause, while this member is halted
     void checkHealth() {
         var reason = halted;
@@ -253,7 +255,8 @@ final class ReplicaLifecycle implements NodeEvents, AutoCloseable {
         try {
             var present = local;
             halted = null;
-            // the leader may have made this member a spare meanwhile, deleting its replica
+            // Reopens the replica only if it still exists: the leader may have made this member a
+            // spare meanwhile.
             if (!closed && present != null) {
                 present.close();
                 begin(start(), hasCaughtUp());
@@ -353,7 +356,8 @@ final class ReplicaLifecycle implements NodeEvents, AutoCloseable {
             }
             remember(identity.with(membership.roles()));
             if (membership.lists(settings.member()) && !present.isReadable()) {
-                // changes already reported by other members may not be applied here yet
+                // Keeps the replica unreadable until it has applied the changes that other members
+                // have already reported.
                 present.lagsBehind(changes.newest());
                 present.becomeReadable();
                 changes.publish(index, ChangeFeed.EVERYTHING);

@@ -18,9 +18,9 @@ record ReplicaStatus(
         int newestSchema,
         long applied) {
     /// Returns the log index up to which another member must catch up to know this member's
-    /// membership. The membership may be only logged, and no replica reaches it without a leader.
-    /// If all members waited for it, none could check a peer's certificate, and none would be
-    /// elected.
+    /// membership, capped at this member's applied index. Without a leader, no replica reaches a
+    /// membership entry that is logged but not applied; if all members waited for it, none could
+    /// check a peer's certificate, and none would be elected.
     long catchUpIndex() {
         return Math.min(membership.index(), applied);
     }
@@ -42,7 +42,7 @@ record ReplicaStatus(
         var leader = SubmissionCodec.optional(in.number());
         var newest = in.small();
         var membership = GroupConfiguration.decode(in);
-        // release 88053788 does not send it
+        // Falls back to the membership's index: release 88053788 does not send the applied index.
         var applied = in.hasMore() ? in.number() : membership.index();
         return new ReplicaStatus(leads, settled, leader, membership, newest, applied);
     }

@@ -153,18 +153,18 @@ public final class ReplicatedDatabase implements Database {
         answering.accept(from, channel);
     }
 
-    /// The id of the database, the same on every member; a recovery after the loss of the majority
-    /// changes it.
+    /// Returns the id of the database's Raft group, the same on every member; a recovery after the
+    /// loss of the majority changes it.
     public UUID group() {
         return lifecycle.group();
     }
 
-    /// The role of this member.
+    /// Returns this member's database role: voter, stand-by or spare.
     public RaftRole role() {
         return roles().getOrDefault(settings.member(), RaftRole.SPARE);
     }
 
-    /// The voters and stand-bys, as this member knows them.
+    /// Returns the roles of the voters and stand-bys by member id, as this member knows them.
     public Map<Long, RaftRole> roles() {
         return lifecycle
                 .readable()
@@ -190,7 +190,7 @@ public final class ReplicatedDatabase implements Database {
         return leaderClient.deadline().left();
     }
 
-    /// The last entry in this member's log.
+    /// Returns the index of the last entry in this member's Raft log.
     long lastLogged() throws IOException {
         return lifecycle.current().orElseThrow().node().view().lastLogged();
     }
@@ -229,7 +229,7 @@ public final class ReplicatedDatabase implements Database {
         roles.transferLeadership(to);
     }
 
-    /// The version of the database's schema.
+    /// Returns the current version of the database's schema.
     public int schemaVersion() {
         return Math.toIntExact(
                 readLatest(reader -> reader.select("PRAGMA user_version"))

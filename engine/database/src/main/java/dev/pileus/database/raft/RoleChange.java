@@ -63,7 +63,7 @@ final class RoleChange {
     void transferLeadership(long to) {
         try {
             var node = leading();
-            // probe first: Ratis would wait for a member that has just stopped
+            // Probes the target member first: Ratis would wait for a member that has just stopped.
             calls.call(to, RequestKind.STATUS, new byte[0], ANSWER);
             node.transferLeadership(to, TRANSFER);
         } catch (IOException e) {
@@ -172,9 +172,9 @@ final class RoleChange {
         }
     }
 
-    /// Waits up to 5 seconds for a member to run in its new role. It may pause for a second, and
-    /// the next step must not depend on it meanwhile: with two voters the leader would lose its
-    /// majority.
+    /// Waits up to 5 seconds for a member to run in its new role. The member may pause for a
+    /// second, and the next membership change must not depend on it meanwhile: with two voters the
+    /// leader would lose its majority.
     private void awaitSettled(long member, GroupConfiguration membership) {
         var deadline = Deadline.in(SETTLING);
         while (!isSettled(member, membership) && !deadline.passed()) {
@@ -221,7 +221,7 @@ final class RoleChange {
                 if (deadline.passed()) {
                     throw e;
                 }
-                // the new leader may not be ready yet
+                // Pauses and retries: the new leader may not be ready yet.
                 signal.await(deadline.atMost(PAUSE));
             }
         }
@@ -233,7 +233,8 @@ final class RoleChange {
         try {
             calls.call(member, RequestKind.STOP_REPLICA, proof.toBytes(), CALL);
         } catch (IOException e) {
-            // its RemovalWatch detects the removal when it returns
+            // Only logs the failure: the member's `RemovalWatch` detects the removal when it
+            // returns.
             LOG.info("Member {} has no role any more, but does not answer", member);
         }
     }

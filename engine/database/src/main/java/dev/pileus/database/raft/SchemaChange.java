@@ -42,12 +42,13 @@ final class SchemaChange {
         return Math.max(agreed, version);
     }
 
-    /// Proposes every step up to a version, for a new database.
+    /// Migrates a new database to a schema version by proposing every migration up to it.
     void bringTo(int version) {
         propose(0, version);
     }
 
-    /// Proposes the steps between two versions. Steps that are already applied have no effect.
+    /// Appends the migrations between two schema versions to the Raft log. Those already applied
+    /// have no effect.
     private void propose(int from, int to) {
         for (var step : migrations.steps().subList(from, to)) {
             var outcome = propose.apply(new Entry.Migrate(step));

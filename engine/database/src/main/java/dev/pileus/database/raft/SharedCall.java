@@ -12,6 +12,8 @@ final class SharedCall<T> {
     private @Nullable CompletableFuture<T> next;
     private boolean running;
 
+    /// Creates a wrapper that shares executions of `call` among concurrent callers.
+    ///
     /// @param name of the thread that makes the call
     SharedCall(String name, Callable<T> call) {
         this.name = name;

@@ -57,7 +57,8 @@ final class Snapshots {
             return TermIndex.INITIAL_VALUE;
         }
         if (replica.position().getIndex() < found.getIndex()) {
-            // after a loss of power the live file, which is not synced, may be older
+            // Restores the replica from the snapshot: after a loss of power the live file, which is
+            // not synced, may be older.
             replica.restore(found.getFile().getPath());
         }
         return found.getTermIndex();
@@ -76,7 +77,8 @@ final class Snapshots {
                 SyncedFiles.syncTree(arrived.toPath());
             }
         } catch (IOException e) {
-            // tried again after the snapshot has been moved into place, where a failure counts
+            // Only logs the error: the sync is repeated after the snapshot has been moved into
+            // place, and a failure then is thrown.
             LOG.warn("Cannot sync the snapshot that has arrived: {}", e.getMessage());
         }
     }

@@ -103,7 +103,8 @@ final class SqliteStateMachine extends BaseStateMachine {
 
     @Override
     public long takeSnapshot() throws IOException {
-        // after a start the replica is ahead of the replay, and Ratis refuses such a snapshot
+        // Skips the snapshot while the replica is ahead of the log replay, as after a start: Ratis
+        // refuses such a snapshot.
         return replica.position().getIndex() > getLastAppliedTermIndex().getIndex()
                 ? RaftLog.INVALID_LOG_INDEX
                 : snapshots.take();
@@ -119,7 +120,7 @@ final class SqliteStateMachine extends BaseStateMachine {
 
     @Override
     public void reinitialize() throws IOException {
-        // Ratis may have handed over more entries after [#pause]
+        // Drains the applier again: Ratis may have passed it more entries after `pause`.
         applier.drain();
 
         setLastAppliedTermIndex(snapshots.installed());
@@ -165,7 +166,8 @@ final class SqliteStateMachine extends BaseStateMachine {
             return outcome;
         }
 
-        /// Runs the action when everything before it is applied.
+        /// Runs the action on the applier thread, after all log entries queued before it are
+        /// processed.
         void afterwards(Runnable action) {
             queue.add(new Work.Afterwards(action));
         }
@@ -176,7 +178,8 @@ final class SqliteStateMachine extends BaseStateMachine {
             unlessHalted(() -> replica.applied().advance(index));
         }
 
-        /// Runs the action when everything before it is applied, and never if an entry has failed.
+        /// Runs the action after all log entries queued before it are applied; skips it if an entry
+        /// has failed.
         void unlessHalted(Runnable action) {
             afterwards(() -> {
                 if (failure == null) {
@@ -185,14 +188,14 @@ final class SqliteStateMachine extends BaseStateMachine {
             });
         }
 
-        /// Waits until everything before is applied.
+        /// Waits until all queued log entries are processed.
         void drain() {
             var done = new CompletableFuture<Void>();
             afterwards(() -> done.complete(null));
             done.join();
         }
 
-        /// Applies what is queued, then ends the thread.
+        /// Applies the queued log entries, then ends the applier thread.
         @Override
         public void close() {
             queue.add(new Work.End());

@@ -12,6 +12,8 @@ final class SubmissionCodec {
 
     private SubmissionCodec() {}
 
+    /// Encodes the result of a proposal or read index request as the reply to another member.
+    ///
     /// @param leader the member that the caller should try next
     static byte[] encode(Submission submission, OptionalLong leader) {
         var out = new ByteWriter();

@@ -22,6 +22,8 @@ final class TermPoll {
     private final Duration patience;
     private volatile Set<Long> preferred = Set.of();
 
+    /// Creates a poll that asks the voters for their Raft terms through the given function.
+    ///
     /// @param terms requests a voter's current term
     /// @param patience how long to wait for an answer before all voters are asked
     TermPoll(LongFunction<CompletableFuture<Long>> terms, Duration patience) {
@@ -29,6 +31,8 @@ final class TermPoll {
         this.patience = patience;
     }
 
+    /// Waits until a majority of the voters has reported a term no newer than the leader's.
+    ///
     /// @param known the terms that need not be requested, by member
     /// @throws WireException if no majority has confirmed the leader by the deadline
     void confirm(Leadership leadership, Map<Long, Long> known, Deadline deadline)
@@ -94,6 +98,8 @@ final class TermPoll {
                                                 fault == null && term <= leadership.term())));
     }
 
+    /// One voter's answer to the leader's request for its term.
+    ///
     /// @param loyal false if the voter is in a newer term, or the request failed
     private record Answer(long voter, boolean loyal) {}
 }

@@ -22,7 +22,8 @@ final class SqliteConnections {
 
     static Connection writer(Path path) {
         var config = common();
-        // commits need no fsync: a replica reapplies lost ones from the durable Raft log
+        // Uses WAL without an fsync per commit: a replica reapplies lost commits from the durable
+        // Raft log.
         config.setJournalMode(SQLiteConfig.JournalMode.WAL);
         config.setSynchronous(SQLiteConfig.SynchronousMode.NORMAL);
         var connection = open(path, config);
@@ -61,7 +62,7 @@ final class SqliteConnections {
     private static SQLiteConfig common() {
         var config = new SQLiteConfig();
         config.enforceForeignKeys(true);
-        // the driver would run a query after every INSERT
+        // Disables generated keys, for which the driver would run a query after every INSERT.
         config.setGetGeneratedKeys(false);
         config.setBusyTimeout(BUSY_MILLIS);
         return config;

@@ -37,10 +37,12 @@ public final class SqliteFile implements AutoCloseable {
     /// limit keeps user-supplied SQL from occupying a processor indefinitely.
     public static final Duration LONGEST_READ = Duration.ofSeconds(30);
 
-    /// The time limit of a rehearsal. Short, because a running write blocks all other writes.
+    /// The time limit for the trial run of a batch on a temporary copy. Short, because a running
+    /// write blocks all other writes.
     private static final Duration LONGEST_WRITE = Duration.ofSeconds(2);
 
-    // explicit, because the driver's commit would immediately begin the next transaction
+    // The statement that begins a write transaction. Transactions are explicit, because the
+    // driver's commit would immediately begin the next one.
     private static final String BEGIN = "BEGIN IMMEDIATE";
 
     private final Path path;
@@ -101,7 +103,8 @@ public final class SqliteFile implements AutoCloseable {
             SqliteConnections.close(connection);
             throw new DatabaseException("cannot read " + path + ": " + e.getMessage(), e);
         } catch (RuntimeException e) {
-            // closing the connection ends its transaction, whatever state the query left
+            // Discards the connection: closing it ends its transaction, whatever state the query
+            // left.
             SqliteConnections.close(connection);
             throw e;
         }
@@ -154,7 +157,8 @@ public final class SqliteFile implements AutoCloseable {
         }
     }
 
-    /// Writes a complete, consistent copy while readers and the writer go on. Row ids are kept.
+    /// Writes a complete, consistent copy of the database file without blocking readers or the
+    /// writer. Row ids are kept.
     public void backup(Path target) {
         SqliteBackup.copy(path, target);
     }

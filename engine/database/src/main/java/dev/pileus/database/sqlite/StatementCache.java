@@ -14,7 +14,8 @@ final class StatementCache {
     private static final int CAPACITY = 64;
     private static final int MAX_SQL_LENGTH = 4096;
 
-    /// Other statements, such as pragmas, may take effect when they are compiled.
+    /// Matches the SQL statements that may be cached. Others, such as pragmas, may take effect when
+    /// they are compiled.
     private static final Pattern REUSABLE = Pattern.compile("SELECT|INSERT|UPDATE|DELETE|WITH");
 
     private final Connection connection;
@@ -34,7 +35,8 @@ final class StatementCache {
         return connection;
     }
 
-    /// Runs a statement. One that fails is not kept, because the driver may have closed it.
+    /// Runs SQL through a cached prepared statement. A statement that fails is dropped from the
+    /// cache, because the driver may have closed it.
     <T> T run(String sql, List<@Nullable Object> arguments, Execution<T> execution)
             throws SQLException {
         var cached = idle.remove(sql);

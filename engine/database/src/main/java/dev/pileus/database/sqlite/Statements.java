@@ -40,11 +40,15 @@ final class Statements {
         }
     }
 
+    /// Applies a batch inside a savepoint, which is rolled back unless every statement succeeds.
+    ///
     /// @throws SQLException if the disk or the file fails
     static WriteOutcome apply(StatementCache cache, Batch batch) throws SQLException {
         return apply(cache, batch, _ -> {});
     }
 
+    /// Applies a batch inside a savepoint, all or nothing, and reports each statement's row count.
+    ///
     /// @param executed receives the number of changed rows after each statement; 0 if it failed
     /// @throws SQLException if the disk or the file fails
     static WriteOutcome apply(StatementCache cache, Batch batch, IntConsumer executed)
@@ -59,6 +63,9 @@ final class Statements {
         return outcome;
     }
 
+    /// Runs a multi-statement SQL script inside a savepoint, which is rolled back if a statement
+    /// fails.
+    ///
     /// @throws SQLException if the disk or the file fails
     static WriteOutcome script(Connection connection, String sql) throws SQLException {
         execute(connection, "SAVEPOINT " + SAVEPOINT);
@@ -88,7 +95,8 @@ final class Statements {
             } catch (SQLiteException e) {
                 return refusal(i, e);
             } catch (SQLException e) {
-                // a driver error, such as missing arguments or a statement that returns rows
+                // Reports a driver error, such as missing arguments or a statement that returns
+                // rows, as an unusable statement.
                 return new WriteOutcome.Unusable(i, String.valueOf(e.getMessage()));
             } finally {
                 executed.accept(rows);

@@ -14,7 +14,7 @@ final class TouchedTables {
 
     private final Set<String> tables = new HashSet<>();
 
-    /// Whether the hook has been called for the running statement.
+    /// Whether SQLite's update hook has been called for the running statement.
     private boolean reported;
 
     private boolean incomplete;
@@ -33,7 +33,8 @@ final class TouchedTables {
         reported = true;
     }
 
-    /// Records the end of a statement.
+    /// Records the end of a statement. If it changed rows without a call of the update hook, every
+    /// table counts as changed.
     ///
     /// @param rows how many it changed; 0 if it failed
     void executed(int rows) {

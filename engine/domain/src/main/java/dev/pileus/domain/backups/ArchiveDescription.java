@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import tools.jackson.core.type.TypeReference;
 
-/// What an exported archive says about its instance or volume, in the words of Incus.
+/// The metadata that an exported archive holds about its instance or volume, in Incus' format.
 ///
 /// @param driver the name of the pool's storage driver
 /// @param snapshots their names, oldest first
@@ -36,7 +36,7 @@ record ArchiveDescription(
         config.put(
                 "snapshots",
                 snapshots.stream().map(one -> portable(one, PortableKeys::ofInstance)).toList());
-        // without the pool's keys, which restricted clients may not read
+        // Describes the pool without its config keys, which restricted clients may not read.
         config.put(
                 "pool", new TreeMap<>(Map.of("name", pool, "driver", driver, "config", Map.of())));
         config.put(
@@ -119,7 +119,7 @@ record ArchiveDescription(
         return fields;
     }
 
-    /// Returns the text of [ArchiveKind#INDEX].
+    /// Returns the YAML of the archive's `backup/index.yaml` entry.
     ///
     /// @throws ApiException 400 if it is too large to be imported again
     String index() {

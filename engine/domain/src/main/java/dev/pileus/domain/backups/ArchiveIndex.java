@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// The description of an untrusted archive. Reading a value of the wrong form throws a
-/// [YamlException].
+/// The parsed `index.yaml` of an uploaded, untrusted backup archive. Reading a value of the wrong
+/// form throws a [YamlException].
 ///
 /// @param pool the pool that it was exported from
 /// @param snapshots their names, oldest first
@@ -70,7 +70,7 @@ record ArchiveIndex(String name, String pool, List<String> snapshots, YamlNode c
     }
 
     private static void demandKind(String type, ArchiveKind kind) {
-        // the earliest archives have no type
+        // Treats a missing type as an instance backup: the earliest archives have no type.
         var found = type.isEmpty() ? ArchiveKind.INSTANCE.type() : type;
         if (!found.equals(kind.type())) {
             throw switch (found) {
@@ -90,7 +90,7 @@ record ArchiveIndex(String name, String pool, List<String> snapshots, YamlNode c
         }
     }
 
-    /// Returns the description of the instance or volume.
+    /// Returns the section of the archive's config that describes the instance or volume.
     ///
     /// @throws ApiException 400 if there is none
     YamlNode described(String key) {
@@ -100,12 +100,13 @@ record ArchiveIndex(String name, String pool, List<String> snapshots, YamlNode c
         return config.get(key);
     }
 
-    /// Returns the description of each of [#snapshots], in that order.
+    /// Returns the archived configuration of each snapshot that the index lists, by name, oldest
+    /// first.
     ///
     /// @throws ApiException 400 if one is missing
     Map<String, YamlNode> describedSnapshots(String key) {
         var all = new HashMap<String, YamlNode>();
-        // some releases put the volume's name before that of its snapshot
+        // Strips the `VOLUME/` prefix, which some releases put before a snapshot's name.
         config.get(key)
                 .items()
                 .forEach(
@@ -127,7 +128,7 @@ record ArchiveIndex(String name, String pool, List<String> snapshots, YamlNode c
         return list.items().stream().map(YamlNode::text).toList();
     }
 
-    /// Reads a map of texts, without its empty values.
+    /// Reads a YAML map of config keys, and drops those with empty values.
     static Map<String, String> keys(YamlNode map) {
         var keys = new TreeMap<String, String>();
         map.entries().forEach((key, value) -> keys.put(key, value.text()));
@@ -142,7 +143,8 @@ record ArchiveIndex(String name, String pool, List<String> snapshots, YamlNode c
             return Optional.empty();
         }
         try {
-            // YAML libraries write a space in place of the T
+            // Also accepts a space between date and time, which YAML libraries write in place of
+            // the `T`.
             return Optional.of(OffsetDateTime.parse(text.replaceFirst(" ", "T")).toInstant())
                     .filter(moment -> Json.isWritable(moment) && moment.isAfter(Instant.EPOCH));
         } catch (DateTimeParseException e) {

@@ -1,14 +1,16 @@
 package dev.pileus.domain.backups;
 
-/// What an archive holds, and the directories in which Incus expects it.
+/// Whether a backup archive holds an instance or a custom volume, with the directories in which
+/// Incus expects its files.
 public enum ArchiveKind {
     INSTANCE("container", "backup/container", "backup/snapshots"),
     VOLUME("custom", "backup/volume", "backup/volume-snapshots");
 
-    /// The entry that describes an archive.
+    /// The path of the archive entry that describes the backup.
     public static final String INDEX = "backup/index.yaml";
 
-    /// The entry with an instance's configuration, which outranks the copy in [#INDEX].
+    /// The path of the archive entry with an instance's configuration, which takes precedence over
+    /// the copy in [#INDEX].
     public static final String INSTANCE_CONFIG = "backup/container/backup.yaml";
 
     private final String type;
@@ -21,12 +23,13 @@ public enum ArchiveKind {
         this.snapshots = snapshots;
     }
 
-    /// Returns the value of `type` in the index.
+    /// Returns the value of `type` in the archive's `index.yaml`.
     String type() {
         return type;
     }
 
-    /// Returns the directory that holds the current files.
+    /// Returns the archive directory that holds the current files of the instance or volume, as
+    /// opposed to its snapshots.
     public String current() {
         return current;
     }

@@ -8,6 +8,9 @@ import dev.pileus.domain.storage.VolumeDriver;
 /// @param snapshot may be [VolumeDriver#CURRENT]
 /// @param ids the map by which the owners are shifted
 record ArchivedFiles(String directory, String snapshot, DiskIdMap ids) {
+    /// Returns the archive directory and ID map of a snapshot or of the current files, given their
+    /// archived configuration.
+    ///
     /// @param key the configuration key that holds the ID map
     static ArchivedFiles of(ArchiveKind kind, String snapshot, YamlNode described, String key) {
         return new ArchivedFiles(

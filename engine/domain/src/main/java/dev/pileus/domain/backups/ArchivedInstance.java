@@ -18,6 +18,9 @@ import java.util.TreeMap;
 record ArchivedInstance(ImportedInstance instance, List<ArchivedFiles> directories) {
     private static final String DISK_IDS = "volatile.last_state.idmap";
 
+    /// Reads the instance and its snapshots from an archive's index, and applies the import
+    /// options.
+    ///
     /// @throws ApiException 400 if the description is incomplete
     static ArchivedInstance read(ArchiveIndex index, ImportOptions options, Instant now) {
         var described = index.described("container");

@@ -17,6 +17,8 @@ record ArchivedVolume(
         NewVolume volume, List<VolumeSnapshot> snapshots, List<ArchivedFiles> directories) {
     private static final String DISK_IDS = "volatile.idmap.last";
 
+    /// Reads the custom volume and its snapshots from an archive's index.
+    ///
     /// @param name empty for the archived name
     /// @throws ApiException 400 if the description is incomplete
     static ArchivedVolume read(ArchiveIndex index, String name, Instant now) {

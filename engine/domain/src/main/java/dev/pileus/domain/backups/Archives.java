@@ -14,7 +14,8 @@ public interface Archives {
     /// Fails with 400 unless this host can compress with the algorithm, such as `gzip -9`.
     void checkCompression(String algorithm);
 
-    /// Begins an archive. The output is never closed.
+    /// Starts writing a backup archive to a stream, compressed with the given algorithm. The stream
+    /// is never closed.
     ArchiveWriter write(OutputStream output, String algorithm);
 
     /// Stores an untrusted archive until the result is closed, or until the daemon starts again.
@@ -40,7 +41,7 @@ public interface Archives {
     interface ArchiveWriter extends AutoCloseable {
         void addText(String name, String text, Instant modified);
 
-        /// Adds a directory with all that it holds. Files may change meanwhile.
+        /// Adds a directory tree to the archive. Its files may change while they are read.
         void addTree(String name, Path folder) throws InterruptedException;
 
         void finish() throws InterruptedException;
@@ -49,7 +50,7 @@ public interface Archives {
         void close();
     }
 
-    /// An untrusted archive. Not thread-safe.
+    /// An untrusted backup archive that a client has uploaded for import. Not thread-safe.
     interface UploadedArchive extends AutoCloseable {
         /// Reads the whole archive and checks every entry.
         ///
@@ -65,7 +66,7 @@ public interface Archives {
         void close();
     }
 
-    /// A summary of an archive.
+    /// The metadata and directory list found by inspecting an uploaded archive.
     ///
     /// @param index the content of [ArchiveKind#INDEX]
     /// @param instanceConfig the content of [ArchiveKind#INSTANCE_CONFIG]

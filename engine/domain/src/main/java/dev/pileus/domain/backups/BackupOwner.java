@@ -20,19 +20,22 @@ public record BackupOwner(ArchiveKind kind, long id, String project, String url)
         return new BackupOwner(ArchiveKind.VOLUME, volume.id(), volume.project(), url);
     }
 
-    /// Returns the API URL of one of its backups.
+    /// Returns the API URL of the named backup of this instance or volume.
     public String url(String backup) {
         var query = url.contains("?") ? url.indexOf('?') : url.length();
         return url.substring(0, query) + "/backups/" + Urls.encode(backup) + url.substring(query);
     }
 
+    /// Returns the lifecycle event for a backup of this instance or volume.
+    ///
     /// @param verb such as `created`
     LifecycleEvent event(String verb, String backup) {
         var noun = kind == ArchiveKind.INSTANCE ? "instance" : "storage-volume";
         return LifecycleEvent.of(noun + "-backup-" + verb, url(backup)).in(project);
     }
 
-    /// Returns a task with the description and resources that Incus gives it.
+    /// Returns a background task for a backup operation, with the description and resources that
+    /// Incus gives it.
     BackgroundTask task(Work work, BackgroundTask.TaskBody body) {
         return kind == ArchiveKind.INSTANCE
                 ? BackgroundTask.of(work.ofInstance, body).in(project).about("instances", url)

@@ -12,20 +12,20 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// The SQL of the table `backups`. A row without an owner marks a file that its member is to
-/// delete, so no archive is ever deleted merely because the database does not know it.
+/// The SQL of the table `backups`. A row without an instance or volume marks a file that its member
+/// is to delete, so no archive is ever deleted merely because the database does not know it.
 final class BackupsRepository {
     private static final String OWNED =
             "(instance_id IS NOT NULL OR storage_volume_id IS NOT NULL)";
 
     private BackupsRepository() {}
 
-    /// Returns an owner's backups, oldest first.
+    /// Returns the backups of an instance or volume, oldest first.
     static List<StoredBackup> of(Reader reader, BackupOwner owner) {
         return select(reader, column(owner) + " = ?", owner.id());
     }
 
-    /// Returns the backups that a member stores and whose owner exists.
+    /// Returns the backups that a member stores and that still belong to an instance or volume.
     static List<StoredBackup> on(Reader reader, long member) {
         return select(reader, OWNED + " AND node_id = ?", member);
     }
@@ -130,9 +130,10 @@ final class BackupsRepository {
                 .build();
     }
 
-    /// Takes a backup from its owner.
+    /// Returns a batch that detaches a backup from its instance or volume, which marks its file for
+    /// deletion.
     ///
-    /// @param whole whether it may be complete
+    /// @param whole whether to discard it even if it is complete
     static Batch discard(String file, boolean whole) {
         return Batch.builder()
                 .run(

@@ -5,7 +5,8 @@ import dev.pileus.database.migration.Migrations.Migration;
 
 /// An entry of the Raft log.
 public sealed interface Entry {
-    /// A batch to apply, once.
+    /// A log entry with a batch of SQL statements, which is applied once even if the entry is
+    /// duplicated.
     ///
     /// @param proposer identifies the sender: a random number drawn each time a database is opened
     /// @param call the proposer's sequence number; a retry has the same number

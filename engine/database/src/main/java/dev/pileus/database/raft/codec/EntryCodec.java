@@ -30,7 +30,7 @@ public final class EntryCodec {
         return out.toBytes();
     }
 
-    /// Reads an entry.
+    /// Decodes a Raft log entry.
     ///
     /// @throws DatabaseException if it is malformed or of an unknown type
     public static Entry decode(byte[] bytes) {

@@ -28,7 +28,7 @@ public final class SyncedFiles {
         syncFolder(file.resolveSibling(""));
     }
 
-    /// Forces everything below a folder to disk, and the folder's own name.
+    /// Forces everything below a folder to disk, and the folder's entry in its parent.
     public static void syncTree(Path folder) throws IOException {
         try (var paths = Files.walk(folder)) {
             for (var path : paths.toList()) {

@@ -22,8 +22,8 @@ public final class LogWriter {
         this.log = log;
     }
 
-    /// Waits until the server is closing, then interrupts the thread as soon as it is idle. Gives
-    /// up after 5 seconds.
+    /// Waits until the Raft server is closing, then interrupts its log writer thread as soon as
+    /// that is idle. Gives up after 5 seconds.
     public void endWithServer() {
         var begin = System.nanoTime();
         try {

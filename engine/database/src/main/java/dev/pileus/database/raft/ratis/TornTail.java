@@ -15,8 +15,9 @@ import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Removes a half-written last entry, as a power loss leaves it, from the log of a stopped server.
-/// Ratis 3.3.0 forgives one only at the end of a file, but fills its files with zeros in advance.
+/// Removes a half-written last entry, as a power loss leaves it, from the Raft log of a stopped
+/// server. Ratis 3.3.0 tolerates one only at the very end of a file, but preallocates its files
+/// with zeros.
 ///
 /// A segment is a header and then entries: a varint length, that many bytes, and a CRC-32C of both.
 public final class TornTail {
@@ -57,7 +58,8 @@ public final class TornTail {
             throws IOException {
         var bytes = Files.readAllBytes(segment);
         if (!Arrays.equals(Arrays.copyOf(bytes, HEADER.length), HEADER)) {
-            // Ratis tells an unfinished header from a damaged one
+            // Leaves a segment with an invalid header to Ratis, which can tell an unfinished header
+            // from a damaged one.
             return;
         }
         var valid = HEADER.length;

@@ -119,7 +119,8 @@ public final class VoteResponder {
             return hearUnlessOlder(division, kind, content, ratis);
         }
         synchronized (this) {
-            // the log must not grow between a vote's log comparison and the vote itself
+            // Holds the lock that voting takes: the log must not grow between a vote's log
+            // comparison and the vote itself.
             return hearUnlessOlder(division, kind, content, ratis);
         }
     }
@@ -175,7 +176,8 @@ public final class VoteResponder {
                 && info.getCurrentRole() != RaftPeerRole.LISTENER;
     }
 
-    /// Returns whether the stored vote is for another candidate in that term, or for a newer term.
+    /// Returns whether the stored vote forbids granting a vote request: it is for another candidate
+    /// in the request's term, or for a newer term.
     private boolean isBound(RequestVoteRequestProto request) {
         var asked = new Vote(request.getCandidateTerm(), candidate(request));
         return !request.getPreVote()

@@ -60,7 +60,8 @@ final class ChannelClient {
             }
             return frame.content();
         } catch (TimeoutException e) {
-            // the connection may be half-open: the next call opens a new one
+            // Closes the channel after a timeout, since it may be half-open; the next call opens a
+            // new one.
             close();
             throw new WireException(
                     "member %d did not answer %s within %s".formatted(member, request, timeout), e);

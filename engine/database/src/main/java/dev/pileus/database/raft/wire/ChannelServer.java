@@ -99,10 +99,10 @@ public final class ChannelServer implements AutoCloseable {
         }
     }
 
-    /// Answers other members. Called on a virtual thread for each request.
+    /// Answers the requests of other members. Called on a virtual thread for each request.
     @FunctionalInterface
     public interface RequestHandler {
-        /// Answers one request.
+        /// Handles one request of another member, and returns the reply's payload.
         ///
         /// @throws IOException to refuse the request; its message is sent to the caller
         byte[] answer(long from, RequestKind kind, byte[] content) throws IOException;

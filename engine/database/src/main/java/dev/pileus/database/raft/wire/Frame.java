@@ -19,7 +19,8 @@ record Frame(int kind, long call, byte[] content) {
     static final int REPLY = 0x80;
     static final int REFUSAL = 0x81;
     static final int HEADER = 1 + Long.BYTES;
-    // in bytes; far above the size of log batches and snapshot chunks (a few MB)
+    // The maximum size of a frame, in bytes; far above the size of log batches and snapshot chunks
+    // (a few MB).
     static final int MAX = 32 << 20;
 
     static Frame read(DataInputStream in) throws IOException {
