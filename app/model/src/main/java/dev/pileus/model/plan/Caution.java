@@ -92,13 +92,13 @@ public sealed interface Caution {
         }
     }
 
-    /// The placement scriptlet fails for instances, and the evacuation with it.
+    /// The placement scriptlet fails for some instances, which fails the evacuation.
     ///
-    /// @param result of the first instance
-    /// @param doubt why it may not fail after all; empty if it does
+    /// @param result the scriptlet's result for the first instance
+    /// @param doubt why it may not fail after all; empty if the failure is certain
     /// @param othersMove whether the server still migrates the remaining instances
     /// @param stoppedByFailure instances that end up stopped on the member and must be started
-    ///   manually
+    ///     manually
     record ScriptletFailure(
             List<InstanceKey> instances,
             ScriptletResult result,
@@ -112,7 +112,8 @@ public sealed interface Caution {
         }
     }
 
-    /// The placement scriptlet may choose other members than the plan names, if it names any.
+    /// The placement scriptlet may send these instances to members other than the predicted ones,
+    /// or their targets cannot be predicted.
     record ScriptletDoubt(List<InstanceKey> instances, Uncertainty why) implements Caution {
         public ScriptletDoubt {
             instances = List.copyOf(instances);
@@ -126,7 +127,7 @@ public sealed interface Caution {
         }
     }
 
-    /// Parts of the cluster image could not be read, so the plan may rest on outdated data.
+    /// Parts of the cluster's state could not be read, so the plan may rest on outdated data.
     record StaleImage() implements Caution {}
 
     /// Restore: these instances are on an offline member, so they cannot return and the restore
@@ -137,7 +138,7 @@ public sealed interface Caution {
         }
     }
 
-    /// Restore with [RestoreMode#SKIP]: these stay where they are.
+    /// With [RestoreMode#SKIP], these evacuated instances stay on their current members.
     record StayAway(List<InstanceKey> instances) implements Caution {
         public StayAway {
             instances = List.copyOf(instances);

@@ -6,7 +6,8 @@ import java.util.List;
 
 /// Where an instance is after the evacuation.
 public sealed interface Destination {
-    /// Returns the destination for which a scriptlet decides, and the forecast cannot tell how.
+    /// Returns the destination for an instance that the placement scriptlet places in a way that
+    /// cannot be predicted.
     static Destination unknownScripted() {
         return new NotPredictable(Cause.PLACEMENT_SCRIPTLET);
     }
@@ -30,10 +31,11 @@ public sealed interface Destination {
 
     record MovesTo(String member) implements Destination {}
 
-    /// A scriptlet chooses this member now, but may choose any other when the server runs it.
+    /// The placement scriptlet chooses this member in the simulation, but may choose another when
+    /// the server runs it.
     record Probably(String member) implements Destination {}
 
-    /// The scriptlet fails for the instance, and the request with it.
+    /// The placement scriptlet fails for the instance, which fails the request.
     record ScriptletFails() implements Destination {}
 
     /// The target is one of several members; the server's choice cannot be predicted.
@@ -74,25 +76,28 @@ public sealed interface Destination {
     /// Why a member is not eligible as a target.
     enum Obstruction {
         OFFLINE,
-        /// Evacuated, evacuating or restoring.
+        /// The member is evacuated, evacuating or restoring.
         IN_MAINTENANCE,
-        /// Upgraded, and serves nothing until the other members are too.
+        /// The member has been upgraded, and serves no requests until the other members are
+        /// upgraded too.
         UPGRADING,
         /// `scheduler.instance=manual`: accepts only instances that target it by name.
         MANUAL_ONLY,
         /// `scheduler.instance=group`: accepts only instances that target one of its cluster
         /// groups.
         GROUP_ONLY,
-        /// Not in the cluster group that the instance targets, or in none that its project may use.
+        /// The member is not in the cluster group that the instance targets, or in none that its
+        /// project may use.
         OUTSIDE_GROUP,
         ARCHITECTURE
     }
 
     /// Why the target cannot be predicted.
     enum Cause {
-        /// `instances.placement.scriptlet` is set, and running it here gives no answer.
+        /// `instances.placement.scriptlet` is set, and the console's simulation of it gives no
+        /// result.
         PLACEMENT_SCRIPTLET,
-        /// LXD's `placement.group` has its own rules.
+        /// The instance has LXD's `placement.group` key, whose placement rules are not simulated.
         PLACEMENT_GROUP,
         /// The instance has a disk on a pool that is not known to be either shared or local.
         POOL_KIND
@@ -110,7 +115,8 @@ public sealed interface Destination {
         /// The member is offline, but has to execute the request itself.
         record MemberOffline(String member) implements Obstacle {}
 
-        /// The member serves nothing until the others are upgraded too.
+        /// The member has been upgraded, and serves no requests until the other members are
+        /// upgraded too.
         record Upgrading(String member) implements Obstacle {}
 
         /// The console's access is limited to some projects, so it may not change members.
@@ -132,13 +138,13 @@ public sealed interface Destination {
 
         record AlreadyEvacuated(String member) implements Obstacle {}
 
-        /// Restore: there is nothing to restore.
+        /// The member cannot be restored, because it is not evacuated.
         record NotEvacuated(String member) implements Obstacle {}
 
         /// The member is being evacuated or restored right now.
         record Underway(String member) implements Obstacle {}
 
-        /// This server allows one evacuation at a time.
+        /// Another member is being evacuated, and this server allows only one evacuation at a time.
         record AnotherEvacuation(String member) implements Obstacle {}
 
         record EvacuationModeNotOffered(EvacuationMode mode) implements Obstacle {}
@@ -148,7 +154,7 @@ public sealed interface Destination {
         /// The only member of a cluster can only stop its instances.
         record SingleMemberCannotMove(EvacuationMode mode) implements Obstacle {}
 
-        /// Nothing can be changed without a quorum.
+        /// The database has lost its quorum, so nothing can be changed.
         record QuorumLost(Quorum quorum) implements Obstacle {}
 
         /// The database cannot spare the voter: its removal would stop the database, or this server

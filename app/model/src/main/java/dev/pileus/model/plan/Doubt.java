@@ -16,7 +16,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/// A reason why a verdict is unknown: evidence that the console lacks, or that contradicts itself.
+/// A reason why the console cannot assess the quorum or the safety of an action: missing or
+/// contradictory cluster data.
 public sealed interface Doubt {
 
     /// The member list is not current, so its statuses and roles prove nothing.
@@ -31,16 +32,17 @@ public sealed interface Doubt {
     /// A member has stopped answering, but not for long enough to count as offline.
     record JustSilent(String member, Instant since) implements Doubt {}
 
-    /// The status of a member hides whether it runs, and no probe has told yet.
+    /// A member's status, such as Evacuated, does not show whether its daemon runs, and it has not
+    /// been probed yet.
     record Unprobed(String member) implements Doubt {}
 
     /// The console sees only some projects.
     record Restricted() implements Doubt {}
 
-    /// The first read of a part has not ended.
+    /// One part of the cluster's state, such as the instance list, has not been loaded yet.
     record Pending(Part part) implements Doubt {}
 
-    /// A part could not be read.
+    /// One part of the cluster's state, such as the instance list, could not be read.
     record Unread(UnreadPart part) implements Doubt {}
 
     /// The server could not tell whether these instances run.
@@ -50,15 +52,15 @@ public sealed interface Doubt {
         }
     }
 
-    /// Members have Ceph daemons, and only Ceph knows whether it works without them.
+    /// These members run Ceph daemons, and Ceph has not been asked whether it works without them.
     record CephUnasked(List<String> members) implements Doubt {
         public CephUnasked {
             members = List.copyOf(members);
         }
     }
 
-    /// Returns the doubt about the loss of these members; empty if none takes part in a Ceph that
-    /// Pileus has set up.
+    /// Returns the doubt whether Ceph survives the loss of these members; empty if none takes part
+    /// in a Pileus-managed Ceph cluster.
     static Optional<Doubt> aboutCeph(ClusterImage image, Collection<String> members) {
         var marked =
                 members.stream()
@@ -69,7 +71,8 @@ public sealed interface Doubt {
         return marked.isEmpty() ? Optional.empty() : Optional.of(new CephUnasked(marked));
     }
 
-    /// Returns the doubts about the member list as a whole, which void every verdict on the quorum.
+    /// Returns why the member list cannot be trusted, which makes the quorum unknown: it is
+    /// outdated, or the leader is missing or disputed.
     static List<Doubt> aboutMemberList(ClusterImage image) {
         if (!(image.link() instanceof Link.Connected)
                 || !image.isCurrent(Part.MEMBERS)
@@ -101,7 +104,8 @@ public sealed interface Doubt {
                 .toList();
     }
 
-    /// Returns the doubts about the member list or, if there are none, about single voters.
+    /// Returns why the quorum is uncertain: the doubts about the member list or, if there are none,
+    /// about the reachability of single voters.
     static List<Doubt> aboutQuorum(ClusterImage image) {
         var whole = aboutMemberList(image);
         return whole.isEmpty()
@@ -127,7 +131,7 @@ public sealed interface Doubt {
                         .orElseGet(() -> new Unprobed(member.name())));
     }
 
-    /// Returns why a part of the image may be incomplete; empty if it is current.
+    /// Returns why one part of the cached cluster state may be incomplete; empty if it is current.
     static Optional<Doubt> about(ClusterImage image, Part part) {
         return image.pending().contains(part)
                 ? Optional.of(new Pending(part))
@@ -137,9 +141,9 @@ public sealed interface Doubt {
                         .map(Unread::new);
     }
 
-    /// Returns why some members may hold other instances, or run other ones, than the image shows.
+    /// Returns why the cached list or states of some members' instances may be wrong or incomplete.
     ///
-    /// @param shown the instances that the image shows on those members
+    /// @param shown the instances that the cached state shows on those members
     static List<Doubt> aboutInstances(ClusterImage image, List<Instance> shown) {
         var doubts = new ArrayList<Doubt>();
         if (image.isRestricted()) {

@@ -27,7 +27,7 @@ public final class EligibleMembers {
         this.members = image.members().stream().map(EligibleMembers::online).toList();
     }
 
-    /// What decides where an instance may run.
+    /// The properties of an instance that decide on which members it may run.
     ///
     /// @param group the cluster group that the instance was placed in; may be empty
     /// @param projectGroups the groups to which its project is restricted; empty for all

@@ -75,7 +75,8 @@ final class EvacuationCautions {
         }
     }
 
-    /// Names the certain failures or, if there are none, the possible ones.
+    /// Adds a caution for the instances for which the placement scriptlet certainly fails or, if
+    /// there are none, may fail.
     private void scriptletFailures() {
         for (boolean certain : List.of(true, false)) {
             var failing = new LinkedHashMap<InstanceKey, ScriptletVerdict>();
@@ -98,7 +99,8 @@ final class EvacuationCautions {
         }
     }
 
-    /// A list of possible members needs no caution, as without a scriptlet.
+    /// Adds a caution for each reason why the placement scriptlet's targets are uncertain. An
+    /// instance with a known list of possible targets gets none, as without a scriptlet.
     private void scriptletDoubts() {
         for (var why : Uncertainty.values()) {
             var unsure =
@@ -226,8 +228,8 @@ final class EvacuationCautions {
             };
         }
 
-        /// Returns whether the refusal is certain. It is not for the live migration of a container:
-        /// the API does not show whether the host has CRIU.
+        /// Returns whether the server is certain to refuse the action. For the live migration of a
+        /// container it is not certain: the API does not show whether the host has CRIU.
         static boolean isCertain(Instance instance, EvacuationAction action) {
             return of(instance, action).filter(Refusal.NOT_STATEFUL::equals).isPresent();
         }

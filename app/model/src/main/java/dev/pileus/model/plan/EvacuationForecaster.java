@@ -55,8 +55,8 @@ record EvacuationForecaster(
         return MergedForecasts.of(image, runs);
     }
 
-    /// Returns how many instances the member may move at once: several, while the number of its
-    /// hardware threads is unknown.
+    /// Returns how many instances the member may migrate at once. Assumes two on a server that
+    /// migrates in parallel while its number of hardware threads is unknown.
     int scriptedAtOnce() {
         int processors =
                 image.member(member)

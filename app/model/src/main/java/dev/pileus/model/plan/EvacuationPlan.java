@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/// The predicted effects of evacuating a member, computed from one cluster image.
+/// The predicted effects of evacuating a member, computed from one reading of the cluster.
 ///
 /// @param instances the member's instances, in the order in which the server handles them
 /// @param counts the instance counts of every member, in the server's order; an instance with
-///   several possible targets is counted at the first, one with an unpredictable target nowhere
+///     several possible targets is counted at the first, one with an unpredictable target nowhere
 public record EvacuationPlan(
         String member,
         EvacuationMode mode,

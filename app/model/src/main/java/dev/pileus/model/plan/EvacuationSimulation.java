@@ -24,6 +24,8 @@ final class EvacuationSimulation {
     private boolean failed;
     private boolean goesOn;
 
+    /// Creates the simulation of one member's evacuation.
+    ///
     /// @param scripted empty without a placement scriptlet
     EvacuationSimulation(
             ClusterImage image,
@@ -138,7 +140,8 @@ final class EvacuationSimulation {
         };
     }
 
-    /// Incus and LXD stop an instance for a cold migration before they ask the scriptlet.
+    /// Returns the impact on an instance for which the placement scriptlet fails. Incus and LXD
+    /// stop an instance for a cold migration before they run the scriptlet.
     private UserImpact refused(Instance instance, EvacuationAction action) {
         if (!instance.isUp()) {
             return UserImpact.WAS_STOPPED;
@@ -169,8 +172,8 @@ final class EvacuationSimulation {
         };
     }
 
-    /// Returns the impact on an instance that comes after the failure. A server that continues
-    /// still stops the remaining instances, but migrates none.
+    /// Returns the impact on an instance that is processed after the evacuation has failed. A
+    /// server that continues still stops the remaining instances, but migrates none.
     private UserImpact afterFailure(Instance instance, ActionRule.Decision decision) {
         if (!instance.isUp()) {
             return UserImpact.WAS_STOPPED;

@@ -47,7 +47,7 @@ public record FailureImpact(
         doubts = List.copyOf(doubts);
     }
 
-    /// Creates an impact without doubts.
+    /// Creates an impact whose effects are known for certain.
     public FailureImpact(
             int votes,
             Quorum before,
@@ -97,6 +97,8 @@ public record FailureImpact(
         return impacts;
     }
 
+    /// Predicts the effects of losing the given members.
+    ///
     /// @param there the instances on the failing members
     private static FailureImpact of(ClusterImage image, Set<String> members, List<Instance> there) {
         int votes =

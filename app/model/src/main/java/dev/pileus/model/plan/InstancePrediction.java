@@ -28,8 +28,8 @@ public final class InstancePrediction {
         return decision.action().moves() ? Optional.empty() : Optional.of(decision.why());
     }
 
-    /// Returns whether an instance can leave a silent member: its root disk is on shared storage,
-    /// so that only its record has to move.
+    /// Returns whether an instance can be moved off its unreachable member: its root disk is on
+    /// shared storage, so that only its database record has to change.
     public boolean canBeRescued(Instance instance) {
         return image.member(instance.location()).filter(MemberImage::isSilent).isPresent()
                 && evacuation.hasSharedRoot(instance);
@@ -41,7 +41,8 @@ public final class InstancePrediction {
         return evacuation.firstTie(instance).isPresent();
     }
 
-    /// Returns the instances on a member that [#canBeRescued].
+    /// Returns the instances on an unreachable member that can be moved off it because their root
+    /// disk is on shared storage.
     public List<InstanceKey> rescuable(String member) {
         return image.instancesOn(member).stream()
                 .filter(this::canBeRescued)

@@ -11,7 +11,8 @@ import java.util.stream.Collectors;
 final class MergedForecasts {
     private MergedForecasts() {}
 
-    /// Returns the forecasts of the first run, widened by what the others found.
+    /// Returns the forecasts of the first simulation, with each instance's possible targets
+    /// extended by those of the other simulations.
     static List<InstanceForecast> of(ClusterImage image, List<List<InstanceForecast>> runs) {
         if (runs.size() == 1) {
             return runs.getFirst();

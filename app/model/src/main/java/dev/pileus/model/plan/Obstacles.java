@@ -53,6 +53,8 @@ record Obstacles(ClusterImage image, String member, ServerRules rules) {
         }
     }
 
+    /// Returns the reasons why the member cannot be restored.
+    ///
     /// @param away instances that would come back
     List<Obstacle> toRestore(RestoreMode mode, List<Instance> away) {
         var obstacles = common();
@@ -84,7 +86,8 @@ record Obstacles(ClusterImage image, String member, ServerRules rules) {
         }
     }
 
-    /// Returns the obstacles that no member is the cause of.
+    /// Returns the cluster-wide obstacles, such as a lost quorum, a lost connection or restricted
+    /// access.
     static List<Obstacle> ofCluster(ClusterImage image) {
         var obstacles = new ArrayList<Obstacle>();
         var quorum = Quorum.of(image);

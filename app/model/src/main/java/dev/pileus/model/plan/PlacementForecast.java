@@ -141,7 +141,8 @@ final class PlacementForecast {
         return new Eligibility(fitting, misfits);
     }
 
-    /// Chooses among the members but one, and counts the instance nowhere.
+    /// Predicts the least loaded eligible member other than the given one, without counting the
+    /// instance towards later predictions.
     Destination lightestBut(String member, Instance instance) {
         var members = eligibility(instance);
         var fitting = members.names().stream().filter(name -> !name.equals(member)).toList();
@@ -154,7 +155,7 @@ final class PlacementForecast {
                 : new Destination.OneOf(equals);
     }
 
-    /// Chooses a member and counts the instance there.
+    /// Predicts an instance's target member, and counts the instance there for later predictions.
     Destination place(Instance instance) {
         var members = eligibility(instance);
         var fitting = members.names();
@@ -170,8 +171,8 @@ final class PlacementForecast {
         return destination;
     }
 
-    /// Finds the least loaded member for each possible number of double-counted arrivals. The
-    /// target is certain only if all results agree.
+    /// Finds the least loaded member for each possible number of recent migrations that the server
+    /// still counts twice. The target is certain only if all results agree.
     private Destination byPace(List<String> fitting) {
         var possible =
                 paces(arrivals.size())
@@ -183,8 +184,8 @@ final class PlacementForecast {
                 : new Destination.OneOf(possible);
     }
 
-    /// Migrations that run at the same time may or may not be counted yet, so every member that is
-    /// nearly the least loaded may be chosen.
+    /// Predicts the target when migrations run in parallel: they may or may not be counted yet, so
+    /// any member that is nearly the least loaded may be chosen.
     private Destination inParallel(List<String> fitting) {
         var likeliest = lightest(fitting, 0).getFirst();
         var possible =

@@ -3,7 +3,7 @@ package dev.pileus.model.plan;
 import dev.pileus.model.scriptlet.ScriptletVerdict;
 import java.util.Optional;
 
-/// Where a server puts one instance.
+/// The predicted target member of one instance.
 ///
 /// @param scriptlet what the placement scriptlet does; empty if none is asked
 public record PlacementPrediction(Destination destination, Optional<ScriptletVerdict> scriptlet) {

@@ -3,9 +3,9 @@ package dev.pileus.model.plan;
 import dev.pileus.model.plan.Destination.Obstacle;
 import java.util.List;
 
-/// A change that is shown before it runs.
+/// An evacuation or restore of a member, shown to the user before it runs.
 public sealed interface Plan permits EvacuationPlan, RestorePlan {
-    /// The member that the change is about.
+    /// Returns the name of the member that is evacuated or restored.
     String member();
 
     /// Returns the requests in execution order. Also filled for a plan that cannot run, for

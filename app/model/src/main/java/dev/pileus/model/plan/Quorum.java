@@ -14,15 +14,15 @@ public record Quorum(State state, int online, int voters, int survives) {
 
     /// Classifies a quorum by the number of failures that it tolerates.
     public enum State {
-        /// Survives at least one more failure.
+        /// The database survives the failure of at least one more voter.
         SAFE,
-        /// Works, but the next failure of a voter loses the quorum.
+        /// The database works, but the next failure of a voter loses the quorum.
         NONE_TO_SPARE,
         /// The quorum is lost, so nothing can be changed.
         LOST,
-        /// The evidence does not tell; [Doubt#aboutQuorum] says why.
+        /// The quorum cannot be determined; [Doubt#aboutQuorum] says why.
         UNKNOWN,
-        /// Not a cluster.
+        /// The server is not clustered, so there is no quorum.
         STANDALONE
     }
 
@@ -95,11 +95,12 @@ public record Quorum(State state, int online, int voters, int survives) {
             Leadership leadership) {
         /// Where the database's leader is, and whether it moves.
         public enum Leadership {
-            /// On another member; does not move.
+            /// The leader is another member, and does not change.
             ELSEWHERE,
-            /// On this member, and handed over before the evacuation.
+            /// The evacuated member is the leader, and hands the leadership over before the
+            /// evacuation.
             MOVES_FIRST,
-            /// On this member, and stays until the member stops.
+            /// The evacuated member is the leader, and stays so until its daemon stops.
             STAYS_HERE,
             UNKNOWN
         }

@@ -11,7 +11,8 @@ import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
 
-/// Computes the quorum from a cluster image, currently and after the loss of a member.
+/// Computes the database quorum from the cached cluster state, currently and after the loss of a
+/// member.
 final class QuorumReader {
     private QuorumReader() {}
 
@@ -36,7 +37,8 @@ final class QuorumReader {
         return count.as(Quorum.State.UNKNOWN);
     }
 
-    /// Returns whether too many voters are silent while the console does reach another one.
+    /// Returns whether the quorum is observably lost: too many voters are unreachable although the
+    /// console does reach a member.
     private static boolean isSeenToBeLost(ClusterImage image) {
         boolean reaches =
                 image.link() instanceof Link.Connected

@@ -2,18 +2,20 @@ package dev.pileus.model.plan;
 
 /// Why an evacuation action was chosen for an instance.
 public sealed interface Reason {
-    /// The default rule: all of the instance's devices can migrate.
+    /// The instance migrates by the default evacuation rule, since all of its devices can migrate.
     record Automatic() implements Reason {}
 
-    /// The `cluster.evacuate` key of the instance or of one of its profiles.
+    /// The action is set by the `cluster.evacuate` key of the instance or of one of its profiles.
     ///
     /// @param value the configured value, even if this server does not support it
     record OwnSetting(String value) implements Reason {}
 
-    /// The mode of the request, which overrides the instance's setting.
+    /// The action is set by the evacuation request's mode, which overrides the instance's
+    /// `cluster.evacuate`.
     record RequestedMode(EvacuationMode mode) implements Reason {}
 
-    /// A virtual machine with `migration.stateful`.
+    /// The instance migrates live, because it is a running virtual machine with
+    /// `migration.stateful`.
     record StatefulMigration() implements Reason {}
 
     /// The default rule: a device ties the instance to the member.
@@ -32,15 +34,16 @@ public sealed interface Reason {
 
     /// Why a device cannot leave its member.
     enum Tie {
-        /// Hardware or a host resource: GPU, USB, PCI, unix device, proxy, …
+        /// The device is hardware or a host resource: GPU, USB, PCI, unix device, proxy, …
         HARDWARE,
-        /// A directory or device file of the host.
+        /// The disk's source is a directory or device file of the host, so it cannot migrate.
         HOST_PATH,
-        /// A volume of a pool that is not shared.
+        /// The disk is a volume on a pool that is not shared, so it cannot migrate.
         LOCAL_VOLUME,
-        /// A volume that only one member at a time can mount, and that another instance runs on.
+        /// The disk is a volume that only one member at a time can mount, and another running
+        /// instance on the member uses it.
         VOLUME_IN_USE,
-        /// A host interface that the server does not manage.
+        /// The NIC uses a host interface that the server does not manage, so it cannot migrate.
         UNMANAGED_NETWORK
     }
 }

@@ -17,8 +17,9 @@ import java.util.stream.Stream;
 /// Decides whether a member's host may be rebooted.
 record RebootReader(ClusterImage image, String name, QuorumForecast quorum) {
 
-    /// Does not count on a handover of the member's vote: a reboot needs no evacuation, and a
-    /// shutdown hands over only if there are several voters and it has the time.
+    /// Assesses a reboot without assuming that the member hands over its voter role: a reboot needs
+    /// no evacuation, and a shutdown hands over only if there are several voters and it has the
+    /// time.
     static SafeToReboot read(ClusterImage image, String name) {
         var reader = new RebootReader(image, name, QuorumReader.forecast(image, name, false));
         var unread = image.member(name).isEmpty() ? Doubt.aboutMemberList(image) : List.<Doubt>of();
@@ -67,8 +68,10 @@ record RebootReader(ClusterImage image, String name, QuorumForecast quorum) {
         return answer(Answer.UNKNOWN, grounds);
     }
 
+    /// Returns the missing or contradictory data that prevents assessing a member's reboot.
+    ///
     /// @param quorumHolds whether the quorum is known to hold, so that doubts about single voters
-    ///   do not matter
+    ///     do not matter
     private List<Doubt> doubts(MemberImage member, boolean quorumHolds) {
         var instances = Underway.on(image, member) ? List.<Instance>of() : image.instancesOn(name);
         return Stream.of(

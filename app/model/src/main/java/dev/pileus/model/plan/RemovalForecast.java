@@ -128,7 +128,8 @@ public record RemovalForecast(
         if (image.members().size() == 1) {
             return List.of(new Obstacle.LastMember(member));
         }
-        // a removal cannot be undone, so the plan must know everything that goes with the member
+        // Blocks the removal while member, instance or pool data is incomplete, since it cannot be
+        // undone.
         var doubts =
                 Stream.of(
                                 Doubt.aboutMemberList(image).stream(),

@@ -2,9 +2,9 @@ package dev.pileus.model.plan;
 
 /// The mode of a restore request (contract 11.3).
 public enum RestoreMode {
-    /// Instances come back and start.
+    /// The evacuated instances return to the member and are started.
     EVERYTHING(""),
-    /// Only the member's state changes.
+    /// Only the member's status changes; no instance is moved back or started.
     SKIP("skip");
 
     private final String word;

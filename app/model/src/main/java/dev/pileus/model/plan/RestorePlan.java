@@ -6,7 +6,7 @@ import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import java.util.List;
 
-/// The predicted effects of restoring a member, computed from one cluster image.
+/// The predicted effects of restoring a member, computed from one reading of the cluster.
 ///
 /// @param returning instances that come back from other members, in the server's order
 /// @param starting instances on the member that start again

@@ -6,7 +6,7 @@ import java.util.Set;
 
 /// Predicts the database roles after a member is removed.
 record RoleForecast(ClusterImage image, String member, ServerRules rules) {
-    /// Smaller clusters have one voter.
+    /// The smallest cluster size with several voters; smaller clusters have one.
     static final int LEAST_FOR_VOTERS = 3;
 
     /// Returns the quorum right after the removal. Without one, the cluster cannot promote another
@@ -16,7 +16,7 @@ record RoleForecast(ClusterImage image, String member, ServerRules rules) {
         if (image.member(member).filter(one -> one.member().isVoter()).isEmpty()) {
             return rest.quorum();
         }
-        // the only voter hands its vote over first
+        // If the member is the only voter, assumes that it hands its role over before it leaves.
         return rest.all() == 1
                 ? Quorum.counted(Math.min(promotable(), 1), 1)
                 : rest.withOneVoteLess().quorum();
@@ -37,7 +37,7 @@ record RoleForecast(ClusterImage image, String member, ServerRules rules) {
                         .filter(one -> one.member().isVoter() && !one.name().equals(member))
                         .toList();
         int answering = (int) rest.stream().filter(MemberImage::answers).count() + promotable();
-        // a silent voter keeps its vote until there are enough others
+        // Counts unreachable voters too: they keep their role until there are enough replacements.
         int possible = Math.min(Quorum.maxVoters(image), rest.size() + promotable());
         if (rules.keepsVotersOdd()) {
             int odd = possible - (1 - possible % 2);

@@ -21,10 +21,11 @@ public record SafeToReboot(Answer answer, List<Ground> grounds, QuorumForecast q
     public enum Answer {
         NOW,
         AFTER_EVACUATION,
-        /// After the operations that are running on the member have finished.
+        /// The host can be rebooted after the operations that are running on the member have
+        /// finished.
         WAIT,
         NO,
-        /// The evidence does not tell; a [Ground.Uncertain] says why.
+        /// Whether a reboot is safe cannot be determined; a [Ground.Uncertain] says why.
         UNKNOWN
     }
 
@@ -54,7 +55,7 @@ public record SafeToReboot(Answer answer, List<Ground> grounds, QuorumForecast q
             }
         }
 
-        /// The evacuation itself cannot run.
+        /// The member has running instances, and obstacles prevent its evacuation.
         record CannotBeEvacuated(List<Obstacle> obstacles) implements Ground {
             public CannotBeEvacuated {
                 obstacles = List.copyOf(obstacles);
@@ -75,7 +76,7 @@ public record SafeToReboot(Answer answer, List<Ground> grounds, QuorumForecast q
 
         record QuorumUnknown() implements Ground {}
 
-        /// Evidence is missing or contradictory.
+        /// The cluster data needed to assess the reboot is missing or contradictory.
         record Uncertain(List<Doubt> doubts) implements Ground {
             public Uncertain {
                 doubts = List.copyOf(doubts);

@@ -17,12 +17,13 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/// Remembers the newest forecasts under a scriptlet. Plans are computed again for every image and
-/// every drag, but few images differ in what a scriptlet can see. Thread-safe.
+/// Caches the newest evacuation forecasts made with a placement scriptlet. Plans are recomputed on
+/// every cluster update and every drag, but few updates change the scriptlet's inputs. Thread-safe.
 final class ScriptedEvacuations {
     private static final int MOST = 16;
 
-    /// In a larger cluster some member reports all the time, so reports are taken only this often.
+    /// The member count above which changed resource reports invalidate a cached forecast only
+    /// after `REPORT_AGE`, since some member's report changes all the time.
     private static final int LARGE = 50;
 
     private static final Duration REPORT_AGE = Duration.ofSeconds(10);
@@ -37,7 +38,8 @@ final class ScriptedEvacuations {
 
     private ScriptedEvacuations() {}
 
-    /// Returns the forecasts for these inputs, computing them unless they are remembered.
+    /// Returns the cached evacuation forecasts for the forecaster's inputs, or computes and caches
+    /// them.
     static List<InstanceForecast> of(
             EvacuationForecaster forecaster, Supplier<List<InstanceForecast>> compute) {
         var image = forecaster.image();
@@ -50,7 +52,7 @@ final class ScriptedEvacuations {
             }
         }
         var forecasts = compute.get();
-        // an interrupted run ends as if it had taken too long
+        // Does not cache the result of an interrupted run, which looks like a scriptlet timeout.
         if (!Thread.currentThread().isInterrupted()) {
             remember(new Entry(inputs, reports, image.takenAt(), forecasts));
         }
@@ -65,7 +67,8 @@ final class ScriptedEvacuations {
                         && !entry.reports().contains(MemberReport.NONE));
     }
 
-    /// Returns all that a forecast depends on but the reports, what is quick to compare first.
+    /// Returns the cache key: all inputs of a forecast except the members' resource reports, those
+    /// that are quick to compare first.
     private static List<Object> inputs(EvacuationForecaster forecaster) {
         var image = forecaster.image();
         return List.of(

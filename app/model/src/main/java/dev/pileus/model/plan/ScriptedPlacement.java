@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /// cluster, and calls a target certain only if all runs agree and no state is left out. Each
 /// evacuated instance counts towards later ones. Not thread-safe.
 final class ScriptedPlacement {
-    /// The number of different courses of an evacuation that are followed.
+    /// The most alternative sequences of moves that are tracked for one evacuation.
     private static final int MOST_COURSES = 12;
 
     private final ScriptletSession session;
@@ -37,16 +37,18 @@ final class ScriptedPlacement {
     private final Circumstances start;
     private final int atOnce;
 
-    /// The courses that the evacuation may have taken so far, the likeliest first.
+    /// The sequences of moves that the evacuation may have made so far, the likeliest first.
     private List<PredictedMoves> courses = List.of(PredictedMoves.NONE);
 
-    /// Whether it can have taken no other.
+    /// Whether the tracked sequences of moves cover every way in which the evacuation may have gone
+    /// so far.
     private boolean complete = true;
 
-    /// Whether an earlier instance has gone to a member that is not even likely.
+    /// Whether the target of an earlier instance of the evacuation could not be predicted at all.
     private boolean lost;
 
-    /// The runs for one instance.
+    /// The simulated scriptlet runs for one instance, one for each cluster state that the server
+    /// may see.
     private final class Attempts {
         private final PlacementRequest request;
         private final List<ClusterMember> eligible;
@@ -65,13 +67,16 @@ final class ScriptedPlacement {
             add(course, first);
         }
 
-        /// Returns whether the result follows from the request alone.
+        /// Returns whether the scriptlet's result depends on the request alone, and not on members
+        /// or other instances.
         boolean isIndependent() {
             return Collections.disjoint(basis, Set.of(Basis.MEMBERS, Basis.INSTANCES));
         }
 
-        /// Among many candidates any dependence on their order is a doubt anyway, so that only
-        /// counts are worth a run for each pace.
+        /// Runs the scriptlet in the less likely cluster states: other earlier moves,
+        /// double-counted moves and tie orders. With an unstable candidate order the result is
+        /// uncertain anyway, so the states are then varied only if the scriptlet reads pending
+        /// instance counts or earlier moves are uncertain.
         void tryOthers() {
             if (hasLooseTies() && basis.contains(Basis.CHANGING_FIGURES)) {
                 return;
@@ -126,7 +131,8 @@ final class ScriptedPlacement {
                     && eligible.size() > PlacementForecast.STABLE_SORT;
         }
 
-        /// Returns why the server may get a result that no run has had.
+        /// Returns why the server's scriptlet run may give a result that none of the simulated runs
+        /// gave; empty if it cannot.
         Optional<Uncertainty> doubt() {
             if (first.result() instanceof ScriptletResult.Unknown(var why, _)) {
                 return Optional.of(why);
@@ -161,7 +167,8 @@ final class ScriptedPlacement {
                             .anyMatch(run -> !run.target().equals(first.target()));
         }
 
-        /// Returns whether the runs say too little even for a likely result.
+        /// Returns whether the simulated runs do not even give a likely target, because runs were
+        /// skipped or an earlier instance's target is unknown.
         boolean isGuess() {
             return !basis.contains(Basis.CHANGING_FIGURES) && (skipped || lost);
         }
@@ -170,7 +177,8 @@ final class ScriptedPlacement {
             return byCourse.values().stream().flatMap(List::stream);
         }
 
-        /// Returns the targets of all runs, the likeliest first; an empty one for a failure.
+        /// Returns the distinct targets of the simulated runs, the likeliest first; an empty one
+        /// for a failure.
         List<Optional<String>> outcomes() {
             return runs().map(Run::target).distinct().toList();
         }
@@ -189,6 +197,8 @@ final class ScriptedPlacement {
         this.start = new Circumstances(executing, evacuating, PredictedMoves.NONE, 0, order);
     }
 
+    /// Creates the predictor for the instances of one member's evacuation.
+    ///
     /// @param atOnce how many instances the server may move at the same time
     static ScriptedPlacement ofEvacuation(
             ScriptletSession session, ServerRules rules, String member, int atOnce) {
@@ -246,7 +256,8 @@ final class ScriptedPlacement {
         return attempts;
     }
 
-    /// Returns the possible numbers of moves that are still counted twice, the likeliest first.
+    /// Returns the possible numbers of recent moves that the server still counts twice in the
+    /// members' instance counts, the likeliest first.
     private List<Integer> paces(PredictedMoves course) {
         return rules.placesScriptedInTurn()
                 ? List.of(0)

@@ -122,8 +122,8 @@ record ServerRules(
         };
     }
 
-    /// Detects the crash on disks without a pool. Fixed in LXD 6.8, Incus 6.3 and 6.0.2. Seen on
-    /// LXD 5.0.2.
+    /// Returns whether the daemon crashes when it checks whether a disk without a pool can migrate.
+    /// Fixed in LXD 6.8, Incus 6.3 and 6.0.2. Seen on LXD 5.0.2.
     private static boolean crashesOnHostDisks(Server server) {
         return switch (server.product()) {
             case LXD -> !server.has("clustering_control_plane");
@@ -164,13 +164,14 @@ record ServerRules(
     /// How a server handles an instance without an eligible target (contract 11.2,
     /// API-DIFFERENCES).
     public enum NoTargetRule {
-        /// Incus 6.0.3 to 7.3: the operation fails, the member goes back to Online, and what was
-        /// stopped on the way stays stopped.
+        /// Incus 6.0.3 to 7.3: an instance without a target fails the evacuation. The member goes
+        /// back to Online, and instances stopped so far stay stopped.
         FAILS,
-        /// LXD and older Incus: skips the instance and continues. One that was stopped for a cold
-        /// migration stays stopped; one that was to migrate live keeps running.
+        /// LXD and older Incus: the evacuation skips an instance without a target and continues.
+        /// One that was stopped for a cold migration stays stopped; one that was to migrate live
+        /// keeps running.
         SKIPS,
-        /// Newest Incus: stops the instance in place and continues.
+        /// Newest Incus: the evacuation stops an instance without a target in place and continues.
         STOPS_IN_PLACE
     }
 }

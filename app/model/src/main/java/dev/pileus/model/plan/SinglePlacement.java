@@ -62,8 +62,8 @@ public final class SinglePlacement {
                 .orElse(PlacementPrediction.unscripted(Destination.unknownScripted()));
     }
 
-    /// Predicts the member that a move ends on. It is the instance's own if a scriptlet chooses
-    /// that; servers then refuse the move.
+    /// Predicts the target member of a move. A scriptlet may choose the instance's current member;
+    /// servers then refuse the move.
     ///
     /// @param target a member or `@GROUP`
     public PlacementPrediction ofMove(Instance instance, String target) {
@@ -89,7 +89,8 @@ public final class SinglePlacement {
                 : shared(project).eligibility(wanted);
     }
 
-    /// Returns a forecast that is only asked, and counts no instance.
+    /// Returns a project's cached [PlacementForecast], which callers only query and never add
+    /// instances to.
     private PlacementForecast shared(String project) {
         return byProject.computeIfAbsent(project, this::forecast);
     }

@@ -12,14 +12,15 @@ import java.util.stream.Stream;
 ///
 /// @param remote the cluster's name in the stock client, empty when it has none
 public record StockCommands(Product product, String remote) {
-    /// Matches a flag among the further words of a command.
+    /// Matches a word that is a command-line flag, such as `--force` or `-c`.
     private static final Pattern FLAG = Pattern.compile("--[a-z][a-z-]*(=.*)?|-[a-z]");
 
-    /// The flags among those words that take the next word as their value.
+    /// The command-line flags that take the next word as their value.
     private static final Set<String> WITH_VALUE =
             Set.of("--target", "--destination-target", "--type", "--alias", "-c");
 
-    /// Begins a command, for arguments that the user names freely.
+    /// Returns a builder for a command whose arguments are free user input, and must not be
+    /// mistaken for flags.
     ///
     /// @param verbs such as `storage volume create`
     public StockCommand command(String verbs) {

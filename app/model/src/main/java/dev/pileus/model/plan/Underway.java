@@ -29,8 +29,9 @@ final class Underway {
                 .toList();
     }
 
-    /// The status alone counts only while operations may be missing from the image: it is a
-    /// database record, which outlives a daemon that dies in the middle.
+    /// Returns whether a member has a running operation with this description. Its status alone
+    /// counts only while operations may be missing, since the status stays in the database if the
+    /// daemon dies midway.
     private static boolean is(
             ClusterImage image, MemberImage member, MemberStatus status, String description) {
         boolean seesAll =

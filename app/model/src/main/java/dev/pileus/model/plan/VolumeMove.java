@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 /// @param target the destination member; empty if the volume is in use or is a bucket, no member is
 ///   eligible, or the server cannot copy volumes between members (LXD 5.0)
 public record VolumeMove(String pool, StorageVolume volume, Optional<String> target) {
-    /// Whether the server copies volumes from one member to another.
+    /// Returns whether the server can copy volumes from one member to another.
     public static boolean isPossibleOn(Server server) {
         return Capabilities.of(server).copiesVolumesBetweenMembers();
     }

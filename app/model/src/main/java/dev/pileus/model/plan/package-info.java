@@ -1,5 +1,5 @@
-/// Predicts the effects of a change before it runs: pure computation over a cluster image, with
-/// typed results that the desktop localises.
+/// Predicts the effects of a change before it runs: pure computation over the cached cluster state,
+/// with typed results that the desktop localises.
 @NullMarked
 package dev.pileus.model.plan;
 

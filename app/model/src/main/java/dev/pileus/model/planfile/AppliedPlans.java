@@ -30,11 +30,12 @@ public final class AppliedPlans {
         this.time = time;
     }
 
-    /// How a run has ended.
+    /// The stored result of running a plan file.
     ///
     /// @param done false if a step has failed
     record RunRecord(int version, @Nullable Instant endedAt, boolean done) {
-        /// A run that still goes on or was killed, or whose record cannot be read.
+        /// Stands for a run that is still in progress or was killed, or whose record cannot be
+        /// read.
         static final RunRecord UNKNOWN = new RunRecord(VERSION, null, false);
     }
 
@@ -54,10 +55,10 @@ public final class AppliedPlans {
         }
     }
 
-    /// Records that a run begins.
+    /// Records that a plan file begins to run, unless it was run before.
     ///
-    /// @param again whether an earlier run is no objection
-    /// @return false if there is an earlier run
+    /// @param again whether to allow it although it was run before
+    /// @return false if an earlier run forbids this one
     boolean begin(PlanFile plan, boolean again) throws IOException {
         var folder = folder(plan);
         AtomicFile.closeDirectory(folder);

@@ -59,7 +59,7 @@ final class Consequences {
         return all;
     }
 
-    /// Returns the consequences of one list that the other lacks, in any order.
+    /// Returns the consequences in `wanted` that `present` lacks, regardless of their order.
     static List<Consequence> missing(List<Consequence> wanted, List<Consequence> present) {
         var counts = new HashMap<String, Integer>();
         present.forEach(one -> counts.merge(one.fact(), 1, Integer::sum));
@@ -72,7 +72,8 @@ final class Consequences {
         return missing;
     }
 
-    /// Drops the instances' usage, which only the window reads and which only refines estimates.
+    /// Drops the instances' resource usage, which only the GUI reads and which only refines
+    /// estimates, so that it cannot make two plans differ.
     private static ClusterImage withoutUsage(ClusterImage image) {
         return image.instances().stream().allMatch(one -> one.state() == null)
                 ? image
@@ -104,7 +105,8 @@ final class Consequences {
                 .collect(Collectors.joining(" · "));
     }
 
-    /// Drops the member that a scriptlet probably chooses, which changes with load and free memory.
+    /// Removes the scriptlet's probable target from a compared text, since it changes with load and
+    /// free memory.
     private static String withoutGuess(String place) {
         return place.startsWith(PROBABLY + "[") ? PROBABLY : place;
     }
@@ -116,8 +118,8 @@ final class Consequences {
                         one -> image.instance(new InstanceKey(one.project(), one.name())).stream());
     }
 
-    /// Tells an instance from a later one of its name and, for a restart, from itself afterwards:
-    /// both have the same plan.
+    /// Returns an instance's creation time and, for a restart, its last start time, so that a saved
+    /// plan does not match a recreated or already restarted instance.
     private static List<Consequence> identity(
             ChangeRequest request, Instance instance, Messages messages) {
         var created = moment("planfile.fact.created", instance, instance.createdAt(), messages);
@@ -129,7 +131,8 @@ final class Consequences {
                 : List.of(created);
     }
 
-    /// Tells a volume from a later one of its name, where the server reports its age.
+    /// Returns a volume's creation time, where the server reports it, so that a saved plan does not
+    /// match a later volume of the same name.
     private static Consequence identity(StorageVolume volume, Messages messages) {
         var key = "planfile.fact.volume";
         return new Consequence(

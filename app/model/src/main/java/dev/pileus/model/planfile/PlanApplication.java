@@ -19,8 +19,9 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One use of a plan file. Its plans have an obstacle if they are for another cluster, if their
-/// consequences differ from the saved ones, or if the file was run before. Thread-safe.
+/// One attempt to apply a saved plan file. The recomputed plan is blocked if it is for another
+/// cluster, if its consequences differ from the saved ones, or if the file was run before.
+/// Thread-safe.
 public final class PlanApplication {
     private static final Logger LOG = LoggerFactory.getLogger(PlanApplication.class);
     private static final int MOST_DIFFERENCES = 20;
@@ -30,7 +31,8 @@ public final class PlanApplication {
     private final boolean again;
     private final Optional<Remark> earlier;
 
-    /// From then on a plan is the retry of what a failure has left, which the user reviews anew.
+    /// Whether the plan has started to run. Later plans retry what a failure has left, and are
+    /// reviewed by the user instead of being compared with the file.
     private volatile boolean begun;
 
     /// Reads whether the file was run before; blocks.
@@ -104,7 +106,8 @@ public final class PlanApplication {
                 Phrase.of("planfile.applied.detail"));
     }
 
-    /// Records the run before the first request, and refuses to run if it cannot.
+    /// Runs the plan and records that it was applied. The record is written before the first
+    /// request; if that fails, the plan does not run.
     Outcome run(PlannedChange plan, PlanRunner.Permit permit, Progress progress) {
         try {
             if (!applied.begin(file, again || begun)) {
@@ -125,7 +128,7 @@ public final class PlanApplication {
         try {
             applied.end(file, outcome.isDone());
         } catch (IOException unwritable) {
-            // the plan still counts as run
+            // Only logs the failure: the record of the start already marks the plan as run.
             LOG.warn("The end of the plan {} was not recorded", file.title(), unwritable);
         }
         return outcome;

@@ -61,7 +61,7 @@ public record PlanFile(
         return name.replaceAll("[^\\p{L}\\p{N}_]+", "-").replaceFirst("-$", "") + ".yaml";
     }
 
-    /// One thing that a plan does or warns of.
+    /// One effect or warning of a plan, saved so that it can be compared when the file is applied.
     ///
     /// @param fact what is compared: the same in every language, without times and load figures
     /// @param text what is shown

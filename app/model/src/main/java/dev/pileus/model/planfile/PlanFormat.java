@@ -24,8 +24,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/// Writes and reads plan files. A checksum of the values shows edits and cuts, and is indifferent
-/// to line ends, comments, quoting and the order of keys. It is no signature.
+/// Writes and reads plan files. A checksum of the values detects edits and truncation, and ignores
+/// line ends, comments, quoting and the order of keys. It is not a signature.
 public final class PlanFormat {
     private static final int VERSION = 1;
     private static final String VERSION_KEY = "pileus_plan";
@@ -36,12 +36,13 @@ public final class PlanFormat {
 
     private PlanFormat() {}
 
-    /// Writes a file atomically, for its owner alone.
+    /// Writes a plan file atomically, readable only by its owner.
     public static void save(PlanFile plan, Path file) throws PlanFileException {
         var text = text(plan);
         try {
             if (Files.exists(file) && !Files.isRegularFile(file)) {
-                // the rename would replace a device or a pipe
+                // Refuses anything but a regular file, since the atomic rename would replace a
+                // device or a pipe.
                 throw new PlanFileException(
                         Phrase.of(
                                 "planfile.unwritable",
@@ -77,7 +78,7 @@ public final class PlanFormat {
         }
     }
 
-    /// Reads a file, but never much more than the largest plan.
+    /// Reads and verifies a plan file; stops reading soon after the size limit for plans.
     public static PlanFile load(Path file) throws PlanFileException {
         var name = file.toString();
         try (var input = Files.newInputStream(file)) {
@@ -135,7 +136,8 @@ public final class PlanFormat {
         }
     }
 
-    /// Returns what identifies a plan in all its copies, also for a later release.
+    /// Returns a hash that identifies a plan in all copies of its file, and stays the same in later
+    /// releases.
     static String id(PlanFile plan) {
         var type = RequestMapping.typeName(ChangeRequest.class, plan.request().getClass());
         return sha256(

@@ -22,8 +22,8 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Gathers the planning context for a request that comes from a file or a command line, not from
-/// the view that has its volumes at hand.
+/// Reads the data needed to plan a request that comes from a file or the command line, such as the
+/// volumes that a GUI view would already have loaded.
 ///
 /// @param remote the cluster's name in the stock client; may be empty
 public record PlanInputs(
