@@ -12,7 +12,8 @@ import java.util.function.Supplier;
 /// Lists the entities of all projects that the client may see, with one request per project. LXD
 /// refuses `all-projects` to a restricted certificate, where Incus filters the list.
 record AllProjects(Calls calls) {
-    /// Returns the result of `atOnce`, or that of `byProject` if the server answers 403.
+    /// Lists the entities of all projects with one request (`atOnce`), and falls back to one
+    /// request per project (`byProject`) if the server answers 403.
     static <T> List<T> orByProject(Supplier<List<T>> atOnce, Supplier<List<T>> byProject) {
         try {
             return atOnce.get();
@@ -24,7 +25,8 @@ record AllProjects(Calls calls) {
         }
     }
 
-    /// Lists a kind of entity that every project has for itself.
+    /// Lists the entities of a kind that is never shared between projects, with one request per
+    /// project.
     <T> List<T> own(Function<String, List<T>> read) {
         return new ProjectCalls(calls)
                 .list().stream()
@@ -33,8 +35,9 @@ record AllProjects(Calls calls) {
                         .toList();
     }
 
-    /// Lists a kind of entity that projects without a feature take from the default project. These
-    /// are read through such projects if the default project is hidden from the client.
+    /// Lists the entities of a kind, such as images, that a project shares with the default project
+    /// unless its `features.*` key is set. If the default project is hidden from the client, its
+    /// entities are read through the projects that share them.
     ///
     /// @param read gets the project to ask for, and the project that owns what it lists
     /// @param key identifies an entity within its project
@@ -54,7 +57,8 @@ record AllProjects(Calls calls) {
         return List.copyOf(found.values());
     }
 
-    /// Returns nothing for a project that was deleted after the projects were listed.
+    /// Lists one project's entities; returns an empty list if the project was deleted after the
+    /// projects were listed.
     private static <T> List<T> unlessDeleted(Supplier<List<T>> read) {
         try {
             return read.get();

@@ -38,8 +38,8 @@ record Answer(Endpoint endpoint, ApiRequest request, boolean isAsync, Buffer jso
         return metadata(parser -> ListReader.of(shape).read(parser));
     }
 
-    /// The elements of an array, or those of all arrays in an object: operations come as a map of
-    /// lists.
+    /// Deserializes the response's metadata as one list: the elements of an array, or those of all
+    /// arrays in an object, since operations come as a map of lists.
     <T> List<T> flattened(Class<T> shape) {
         return metadata(parser -> {
             if (!parser.hasToken(JsonToken.START_OBJECT)) {
@@ -67,8 +67,8 @@ record Answer(Endpoint endpoint, ApiRequest request, boolean isAsync, Buffer jso
         return new ClientException(failure, endpoint, request.toString(), null);
     }
 
-    /// Deserializes directly from the bytes, since a JSON tree of 20,000 instances would be many
-    /// times their size.
+    /// Deserializes the response's `metadata` field directly from the bytes, since a JSON tree of
+    /// 20,000 instances would be many times their size.
     ///
     /// @param reader gets the parser at the metadata, or at the envelope's end if there is none
     private <T> T metadata(Function<JsonParser, T> reader) {

@@ -185,7 +185,7 @@ final class AnswerReader {
             }
         }
 
-        /// There was more than the limit allows.
+        /// Thrown when a response body exceeds the size limit.
         static final class TooLarge extends IOException {
             private static final long serialVersionUID = 1L;
 

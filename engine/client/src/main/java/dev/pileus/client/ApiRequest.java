@@ -31,7 +31,8 @@ record ApiRequest(
 
     ApiRequest {
         path = List.copyOf(path);
-        // such a segment would silently address another resource, such as the parent collection
+        // Rejects empty, "." and ".." path segments, which would silently address another resource,
+        // such as the parent collection.
         if (path.stream()
                 .anyMatch(name -> name.isEmpty() || name.equals(".") || name.equals(".."))) {
             throw new IllegalArgumentException("Names must not be empty, \".\" or \"..\": " + path);
@@ -80,7 +81,8 @@ record ApiRequest(
         return READING.contains(method);
     }
 
-    /// Method and path for messages and logs: no query, which may hold a secret, and no body.
+    /// Returns the method and path, for messages and logs. Omits the body and the query, which may
+    /// hold a secret.
     @Override
     public String toString() {
         return method + " /" + String.join("/", path);
@@ -103,7 +105,8 @@ record ApiRequest(
         }
         path.forEach(url::addPathSegment);
         query.forEach(url::addQueryParameter);
-        // OkHttp leaves brackets unencoded, which RFC 3986 forbids in a path and Jetty rejects
+        // Encodes brackets in the path: OkHttp leaves them, but RFC 3986 forbids them and Jetty
+        // rejects them.
         var encoded = url.build().encodedPath().replace("[", "%5B").replace("]", "%5D");
         return url.encodedPath(encoded).build();
     }

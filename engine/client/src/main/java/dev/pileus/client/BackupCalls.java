@@ -30,7 +30,8 @@ public final class BackupCalls {
     /// How long a server may take to store an upload, or to begin a download.
     private static final Duration TRANSFER = Duration.ofHours(6);
 
-    /// The server deletes a backup after this time if the export could not.
+    /// The expiry of an export's temporary backup, after which the server deletes it if the client
+    /// could not.
     private static final Duration EXPIRY = Duration.ofDays(1);
 
     private static final Duration REPORT_INTERVAL = Duration.ofSeconds(1);
@@ -44,7 +45,7 @@ public final class BackupCalls {
         this.calls = calls;
     }
 
-    /// What an exported archive holds.
+    /// The options of an export: whether the archive includes snapshots, and its compression.
     ///
     /// @param compression such as `zstd` or `none`; empty for the server's default
     public record ExportOptions(boolean withSnapshots, String compression) {
@@ -53,7 +54,7 @@ public final class BackupCalls {
 
     /// Receives the progress of an export, on the calling thread.
     public interface ExportProgress {
-        /// Ignores all reports.
+        /// A listener that ignores the progress of an export.
         ExportProgress NONE = new ExportProgress() {};
 
         /// Reports that the server is writing the archive; see [Operation#progress].
@@ -78,7 +79,8 @@ public final class BackupCalls {
         export(new Backups(List.of("instances", instance), project, ""), options, file, progress);
     }
 
-    /// Exports a custom volume, like [#exportInstance].
+    /// Exports a custom volume to a local file, and returns when the file is complete. The file is
+    /// replaced only then, and only its owner may read it.
     ///
     /// @param member the member that stores the volume; empty if only one has a volume of that name
     public void exportVolume(
@@ -115,9 +117,11 @@ public final class BackupCalls {
                 progress);
     }
 
-    /// Uploads the archive of a custom volume, like [#importInstance].
+    /// Uploads the backup archive of a custom volume from a local file, and reports the bytes sent
+    /// to `progress`.
     ///
-    /// @param member empty for the member that receives it
+    /// @param member the member to create the volume on; empty for the member that receives the
+    ///     upload
     public Accepted importVolume(
             String project,
             String pool,
@@ -149,7 +153,8 @@ public final class BackupCalls {
     private void export(
             Backups backups, ExportOptions options, Path file, ExportProgress progress) {
         try {
-            // created first, so that an unwritable folder costs the server no work
+            // Creates the temporary file before the backup, so that an unwritable folder costs the
+            // server no work.
             var partial =
                     Files.createTempFile(
                             file.toAbsolutePath().resolveSibling(""), ".export-", ".part");
@@ -211,7 +216,8 @@ public final class BackupCalls {
                 case OperationOutcome.StillRunning(var running) -> last = running;
                 case OperationOutcome.Failed(var _, var error) ->
                         throw answer.failed(new Failure.OperationFailed(error));
-                // after a restart, the stock servers offer the unfinished file for download
+                // Fails if the server has lost the backup operation: after a restart, the stock
+                // servers would offer the unfinished file for download.
                 case OperationOutcome.Forgotten _ -> throw answer.failed(new Failure.NoAnswer());
             }
         }
@@ -236,13 +242,13 @@ public final class BackupCalls {
         try {
             request.run();
         } catch (ClientException e) {
-            // the backup is gone already, or expires
+            // Ignores a failed clean-up: the backup is already gone, or will expire.
         }
     }
 
-    /// The backups of an instance or volume.
+    /// Builds the requests for the `backups` collection of an instance or volume.
     ///
-    /// @param owner its path below `/1.0`
+    /// @param owner the path of the instance or volume below `/1.0`
     private record Backups(List<String> owner, String project, String member) {
         ApiRequest request(String method, String... below) {
             var path =

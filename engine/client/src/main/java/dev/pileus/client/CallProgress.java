@@ -55,7 +55,8 @@ final class CallProgress {
         return answered;
     }
 
-    /// Writes the progress of every call into its tag.
+    /// Returns an OkHttp event listener that records the stages of each call in the call's
+    /// [CallProgress] tag.
     static EventListener listener() {
         return new EventListener() {
             @Override

@@ -78,8 +78,9 @@ public final class CertificateCalls {
         try {
             addSelf(Map.of("type", CLIENT, "trust_token", token));
         } catch (ClientException e) {
-            // servers without `explicit_trust_token` expect the token in the password field, and an
-            // untrusted client cannot see which product it talks to
+            // Retries with the token in the password field, where servers without
+            // `explicit_trust_token` expect it. An untrusted client cannot see which product it
+            // talks to.
             if (!(e.failure() instanceof Failure.NotTrusted) || knowsTokenField()) {
                 throw e;
             }

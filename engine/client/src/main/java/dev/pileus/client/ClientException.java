@@ -31,7 +31,7 @@ public final class ClientException extends RuntimeException {
         return endpoint;
     }
 
-    /// Method and path, e.g. `GET /1.0/cluster`.
+    /// Returns the method and path of the failed request, such as `GET /1.0/cluster`.
     public String request() {
         return request;
     }

@@ -62,7 +62,8 @@ public final class ClusterCalls {
         calls.change(ApiRequest.of("PUT", "cluster", "certificate").body(content));
     }
 
-    /// LXD before `explicit_trust_token` takes tokens in the field for passwords.
+    /// Returns the name of the JSON field for the join token. LXD without `explicit_trust_token`
+    /// expects it in the password field.
     private String secretField() {
         var server = new ServerCalls(calls).get();
         return server.product() == Product.LXD && !server.has(TOKEN_EXTENSION)
@@ -74,16 +75,16 @@ public final class ClusterCalls {
         return ApiRequest.of(method, "cluster");
     }
 
-    /// What a server needs to know to join a cluster (contract 8.2, 8.3).
+    /// The parameters with which a server joins a cluster (contract 8.2, 8.3).
     ///
     /// @param memberName as in the token
     /// @param serverAddress `host:port` under which the others will reach it; no wildcard
     /// @param clusterAddress `host:port` of a member of the cluster
     /// @param clusterCertificate PEM of the certificate that the cluster presents, compared with
-    ///   the token's fingerprint
+    ///     the token's fingerprint
     /// @param secret the join token, or the trust password of an LXD up to 5; never log it
     /// @param memberConfig the member-specific keys listed by [dev.pileus.api.Cluster], with their
-    ///   values filled in
+    ///     values filled in
     public record ClusterJoin(
             String memberName,
             String serverAddress,

@@ -39,7 +39,8 @@ final class ClusterEndpoints {
         return List.copyOf(order);
     }
 
-    /// Returns the first of [#inOrder] without building the list, which can have 1,000 entries.
+    /// Returns the endpoint to try first, without building the whole failover list of [#inOrder],
+    /// which can have 1,000 entries.
     synchronized Endpoint first() {
         return preferred != null ? preferred : configured.getFirst();
     }

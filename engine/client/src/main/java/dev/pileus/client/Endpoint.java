@@ -16,11 +16,11 @@ public sealed interface Endpoint {
         }
     }
 
-    /// A network address.
+    /// The HTTPS address of a server.
     ///
     /// @param host as in [HostAddress]
     /// @param path the URL-encoded prefix under which a reverse proxy serves the API, such as
-    ///   `/incus`; usually empty
+    ///     `/incus`; usually empty
     record Https(String host, int port, String path) implements Endpoint {
         private static final Pattern URL =
                 Pattern.compile("(?i:https://)?([^/?#]*)(/[^?#\\s]*)?([?#]\\S*)?");
@@ -55,7 +55,8 @@ public sealed interface Endpoint {
             }
             var address = HostAddress.parse(url.group(1), defaultPort);
             if (address.host().contains(":") && !url.group(1).startsWith("[")) {
-                // its last group could be meant as the port
+                // Rejects an IPv6 address without brackets, since its last group could be meant as
+                // the port.
                 throw new IllegalArgumentException("An IPv6 address needs brackets: " + text);
             }
             var path = url.group(2) == null ? "" : PAGE.matcher(url.group(2)).replaceFirst("");
@@ -72,7 +73,8 @@ public sealed interface Endpoint {
         return parse(text, DEFAULT_PORT);
     }
 
-    /// Reads like [#parse(String)], with another default port.
+    /// Parses a `unix:` or HTTPS address as [#parse(String)] does, but uses `defaultPort` if it has
+    /// no port.
     static Endpoint parse(String text, int defaultPort) {
         var trimmed = text.strip();
         if (trimmed.startsWith("unix:")) {

@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 
-/// One websocket to the events of one endpoint.
+/// A websocket connection that receives `/1.0/events` from one endpoint.
 final class EventConnection extends WebSocketListener {
     private static final Logger LOG = LoggerFactory.getLogger(EventConnection.class);
     private static final int NORMAL_END = 1000;

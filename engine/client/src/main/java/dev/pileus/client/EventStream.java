@@ -26,10 +26,12 @@ public final class EventStream implements AutoCloseable {
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Thread thread = Thread.ofVirtual().name("pileus-events").unstarted(this::run);
 
-    // accessed only by the stream's own thread
+    // The number of consecutive failed connection rounds, which sets the backoff. Accessed only by
+    // the stream's own thread.
     private int failedRounds;
 
-    // accessed by the websocket threads, one at a time
+    // Whether the stream has connected before, so that the next connection needs a resync. Accessed
+    // by the websocket threads, one at a time.
     private volatile boolean connectedBefore;
 
     private EventStream(Calls calls, ApiRequest request, EventReceiver receiver) {
@@ -148,8 +150,8 @@ public final class EventStream implements AutoCloseable {
 
         void event(Event event);
 
-        /// The stream broke, or no endpoint could be reached; called for each round of attempts
-        /// that failed. The stream goes on trying.
+        /// Called when the stream has broken or no endpoint could be reached, once for each failed
+        /// round of attempts. The stream keeps trying to reconnect.
         void lost(ClientException cause);
     }
 }

@@ -14,7 +14,7 @@ import okhttp3.Response;
 ///
 /// @param <T> what the response is read into
 final class Exchange<T> {
-    /// How a response is read.
+    /// Converts an HTTP response to the result of the request.
     interface Decoder<T> {
         T decode(AnswerReader reader, Response response) throws IOException;
     }
@@ -37,7 +37,9 @@ final class Exchange<T> {
         return progress.isSent();
     }
 
-    /// Throws [ClientException] for everything but a `sync` or `async` answer.
+    /// Sends the request and returns the decoded response. Retries a read once if its pooled
+    /// connection was already closed. Throws [ClientException] for everything but a `sync` or
+    /// `async` answer.
     T run(HttpClients wire, Duration limit) {
         try {
             return once(wire, limit);
@@ -45,8 +47,8 @@ final class Exchange<T> {
             if (!progress.isStale()) {
                 throw e;
             }
-            // the daemon restarted or this machine slept, so the other idle connections are dead
-            // too
+            // Drops all idle connections: a stale one means that the daemon restarted or this
+            // machine slept, so they are dead too.
             wire.forgetIdleConnections();
             if (!request.isReading() || !(e.failure() instanceof Failure.ConnectionLost)) {
                 throw e;

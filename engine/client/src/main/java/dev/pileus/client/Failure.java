@@ -7,7 +7,7 @@ import java.util.Optional;
 /// The reason why a request failed. The cases are exhaustive, so that the UI can localise each.
 /// Components named `detail` come from the operating system or a library and are English.
 public sealed interface Failure {
-    /// No connection; nothing was sent.
+    /// No connection to the server could be established, so the request was not sent.
     record Unreachable(Reason reason, String detail) implements Failure {
         public enum Reason {
             HOST_UNKNOWN,
@@ -15,7 +15,7 @@ public sealed interface Failure {
             TIMED_OUT,
             /// No route, network down, or any other network error.
             NETWORK,
-            /// There is no unix socket at that path.
+            /// There is no unix socket at the endpoint's path.
             NO_SOCKET,
             /// This user may not open the unix socket.
             SOCKET_FORBIDDEN
@@ -29,10 +29,10 @@ public sealed interface Failure {
     /// change was made is unknown.
     record ConnectionLost(String detail) implements Failure {}
 
-    /// Something else than an Incus or LXD server listens there.
+    /// The service at the endpoint is not an Incus or LXD server.
     record NotAServer(String detail) implements Failure {}
 
-    /// The server's certificate is not the one to expect; nothing was sent.
+    /// The server's certificate is not the pinned or a trusted one, so the request was not sent.
     ///
     /// @param expected the pinned fingerprint; empty when none is pinned
     record UntrustedServer(X509Certificate presented, Optional<Fingerprint> expected)

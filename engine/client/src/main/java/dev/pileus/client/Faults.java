@@ -27,7 +27,8 @@ final class Faults {
             return new Failure.UntrustedServer(refusal.get().presented(), refusal.get().expected());
         }
         if (!progress.isConnected()) {
-            // behind a proxy, "refused" and "unknown host" are about the proxy and not the server
+            // Reports a general network error if a proxy was used: "refused" and "unknown host"
+            // then concern the proxy, not the server.
             return progress.proxy()
                     .<Failure>map(proxy ->
                             new Unreachable(

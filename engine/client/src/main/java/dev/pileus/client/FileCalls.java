@@ -45,7 +45,8 @@ public final class FileCalls {
     private static final Entry UNKNOWN =
             new Entry("", "", "", "", Instant.EPOCH, OptionalLong.empty());
 
-    /// The replacement character for bytes that are not UTF-8. A name with it cannot be looked up.
+    /// The Unicode replacement character, which stands for bytes that are not UTF-8. A file whose
+    /// listed name contains it cannot be looked up.
     private static final String NOT_UTF_8 = "\uFFFD";
 
     private static final RequestBody EMPTY = RequestBody.create(new byte[0], Transfer.OCTETS);
@@ -55,7 +56,8 @@ public final class FileCalls {
     private static final Pattern CLOSED_FOLDER =
             Pattern.compile("(?i)not found|not exist|no such file|permi(ssion|tted)|read-only");
 
-    /// `2026-11-20 15:43:53 +0000 UTC`, as Go writes it.
+    /// The format of a file's modification time in response headers, as Go writes it: `2026-11-20
+    /// 15:43:53 +0000 UTC`.
     private static final DateTimeFormatter MODIFIED =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss Z", Locale.ROOT);
 
@@ -227,7 +229,8 @@ public final class FileCalls {
         try {
             return !sftp(socket -> new SftpClient(socket).isRegularFile(path));
         } catch (ClientException unknown) {
-            // the subsequent read reports the error
+            // Treats the path as a regular file if SFTP fails; the subsequent read reports the
+            // error.
             return false;
         }
     }
@@ -269,7 +272,8 @@ public final class FileCalls {
         }
     }
 
-    /// Returns false, and changes nothing, if the file cannot be replaced by renaming.
+    /// Replaces a file by uploading to a temporary file and renaming that. Returns false, and
+    /// changes nothing, if the file cannot be replaced by renaming.
     private boolean replace(String path, RequestBody content, Entry present) {
         var temporary =
                 path.substring(0, path.lastIndexOf('/') + 1) + ".pileus-" + UUID.randomUUID();
@@ -299,7 +303,8 @@ public final class FileCalls {
             create(path, entry);
             return true;
         } catch (ClientException failure) {
-            // match only after the last colon: Incus quotes the path first, which could match too
+            // Matches the error text only after its last colon: Incus quotes the path first, which
+            // could match too.
             if (failure.failure() instanceof Failure.Refused(var _, var text)
                     && CLOSED_FOLDER.matcher(text.substring(text.lastIndexOf(':') + 1)).find()) {
                 return false;
@@ -308,13 +313,13 @@ public final class FileCalls {
         }
     }
 
-    /// Creates an empty file. Servers set the mode only after writing the content, which would be
-    /// world-readable until then.
+    /// Creates an empty file with its final mode before the content is uploaded. Servers set the
+    /// mode only after writing the content, which would be world-readable until then.
     private void create(String path, Entry entry) {
         fill(path, EMPTY, entry);
     }
 
-    /// Writes a new file, and deletes it unless all of it arrives.
+    /// Uploads the content of a new file, and deletes the file if the upload fails.
     private void fill(String path, RequestBody content, Entry entry) {
         try {
             write(path, content, entry);
@@ -325,8 +330,9 @@ public final class FileCalls {
         }
     }
 
-    /// Recovers the error behind a lost connection. Incus and LXD disconnect when the disk is full,
-    /// losing the response; they repeat it for an append small enough to be sent at once.
+    /// Finds the server's error behind an upload whose connection was lost. Incus and LXD
+    /// disconnect when the disk is full, which loses the response, so this sends a small append to
+    /// get the error again.
     private RuntimeException explain(RuntimeException failure, String path, Entry entry) {
         if (failure instanceof ClientException lost
                 && lost.failure() instanceof Failure.ConnectionLost
@@ -353,7 +359,7 @@ public final class FileCalls {
         try {
             delete(path);
         } catch (ClientException unreachable) {
-            // the failure that led here is the one to report
+            // Ignores a failed clean-up, so that the upload's original failure is reported.
         } finally {
             if (interrupted) {
                 Thread.currentThread().interrupt();

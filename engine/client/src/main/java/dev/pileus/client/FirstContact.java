@@ -17,7 +17,8 @@ public final class FirstContact {
         return presentedBy(endpoint, timeouts, ProxySettings.ofThisProcess());
     }
 
-    /// Returns the certificate like [#presentedBy(Endpoint, Timeouts)], through the given proxy.
+    /// Returns the certificate that an endpoint presents, connecting through the given proxy. Sends
+    /// no request; see [#presentedBy(Endpoint, Timeouts)] for the errors.
     public static X509Certificate presentedBy(
             Endpoint endpoint, Timeouts timeouts, ProxySettings proxy) {
         if (!(endpoint instanceof Endpoint.Https)) {

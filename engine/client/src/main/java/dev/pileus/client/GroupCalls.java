@@ -4,7 +4,7 @@ import dev.pileus.api.ClusterGroup;
 import java.util.List;
 import java.util.Map;
 
-/// `/1.0/cluster/groups`.
+/// Manages cluster groups through `/1.0/cluster/groups`.
 public final class GroupCalls {
     private final Calls calls;
 
@@ -33,8 +33,8 @@ public final class GroupCalls {
                                         members)));
     }
 
-    /// Replaces description, members and config by those of `group`. A member whose only group this
-    /// is stays in it.
+    /// Replaces the description, members and config of a cluster group. A member that belongs to no
+    /// other group stays in this one.
     ///
     /// @param etag of the group that the update was made from; Incus 6.0.4 ignores it
     public void update(ClusterGroup group, String etag) {

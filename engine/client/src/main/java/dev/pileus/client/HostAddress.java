@@ -28,7 +28,8 @@ public record HostAddress(String host, int port) {
         }
     }
 
-    /// Parses like [#parse(String, int)], with 8443 as the default port.
+    /// Parses a host with an optional port, which defaults to 8443. See [#parse(String, int)] for
+    /// the accepted forms.
     public static HostAddress parse(String text) {
         return parse(text, DEFAULT_PORT);
     }
@@ -49,7 +50,8 @@ public record HostAddress(String host, int port) {
         return new HostAddress(parts.group(1), port == null ? defaultPort : Integer.parseInt(port));
     }
 
-    /// Parses like [#parse(String)]; empty if the text is not an address.
+    /// Parses a host with an optional port, which defaults to 8443; empty if the text is not an
+    /// address.
     public static Optional<HostAddress> tryParse(String text) {
         try {
             return Optional.of(parse(text));

@@ -38,16 +38,19 @@ final class HttpClients implements AutoCloseable {
     private static final int NO_LIMIT = 10_000;
     private static final int IDLE_CONNECTIONS = 32;
 
-    /// Shorter than the 30 s after which Incus and LXD close an idle connection.
+    /// How long an idle connection stays in the pool; shorter than the 30 s after which Incus and
+    /// LXD close it.
     static final Duration IDLE_TIME = Duration.ofSeconds(20);
 
-    /// TLS 1.3 is what Incus demands, 1.2 what a proxy before an older LXD may offer.
+    /// The allowed TLS versions: 1.3, which Incus requires, and 1.2, which a proxy in front of an
+    /// older LXD may offer.
     private static final ConnectionSpec TLS =
             new ConnectionSpec.Builder(ConnectionSpec.MODERN_TLS)
                     .tlsVersions(TlsVersion.TLS_1_3, TlsVersion.TLS_1_2)
                     .build();
 
-    // platform threads: a read from a unix socket is a native call that would block its carrier
+    // Uses platform threads: a read from a unix socket is a native call that would block a virtual
+    // thread's carrier.
     private final ExecutorService threads =
             Executors.newCachedThreadPool(
                     Thread.ofPlatform().daemon().name("pileus-client-", 0).factory());
@@ -78,7 +81,8 @@ final class HttpClients implements AutoCloseable {
                         .protocols(List.of(Protocol.HTTP_1_1))
                         .connectionSpecs(List.of(TLS, ConnectionSpec.CLEARTEXT))
                         .followRedirects(false)
-                        // OkHttp would send a POST again that the server may have acted upon
+                        // Disables retries, since OkHttp would resend a POST that the server may
+                        // have acted upon.
                         .retryOnConnectionFailure(false)
                         .callTimeout(Duration.ZERO)
                         .addInterceptor(HttpClients::prepare)
@@ -140,7 +144,8 @@ final class HttpClients implements AutoCloseable {
             OkHttpClient.Builder builder, ServerTrust trust, @Nullable ClientIdentity identity) {
         var keys = identity == null ? new KeyManager[0] : new KeyManager[] {identity.keyManager()};
         builder.sslSocketFactory(trust.socketFactory(keys), trust.trustManager());
-        // a pin identifies the server by itself; member certificates rarely carry all addresses
+        // Skips host name verification for a pinned certificate: the pin identifies the server, and
+        // member certificates rarely list all addresses.
         return builder.hostnameVerifier(
                 (host, session) -> isPinned(trust, session) || verifyName(host, session));
     }
@@ -208,7 +213,8 @@ final class HttpClients implements AutoCloseable {
                 .proceed(request.newBuilder().header("User-Agent", UserAgent.TEXT).build());
     }
 
-    /// Holder for lazy initialisation, since creating a default client loads all system CAs.
+    /// Holds OkHttp's default host name verifier. It is initialised lazily, since creating a
+    /// default client loads all system CAs.
     private static final class HostNames {
         static final HostnameVerifier VERIFIER = new OkHttpClient().hostnameVerifier();
     }

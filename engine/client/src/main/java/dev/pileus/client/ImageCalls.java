@@ -14,9 +14,10 @@ import java.util.stream.Collectors;
 import okhttp3.MultipartBody;
 import org.jspecify.annotations.Nullable;
 
-/// `/1.0/images`.
+/// Manages images and their aliases through `/1.0/images`.
 public final class ImageCalls {
-    /// Images have gigabytes, and networks may be slow.
+    /// The timeout of an image upload; long because images can have gigabytes, and networks may be
+    /// slow.
     private static final Duration UPLOAD = Duration.ofHours(6);
 
     private final Calls calls;
@@ -143,7 +144,8 @@ public final class ImageCalls {
         }
     }
 
-    /// Lets the server fetch an image, or make one of an instance.
+    /// Asks the server to download an image from a remote source, or to create one from an
+    /// instance.
     public Accepted create(String project, NewImage image) {
         return calls.send(ApiRequest.of("POST", "images").query("project", project).body(image))
                 .accepted();
@@ -153,7 +155,7 @@ public final class ImageCalls {
         return calls.send(image("GET", project, fingerprint)).versioned(Image.class);
     }
 
-    /// Replaces the writable part.
+    /// Replaces the writable fields of an image.
     ///
     /// @param etag from the preceding read; empty to overwrite unconditionally
     public void update(String project, String fingerprint, ImageUpdate update, String etag) {

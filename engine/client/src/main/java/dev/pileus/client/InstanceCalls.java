@@ -39,7 +39,7 @@ public final class InstanceCalls {
     /// earlier list, so that two lists need not fit in memory.
     ///
     /// @param canonical gets each instance as it arrives, on another thread; returns it or an equal
-    ///   one
+    ///     one
     public List<Instance> list(UnaryOperator<Instance> canonical) {
         return list("1", new ListReader<>(Instance.class, canonical));
     }
@@ -75,7 +75,7 @@ public final class InstanceCalls {
         return calls.send(request).accepted();
     }
 
-    /// Replaces the writable part, or restores a snapshot.
+    /// Replaces the writable fields of an instance, or restores a snapshot.
     ///
     /// @param etag from the preceding read; empty to overwrite unconditionally
     public Accepted update(String project, String name, InstanceUpdate update, String etag) {

@@ -58,7 +58,7 @@ public final class InternalCalls {
     /// @throws ClientException if the server allows this only over the unix socket (Incus 6.0, LXD)
     public List<String> select(String database, String query) {
         var body = Map.of("database", database, "query", query);
-        // Incus and LXD capitalise "Results"
+        // Reads the key "Results" with a capital letter, as Incus and LXD write it.
         return calls.send(request("POST", "sql").body(body))
                 .as(JsonNode.class)
                 .path("Results")

@@ -47,8 +47,9 @@ record ListReader<T>(Class<T> shape, UnaryOperator<T> canonical) {
         return List.copyOf(elements);
     }
 
-    /// Returns the same object for a string that it has met recently. Most values in a long list
-    /// repeat: projects, states, descriptions of images, and whatever comes from profiles.
+    /// A JSON parser that deduplicates strings by returning the same instance for one that it has
+    /// read recently. Most values in a long list repeat: projects, states, image descriptions and
+    /// values from profiles.
     private static final class StringSharingParser extends JsonParserDelegate {
         private static final int SLOTS = 2048;
 

@@ -10,9 +10,10 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/// `/1.0/cluster/members`.
+/// Manages cluster members through `/1.0/cluster/members`.
 public final class MemberCalls {
-    /// A removal moves roles and images and clears the member before it answers.
+    /// The timeout of a member's removal; long because the server moves roles and images and clears
+    /// the member before it answers.
     private static final Duration REMOVAL = Duration.ofMinutes(3);
 
     private static final int CHANGED_MEANWHILE = 412;
@@ -46,15 +47,17 @@ public final class MemberCalls {
         return calls.send(member("GET", name)).versioned(ClusterMember.class);
     }
 
-    /// Replaces the writable part, which must repeat the automatic roles as they are.
+    /// Replaces the writable fields of a member. The update must repeat the automatically assigned
+    /// roles unchanged.
     ///
     /// @param etag from the preceding read; empty to overwrite unconditionally
     public void update(String name, MemberUpdate update, String etag) {
         calls.change(member("PUT", name).body(update).ifMatch(etag));
     }
 
-    /// Reads, modifies and writes the writable part. Makes up to ten attempts on an ETag mismatch
-    /// (412), which occurs for example when the cluster changes the member's role.
+    /// Reads a member, applies `change` to its writable fields and writes them back. Makes up to
+    /// ten attempts on an ETag mismatch (412), which occurs for example when the cluster changes
+    /// the member's role.
     public void change(String name, UnaryOperator<MemberUpdate> change) {
         for (int attempt = 1; ; attempt++) {
             var present = get(name);
@@ -70,7 +73,8 @@ public final class MemberCalls {
     }
 
     public void rename(String name, String newName) {
-        // 6.0.4 and LXD 5.0 accept an empty name, and the member cannot be addressed any more
+        // Rejects an empty name: Incus 6.0.4 and LXD 5.0 accept it, and the member then cannot be
+        // addressed.
         if (newName.isBlank()) {
             throw new IllegalArgumentException("A member needs a name");
         }
@@ -87,7 +91,8 @@ public final class MemberCalls {
                 .change(member("DELETE", name).query("force", force ? "1" : ""));
     }
 
-    /// How loaded the member is. Refused with 501 by LXD 5.0, with 500 while the member is offline.
+    /// Returns a member's load, memory and pool usage. Refused with 501 by LXD 5.0, and with 500
+    /// while the member is offline.
     public MemberState state(String name) {
         return calls.send(state("GET", name)).as(MemberState.class);
     }

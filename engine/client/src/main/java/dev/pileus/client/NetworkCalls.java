@@ -7,7 +7,7 @@ import dev.pileus.api.Network.NetworkState;
 import dev.pileus.api.Network.NewNetwork;
 import java.util.List;
 
-/// `/1.0/networks`, of one project.
+/// Manages the networks of a project through `/1.0/networks`.
 public final class NetworkCalls {
     private final Calls calls;
 
@@ -78,7 +78,7 @@ public final class NetworkCalls {
         calls.changeOnHosts(networks("POST", project).body(network));
     }
 
-    /// Replaces the writable part.
+    /// Replaces the description and config of a network.
     ///
     /// @param etag from the preceding read; empty to overwrite unconditionally
     public void update(String project, String name, ConfigUpdate update, String etag) {

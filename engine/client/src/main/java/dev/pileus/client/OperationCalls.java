@@ -67,8 +67,9 @@ public final class OperationCalls {
         }
     }
 
-    /// Sends one `/wait` request, handling the three variants of contract 5.4: servers respond with
-    /// the operation or, as Incus 6.0 does for a failure or a timeout, with an error.
+    /// Sends one `/wait` request for an operation. Handles the three response variants (contract
+    /// 5.4): the operation itself or, from Incus 6.0, an error for a failed operation or for a
+    /// timeout.
     private OperationOutcome waitOnce(Operation operation, Duration left) {
         var seconds = Math.clamp(left.toSeconds() + 1, 1, SLICE);
         var request =
@@ -119,9 +120,9 @@ public final class OperationCalls {
         /// The operation succeeded.
         record Succeeded(Operation operation) implements OperationOutcome {}
 
-        /// It failed or was cancelled.
+        /// The operation failed or was cancelled.
         ///
-        /// @param operation the last known state of it
+        /// @param operation its last known state
         /// @param error the server's error message
         record Failed(Operation operation, String error) implements OperationOutcome {}
 

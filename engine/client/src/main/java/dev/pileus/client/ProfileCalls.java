@@ -5,7 +5,7 @@ import dev.pileus.api.Profile.NewProfile;
 import dev.pileus.api.Profile.ProfileUpdate;
 import java.util.List;
 
-/// `/1.0/profiles`, of one project.
+/// Manages the profiles of a project through `/1.0/profiles`.
 public final class ProfileCalls {
     private final Calls calls;
 
@@ -48,7 +48,7 @@ public final class ProfileCalls {
         return calls.send(profile("GET", project, name)).versioned(Profile.class);
     }
 
-    /// Replaces the writable part.
+    /// Replaces the description, config and devices of a profile.
     ///
     /// @param etag from the preceding read; empty to overwrite unconditionally
     public void update(String project, String name, ProfileUpdate update, String etag) {

@@ -5,7 +5,7 @@ import dev.pileus.api.Project;
 import dev.pileus.api.Project.NewProject;
 import java.util.List;
 
-/// `/1.0/projects`.
+/// Manages projects through `/1.0/projects`.
 public final class ProjectCalls {
     private final Calls calls;
 
@@ -21,7 +21,7 @@ public final class ProjectCalls {
         return calls.send(ApiRequest.of("GET", "projects", name)).versioned(Project.class);
     }
 
-    /// Replaces the writable part.
+    /// Replaces the description and config of a project.
     ///
     /// @param etag from the preceding read; empty to overwrite unconditionally
     public void update(String name, ConfigUpdate update, String etag) {

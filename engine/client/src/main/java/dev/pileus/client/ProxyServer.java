@@ -49,7 +49,8 @@ record ProxyServer(Scheme scheme, HostAddress address, String user, String passw
         try {
             return parse(url).configure(direct.newBuilder()).build();
         } catch (IllegalArgumentException malformed) {
-            // without the cause, whose message may quote the password
+            // Fails every call without attaching the parse error, whose message may quote the proxy
+            // password.
             return direct.newBuilder()
                     .addInterceptor(_ -> {
                         throw new IOException(
@@ -78,7 +79,8 @@ record ProxyServer(Scheme scheme, HostAddress address, String user, String passw
                 decode(parts.group(3)));
     }
 
-    /// Decodes percent escapes; a plus sign stays one.
+    /// Decodes the percent escapes in the proxy's user name or password; a plus sign is not turned
+    /// into a space.
     private static String decode(@Nullable String text) {
         return text == null
                 ? ""
@@ -89,7 +91,8 @@ record ProxyServer(Scheme scheme, HostAddress address, String user, String passw
         var place = InetSocketAddress.createUnresolved(address.host(), address.port());
         if (scheme == Scheme.SOCKS5) {
             if (!user.isEmpty()) {
-                // the JDK's SOCKS client asks the default authenticator only
+                // Installs the credentials JVM-wide, since the JDK's SOCKS client asks only the
+                // default authenticator.
                 Authenticator.setDefault(new SocksCredentials(this));
             }
             return builder.proxy(
@@ -131,7 +134,7 @@ record ProxyServer(Scheme scheme, HostAddress address, String user, String passw
     }
 
     /// Creates unconnected sockets that speak TLS to the proxy, which OkHttp cannot do by itself.
-    /// An authority of this machine must vouch for the proxy's name.
+    /// The proxy's certificate must match its name and be signed by a CA that this machine trusts.
     private static final class TlsSockets extends SocketFactory {
         private final SSLSocketFactory sockets = ServerTrust.AuthorityTrustManager.namedHosts();
 

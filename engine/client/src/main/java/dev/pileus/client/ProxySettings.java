@@ -38,19 +38,20 @@ public record ProxySettings(String url, String exceptions) {
                 && !isException(address);
     }
 
-    /// Returns whether the exceptions cover an address.
+    /// Returns whether the `NO_PROXY` exceptions cover an address, so that it is reached directly.
     public boolean isException(HostAddress address) {
         return Stream.of(exceptions.split(",", -1))
                 .map(String::strip)
                 .anyMatch(exception -> matches(exception, address));
     }
 
-    /// Returns a client that sends every call through the proxy, whatever the exceptions say.
+    /// Returns a client that sends every call through the proxy, ignoring the `NO_PROXY`
+    /// exceptions.
     public OkHttpClient route(OkHttpClient direct) {
         return ProxyServer.route(direct, url);
     }
 
-    /// Omits the URL, which may hold a password.
+    /// Describes the settings without the proxy URL, which may hold a password.
     @Override
     public String toString() {
         return url.isEmpty() ? "ProxySettings[none]" : "ProxySettings[except " + exceptions + "]";
@@ -63,7 +64,8 @@ public record ProxySettings(String url, String exceptions) {
                 : upper;
     }
 
-    /// Ignores the port of an exception, and lets a name match its subdomains.
+    /// Returns whether a `NO_PROXY` entry matches an address. Ignores the entry's port, and lets a
+    /// name match its subdomains.
     private static boolean matches(String exception, HostAddress address) {
         var subnet = SUBNET.matcher(exception);
         if (subnet.matches()) {

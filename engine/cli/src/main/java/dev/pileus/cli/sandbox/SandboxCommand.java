@@ -17,7 +17,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
-/// `sandbox up | add | status | down`.
+/// The `sandbox` command (`up`, `add`, `status`, `down`), which runs a cluster of Pileus engines on
+/// this computer.
 @Command(
         name = "sandbox",
         description = "Runs a cluster of our engine on this computer.",
@@ -169,7 +170,8 @@ public final class SandboxCommand implements Runnable {
         return data.resolve("pileus").resolve("sandbox");
     }
 
-    /// Builds daemon command lines that use the launcher script, the only place with the JVM flags.
+    /// Returns a function that builds a daemon's command line from its state directory. The command
+    /// uses the launcher script, the only place that has the JVM flags.
     private static Function<Path, List<String>> daemon() {
         var door = System.getProperty("pileus.door");
         if (door == null) {

@@ -84,12 +84,13 @@ final class SandboxFolder {
         }
     }
 
-    /// Runs the work under the sandbox's file lock; fails if another command holds it.
+    /// Runs `work` while holding the sandbox's file lock; fails if another command holds it.
     <T> T exclusively(Supplier<T> work) {
         try {
             make(folder);
             try (var channel = FileChannel.open(lock(), CREATE, WRITE)) {
-                // the lock file is missing if a `down --delete` has just finished
+                // Also fails if the lock file is gone, which means that a `down --delete` has just
+                // finished.
                 if (channel.tryLock() == null || !Files.exists(lock())) {
                     throw new CommandException("another command works on the sandbox in " + folder);
                 }
@@ -104,7 +105,8 @@ final class SandboxFolder {
         }
     }
 
-    /// Removes only what a sandbox has made.
+    /// Deletes the member directories, `sandbox.properties` and the lock file. Leaves any other
+    /// files in the sandbox's directory.
     void delete() {
         try {
             for (var member : members()) {

@@ -27,7 +27,8 @@ final class SandboxFormation {
     private static final Duration JOINED = Duration.ofSeconds(90);
     private static final Duration SETTLED = Duration.ofSeconds(30);
 
-    /// Three voters and two stand-bys.
+    /// The number of members that hold a database replica by default: three voters and two
+    /// stand-bys.
     private static final int HOLDERS = 5;
 
     private static final List<String> DOMAINS = List.of("rack-a", "rack-b", "rack-c");
@@ -43,6 +44,9 @@ final class SandboxFormation {
         this.progress = progress;
     }
 
+    /// Waits for the daemons, bootstraps the cluster if there is none, and joins the members that
+    /// are not in it yet.
+    ///
     /// @param prepare called on a new cluster while it has one member, when writes are cheapest
     void form(Consumer<ServerClient> prepare) {
         members.forEach(SandboxFormation::awaitReady);
@@ -103,8 +107,8 @@ final class SandboxFormation {
         }
     }
 
-    /// Waits for a member that knows a leader, since a force-removed one also reports itself as
-    /// clustered.
+    /// Waits until one of the clustered members knows a leader, and returns it as the member to
+    /// join through. Being clustered is not enough, since a force-removed member also reports that.
     private static SandboxMember awaitHost(List<SandboxMember> clustered) {
         var deadline = System.nanoTime() + READY.toNanos();
         while (System.nanoTime() < deadline) {
@@ -127,7 +131,7 @@ final class SandboxFormation {
         while (holders(client) < Math.min(members.size(), HOLDERS)
                 && System.nanoTime() < deadline
                 && Pause.of(POLL_INTERVAL)) {
-            // the loop condition polls and pauses
+            // Needs no body: the loop condition polls the database roles and pauses.
         }
     }
 

@@ -45,14 +45,15 @@ final class SandboxInstances {
         this.progress = progress;
     }
 
-    /// `web-1`, `db-1`, …, `web-2`, …
+    /// Returns the names of `count` demo instances: `web-1`, `db-1`, …, `web-2`, …
     static List<String> names(int count) {
         return IntStream.range(0, count)
                 .mapToObj(i -> KINDS.get(i % KINDS.size()) + "-" + (i / KINDS.size() + 1))
                 .toList();
     }
 
-    /// Creates the pool and the image ahead of [#ensure], which reports why that is not possible.
+    /// Creates the storage pool and the demo image in advance. Does nothing without root or
+    /// busybox; [#ensure] reports that later.
     void prepare(int count) {
         if (count > 0 && isRoot() && DemoImage.isAvailable()) {
             demandPool();
@@ -93,7 +94,7 @@ final class SandboxInstances {
                                     name,
                                     find(there, name).isPresent(),
                                     members.get(names(count).indexOf(name) % members.size()));
-            // start one first: if it cannot run, none of them can
+            // Starts one instance before the rest: if it cannot run, none of them can.
             start.accept(stopped.getFirst());
             inParallel(stopped.subList(1, stopped.size()), start);
         } catch (ClientException e) {
@@ -118,6 +119,9 @@ final class SandboxInstances {
         return !instance.isRunning() && instance.volatileKey(Instance.LAST_POWER).equals("RUNNING");
     }
 
+    /// Starts a demo instance, and creates it first if it is missing. A new instance that fails to
+    /// start is deleted.
+    ///
     /// @param member the target member if the instance has to be created
     private void ensure(String name, boolean exists, String member) {
         if (!exists) {

@@ -42,6 +42,8 @@ final class SandboxReport {
 
     private SandboxReport() {}
 
+    /// Returns the status table of the sandbox's members, followed by the commands to run next.
+    ///
     /// @param options the command-line options that select the sandbox, with a leading space
     static String of(String options, List<SandboxMember> members) {
         var running = members.stream().filter(m -> new MemberProcess(m).isRunning()).toList();
@@ -72,7 +74,7 @@ final class SandboxReport {
         try (var client = ServerClient.open(ClientSettings.unix(member.socket()))) {
             return new Cluster(client.members().list(), client.instances().list());
         } catch (ClientException noCluster) {
-            // not formed yet, or without a quorum: only the process states can be reported
+            // Reports only the process states: the cluster is not formed yet, or has no quorum.
             return Cluster.SILENT;
         }
     }

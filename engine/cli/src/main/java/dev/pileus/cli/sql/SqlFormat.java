@@ -105,7 +105,7 @@ enum SqlFormat {
                 columns = List.copyOf(columns);
                 var copies = new ArrayList<List<@Nullable Object>>(rows.size());
                 for (var row : rows) {
-                    // List.copyOf refuses the NULLs that rows may hold
+                    // Avoids List.copyOf, which rejects the null values that represent SQL NULL.
                     copies.add(Collections.unmodifiableList(new ArrayList<>(row)));
                 }
                 rows = Collections.unmodifiableList(copies);
