@@ -37,7 +37,8 @@ public final class NetworkHost implements NicNetworks {
     /// Whether the networks were removed for a shutdown, and must stay down.
     private boolean released;
 
-    /// The last reason why the host could not follow each network, so that it is logged once.
+    /// The last error from applying each network to the host, by network name, so that it is logged
+    /// only once.
     private final Map<String, String> problems = new HashMap<>();
 
     public NetworkHost(NetworksService networks, NetworkLeases leases) {
@@ -67,8 +68,8 @@ public final class NetworkHost implements NicNetworks {
                 .map(network -> {
                     var local = bringUp(network);
                     var driver = setup.driver(network.type());
-                    // names of instances from other projects could collide with the owning
-                    // project's
+                    // Reserves a host name only for instances of the network's own project: names
+                    // from other projects could collide with them.
                     var hostName = network.project().equals(project) ? nic.hostName() : "";
                     leases.plug(driver, local, new Reservation(nic.hardwareAddress(), hostName));
                     return driver.link(local);
@@ -126,7 +127,8 @@ public final class NetworkHost implements NicNetworks {
     private void reconcile() {
         var isImmediate = setup.isImmediate();
         for (var driver : setup.drivers()) {
-            // read before the networks, so that one that is created meanwhile is not removed
+            // Lists the host's active networks before reading the database, so that a network
+            // created meanwhile is not torn down.
             var active = driver.active();
             var all = networks.allHere(driver.type());
             active.stream().filter(name -> isMissing(name, all)).forEach(driver::tearDown);

@@ -13,7 +13,8 @@ public final class NetworkKeys {
             Pattern.compile(
                     "bgp\\.ipv[46]\\.nexthop|bridge\\.external_interfaces|parent|tunnel\\.[^.]+\\.(interface|local)");
 
-    /// Excludes the names that the kernel refuses, and those that `ip` would read as options.
+    /// Matches valid host interface names. Excludes those that the kernel refuses, and those that
+    /// `ip` would read as options.
     private static final Pattern INTERFACE = Pattern.compile("\\w[\\w.@+-]{0,14}");
 
     /// The minimum MTU of IPv6, in bytes.

@@ -20,7 +20,8 @@ import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 
-/// The network-specific part of definitions: validation, the choice of subnets, and the driver.
+/// Supplies the network-specific behavior for the two-phase creation in `DefinitionsService`:
+/// validation, the choice of subnets, and the calls to the network driver.
 final class NetworkKind implements DefinitionKind {
     static final String ENTITY = "network";
     static final String BRIDGE = "bridge";
@@ -105,8 +106,9 @@ final class NetworkKind implements DefinitionKind {
         return completeChange(reader, Map.of(), config);
     }
 
-    /// Replaces `auto`. A network that has a subnet keeps it, so that repeating a set-up does not
-    /// take the addresses of running instances away.
+    /// Replaces `auto` in a network's address keys with subnets. A network that already has a
+    /// subnet keeps it, so that repeating a setup does not take the addresses of running instances
+    /// away.
     @Override
     public Map<String, String> completeChange(
             Reader reader, Map<String, String> present, Map<String, String> wanted) {

@@ -20,7 +20,8 @@ public final class NetworkLeases {
     private final Peers peers;
     private final InstanceNics nics;
 
-    /// The instances that this member served when it last looked; null before the first look.
+    /// The IDs of the instances whose leases this member managed at the last [#hasInstanceLeft]
+    /// call; null before the first call.
     private @Nullable Set<Long> instances;
 
     public NetworkLeases(NetworksService networks, Peers peers, InstanceNics nics) {
@@ -41,13 +42,14 @@ public final class NetworkLeases {
         releaseUnused(driver, network);
     }
 
-    /// Releases only NICs of instances: other clients may reach a bridge through its external
-    /// interfaces.
+    /// Releases the DHCP leases and host names of instance NICs that no longer exist. Keeps those
+    /// of other clients, which may reach a bridge through its external interfaces.
     private synchronized void releaseUnused(NetworkDriver driver, String network) {
         var servesAll = networks.setup().sharesHost();
         var gone = new HashSet<>(driver.plugged(network));
         if (servesAll) {
-            // the other members cannot tell this member's bridge about their NICs
+            // Also checks all leases with a generated MAC address: the other members on this host
+            // do not register their NICs with this member's bridge.
             driver.leases(network).stream()
                     .map(NetworkDriver.Lease::hardwareAddress)
                     .filter(address -> address.startsWith(NicAddresses.GENERATED_PREFIX))
@@ -61,7 +63,8 @@ public final class NetworkLeases {
         }
     }
 
-    /// Returns whether an instance that this member served at the previous call is gone.
+    /// Returns whether an instance has been deleted or has left this member since the previous
+    /// call; true on the first call.
     synchronized boolean hasInstanceLeft() {
         var before = instances;
         var now = nics.instanceIds(networks.setup().sharesHost());
@@ -69,10 +72,11 @@ public final class NetworkLeases {
         return before == null || !now.containsAll(before);
     }
 
-    /// Gives the network its static leases. A copy of an instance has the addresses of the
-    /// original, so each address goes to the first interface that claims it.
+    /// Replaces the static DHCP leases of a network on the host. A copy of an instance has the
+    /// addresses of the original, so each address goes to the first NIC that claims it.
     ///
-    /// @param starting the MAC address that comes first
+    /// @param starting the MAC address of the NIC that is being attached, which takes precedence;
+    ///     may be empty
     private void assign(NetworkDriver driver, String network, String starting) {
         var servesAll = networks.setup().sharesHost();
         var claimed = new HashSet<String>();

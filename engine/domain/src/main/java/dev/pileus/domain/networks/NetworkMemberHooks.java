@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/// Lists the network keys that a joining member must supply, checks them on its host, and records
-/// its parts of the networks.
+/// Lists the network keys that a joining member must supply, checks them on its host, and stores
+/// its member-specific network configuration.
 public final class NetworkMemberHooks implements MemberHooks {
     private final NetworksService networks;
 
@@ -28,7 +28,8 @@ public final class NetworkMemberHooks implements MemberHooks {
         return networks.memberConfig(reader);
     }
 
-    /// Only checks the host; [NetworkHost] brings the networks up once the server is a member.
+    /// Checks that the joining server's host can provide the cluster's networks, and changes
+    /// nothing; [NetworkHost] brings them up once the server is a member.
     @Override
     public List<MemberConfigKey> prepare(List<MemberConfigKey> values, Consumer<Runnable> undo) {
         var own = MemberValues.of(NetworkKind.ENTITY, values);

@@ -57,12 +57,13 @@ final class NetworkSetup {
                                         && LOOPBACK.matcher(member.address()).matches());
     }
 
-    /// Returns whether networks come up without waiting for an instance.
+    /// Returns whether networks are brought up on the host as soon as they are created, rather than
+    /// when an instance first needs them.
     boolean isImmediate() {
         return host.isConfigurable() && !sharesHost();
     }
 
-    /// Rejects invalid keys, and a network that this host cannot carry.
+    /// Rejects invalid configuration keys, and a network that cannot be set up on this host.
     ///
     /// @throws ApiException 400
     void check(String type, LocalNetwork network) {
@@ -70,7 +71,8 @@ final class NetworkSetup {
         driver(type).checkHost(network);
     }
 
-    /// Brings the network up, and leaves nothing of it if the host refuses.
+    /// Checks a new network against the host and brings it up, unless that is deferred until an
+    /// instance needs it. Tears a partial setup down again if it fails.
     void create(String type, LocalNetwork network) {
         var driver = driver(type);
         driver.checkHost(network);
@@ -89,7 +91,8 @@ final class NetworkSetup {
                 driver.tearDown(network.name());
                 throw e;
             }
-            // such keys are accepted; the start of an instance reports them
+            // Creates the network but leaves it down: keys that are not implemented are accepted,
+            // and the start of an instance reports them.
             LOG.warn("The network stays down: {}", e.text());
         }
     }
@@ -110,7 +113,8 @@ final class NetworkSetup {
                     rules.addAll(ForwardRules.of(forward, network.config()));
                 }
             } catch (ApiException e) {
-                // the subnet changed while the forward was created
+                // Skips a forward that is invalid because the network's subnet changed while it was
+                // being created.
                 LOG.warn("The forward for {} has no effect: {}", forward.listenAddress(), e.text());
             }
         }
@@ -118,7 +122,8 @@ final class NetworkSetup {
         return true;
     }
 
-    /// Runs a reconciliation while no network is deleted, since it would bring that one up again.
+    /// Runs a reconciliation under the lock that network deletion takes, since it could otherwise
+    /// bring a deleted network up again.
     synchronized void exclusively(Runnable reconciliation) {
         reconciliation.run();
     }

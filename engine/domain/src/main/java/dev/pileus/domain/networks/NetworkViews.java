@@ -55,8 +55,9 @@ final class NetworkViews {
                 scope.projectName());
     }
 
-    /// Returns a managed network on one member without its users, which are expensive to list. It
-    /// counts as created only while the whole network is, which ends when its deletion begins.
+    /// Returns a managed network as configured on one member, without `used_by`, which is expensive
+    /// to compute. Its status is Created only while the cluster-wide status is too, which ends when
+    /// its deletion begins.
     static Network brief(Scope scope, Definition network, DefinitionPart part) {
         return new Network(
                 network.config(part),

@@ -49,10 +49,10 @@ public final class NetworksService {
     private final NetworkViews views;
     private final EventHub events;
 
-    /// Creates the service.
+    /// Creates the service that manages networks.
     ///
     /// @param random chooses the subnets of new networks
-    /// @param uses report the objects that are connected to a network
+    /// @param uses report the resources, such as instances, that are connected to a network
     public NetworksService(
             Database database,
             ThisMember self,
@@ -86,7 +86,8 @@ public final class NetworksService {
         });
     }
 
-    /// Restricted clients see only the networks that the project may use.
+    /// Returns whether the caller may see a network: restricted clients see only those that the
+    /// project may use.
     private static boolean isVisible(Reader reader, String project, String network) {
         return isCallerUnrestricted() || Projects.known(reader, project).allowsNetwork(network);
     }
@@ -169,7 +170,7 @@ public final class NetworksService {
     }
 
     /// Returns the managed networks of one type in all projects, with this member's keys and
-    /// status, without their users.
+    /// status, and without `used_by`.
     List<Network> allHere(String type) {
         return database.read(reader -> {
             var all = new ArrayList<Network>();
@@ -184,7 +185,8 @@ public final class NetworksService {
         });
     }
 
-    /// Chooses the subnets that an earlier version stored as `auto`.
+    /// Chooses and stores subnets for a network whose `ipv4.address` or `ipv6.address` an earlier
+    /// version stored as `auto`.
     ///
     /// @return the network as it is afterwards
     Network withSubnets(Network network) {
@@ -262,7 +264,7 @@ public final class NetworksService {
         publish("network-updated", scope, name);
     }
 
-    /// Changes the keys of one member.
+    /// Changes the member-specific keys of a network on one member.
     ///
     /// @param edit may throw to refuse; called again after a concurrent change
     public void updateOn(
@@ -278,7 +280,8 @@ public final class NetworksService {
         return database.readLatest(reader -> networks.known(reader, scope, name));
     }
 
-    /// Registers the handler for other members' questions about this host.
+    /// Registers the handler for other members' requests to check a network configuration against
+    /// this host.
     public void answer(MessageHandlers handlers) {
         changes.answer(handlers);
     }
@@ -332,12 +335,12 @@ public final class NetworksService {
                 .toList();
     }
 
-    /// Runs a task from another member on this host.
+    /// Creates or deletes a network on this host at the request of another member.
     public void perform(HostTask task) {
         networks.perform(scope(task.project()), task);
     }
 
-    /// Returns a batch that records a joining member's parts of the networks.
+    /// Returns the batch that stores a joining member's configuration for each network.
     ///
     /// @param config its member-specific keys, by network
     public Batch join(Reader reader, long newcomer, Map<String, Map<String, String>> config) {
@@ -380,7 +383,7 @@ public final class NetworksService {
                 wanted.config());
     }
 
-    /// Reports which objects of a feature are connected to a network.
+    /// Reports which resources of one kind, such as instances or profiles, use a network.
     @FunctionalInterface
     public interface NetworkUse {
         /// Returns the URLs of the objects that use the network.

@@ -28,7 +28,8 @@ public final class NicAddresses {
         return nic.getOrDefault("network", parent);
     }
 
-    /// Returns the NIC's address under a key in one spelling; empty if it has no valid one.
+    /// Returns the NIC's IP address under a key such as `ipv4.address`, in a canonical form for
+    /// comparisons; empty if it has no valid one.
     public static String address(Map<String, String> nic, String key) {
         return IpLiterals.parse(nic.getOrDefault(key, ""))
                 .map(InetAddress::getHostAddress)

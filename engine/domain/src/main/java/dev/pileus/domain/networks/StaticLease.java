@@ -1,6 +1,6 @@
 package dev.pileus.domain.networks;
 
-/// An address that a NIC's `ipv4.address` or `ipv6.address` fixes.
+/// A static DHCP lease, set by a NIC's `ipv4.address` or `ipv6.address`.
 ///
 /// @param hardwareAddress the MAC address in lower case
 /// @param location the member of the instance

@@ -13,16 +13,16 @@ public record Subnet(InetAddress own, int length) {
         return new Subnet(InetAddress.ofLiteral(parts[0]), Integer.parseInt(parts[1]));
     }
 
-    /// Returns whether the address lies between the subnet's first and last, which hosts cannot
-    /// have.
+    /// Returns whether the address is a host address of the subnet, which excludes the subnet's
+    /// first and last address.
     boolean hasHost(InetAddress address) {
         return address.getAddress().length == bytes()
                 && number(address).compareTo(first()) >= 0
                 && number(address).compareTo(last()) <= 0;
     }
 
-    /// Returns the hosts' addresses, without the bridge's if that is the first; empty if none is
-    /// left.
+    /// Returns the subnet's range of host addresses, without the bridge's own address if that is
+    /// the first; empty if none is left.
     public Optional<AddressRange> hosts() {
         var first = first().equals(number(own)) ? first().add(BigInteger.ONE) : first();
         return first.compareTo(last()) > 0
@@ -66,6 +66,6 @@ public record Subnet(InetAddress own, int length) {
         }
     }
 
-    /// A range that includes both ends.
+    /// A range of IP addresses that includes both ends.
     public record AddressRange(String first, String last) {}
 }

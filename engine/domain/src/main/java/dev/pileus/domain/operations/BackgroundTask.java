@@ -95,7 +95,7 @@ public record BackgroundTask(
                 work);
     }
 
-    /// What an operation does, on a thread of its own.
+    /// The work of a background operation, which runs on its own thread.
     @FunctionalInterface
     public interface TaskBody {
         /// Performs the work. An unchecked exception fails the operation.

@@ -39,12 +39,12 @@ public final class LostOperations implements AutoCloseable {
     private final Set<String> ended =
             Collections.synchronizedSet(Collections.newSetFromMap(memory()));
 
-    /// The IDs of this member's operations. Its name does not identify them, since a join changes
-    /// it.
+    /// The IDs of this member's operations. The member name in their rows cannot identify them,
+    /// since joining a cluster changes that name.
     private final Set<String> own =
             Collections.synchronizedSet(Collections.newSetFromMap(memory()));
 
-    /// Subscribes to the operation events.
+    /// Creates the detector of lost operations and subscribes it to the operation events.
     ///
     /// @param isOnline tests whether the named member is online
     public LostOperations(

@@ -174,7 +174,7 @@ public final class OperationChannels implements AutoCloseable {
     /// A client's bidirectional connection to an operation. Calls block; several threads may send
     /// concurrently.
     public interface OperationChannel {
-        /// A received message.
+        /// A binary or text WebSocket message received from the client.
         sealed interface Message {
             record Bytes(ByteBuffer content) implements Message {}
 

@@ -130,7 +130,8 @@ public final class OperationsService implements AutoCloseable {
         } catch (ApiException refused) {
             run.fail(refused.text());
         } catch (RuntimeException | Error fault) {
-            // even after an Error, waiting clients must see the operation fail
+            // Logs the fault and fails the operation even after an `Error`, so that waiting clients
+            // do not hang.
             LOG.atLevel(clock.isShutdown() ? Level.DEBUG : Level.ERROR)
                     .setCause(fault)
                     .log("Operation {} ({}) failed", run.id(), run.task().description());
@@ -154,7 +155,8 @@ public final class OperationsService implements AutoCloseable {
                 : words;
     }
 
-    /// Deletes the row after the retention time; until then other members need it to find the task.
+    /// Schedules the deletion of a finished operation's database row after the retention time;
+    /// until then other members need it to find the operation.
     private void forgetLater(RunningTask run) {
         try {
             var _ =
@@ -171,7 +173,7 @@ public final class OperationsService implements AutoCloseable {
         try {
             database.change(reader -> OperationsRepository.forget(run.id()));
         } catch (DatabaseException e) {
-            // the row is deleted at the next daemon start
+            // Only logs the failure: the operation's row is deleted at the next daemon start.
             LOG.warn("Cannot forget operation {}: {}", run.id(), e.getMessage());
         }
     }
@@ -217,7 +219,7 @@ public final class OperationsService implements AutoCloseable {
         return run.project().isEmpty() || run.project().equals(project);
     }
 
-    /// Returns the operation that [#find] finds.
+    /// Returns a task of this member or any token operation, if the caller may see it.
     ///
     /// @throws ApiException 404 if there is none
     public Operation get(String id) {
@@ -253,12 +255,14 @@ public final class OperationsService implements AutoCloseable {
 
     /// Returns the name of the member that runs or recently ran the operation, or empty if unknown.
     public Optional<String> memberOf(String id) {
-        // the local replica may not have an operation that another member just started
+        // Falls back to the leader's state: the local replica may not have an operation that
+        // another member just started.
         return database.read(reader -> OperationsRepository.member(reader, id))
                 .or(() -> database.readLatest(reader -> OperationsRepository.member(reader, id)));
     }
 
-    /// Returns the result of [#memberOf], or empty if that is this member.
+    /// Returns the name of the other member that runs or recently ran the operation; empty if the
+    /// operation is unknown or belongs to this member.
     public Optional<String> otherMember(String id) {
         return memberOf(id).filter(member -> !member.equals(here.name()));
     }

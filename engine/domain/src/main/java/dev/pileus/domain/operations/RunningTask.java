@@ -35,6 +35,8 @@ final class RunningTask implements Progress {
     private @Nullable Thread thread;
     private boolean cancellable;
 
+    /// Creates the state of a task that is about to run.
+    ///
     /// @param starter the caller that requested it; empty if the server started it
     /// @param changed called after each change, outside of any lock
     RunningTask(

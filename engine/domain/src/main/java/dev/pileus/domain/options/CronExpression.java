@@ -26,6 +26,8 @@ final class CronExpression {
     private final Field month;
     private final Field weekday;
 
+    /// One parsed field of a cron expression: the values that it matches.
+    ///
     /// @param wildcard whether the field begins with `*`
     private record Field(Set<Integer> values, boolean wildcard) {
         boolean has(int value) {
@@ -85,8 +87,8 @@ final class CronExpression {
         return hour.wildcard();
     }
 
-    /// Returns whether no date matches, as for 31 February. Every date that exists falls on every
-    /// weekday in some year.
+    /// Returns whether no date can ever match, as for 31 February. The weekday field cannot cause
+    /// that, since every existing date falls on every weekday in some year.
     boolean isNeverDue() {
         var firstDay = Collections.min(day.values());
         return (day.wildcard() || weekday.wildcard())

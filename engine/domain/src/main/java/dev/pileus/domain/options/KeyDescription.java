@@ -30,7 +30,7 @@ public record KeyDescription(
         return !summary.startsWith(UNSUPPORTED);
     }
 
-    /// Returns the summary without the words that mark a key as ignored.
+    /// Returns the key's summary without the `No effect: ` prefix that marks an ignored key.
     public String reason() {
         return isIgnored() ? summary.substring(IGNORED.length()) : summary;
     }

@@ -20,7 +20,7 @@ public final class Options {
         unsupported = builder.unsupported;
     }
 
-    /// The rule of a key; empty when there is no such key.
+    /// Returns the validation rule for a configuration key; empty if the key is unknown.
     public Optional<ValueRule> rule(String key) {
         var rule = keys.get(key);
         if (rule != null) {
@@ -46,8 +46,8 @@ public final class Options {
         return rule(key).isPresent();
     }
 
-    /// Returns whether only stock servers support the key. Such keys are rejected rather than
-    /// silently ignored.
+    /// Returns whether the key is one that LXD or Incus supports but this server does not. Such
+    /// keys are rejected rather than silently ignored.
     public boolean lacks(String key) {
         return !knows(key) && unsupported.matcher(key).matches();
     }
@@ -79,7 +79,8 @@ public final class Options {
             return this;
         }
 
-        /// Sets the regular expression for keys that only stock servers support.
+        /// Sets the regular expression for the keys that LXD or Incus supports but this server does
+        /// not.
         public Builder unsupported(String expression) {
             unsupported = Pattern.compile(expression);
             return this;

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
-/// Numbers with a unit, such as `10GiB`.
+/// Parses and formats sizes with a unit, such as `10GiB`.
 public final class Sizes {
     private static final Pattern SHAPE = Pattern.compile("(\\d{1,18}) ?([kMGTPE]?)(i?)(B|bit)?");
     private static final String PREFIXES = "kMGTPE";

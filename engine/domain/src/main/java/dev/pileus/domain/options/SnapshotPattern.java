@@ -60,7 +60,8 @@ public final class SnapshotPattern {
 
     private SnapshotPattern() {}
 
-    /// Validates a pattern, so that a schedule does not fail at night for a name that is refused.
+    /// Returns the error message for an invalid `snapshots.pattern`; empty if it is valid. Checks
+    /// an example name, so that scheduled snapshots do not fail later on an invalid name.
     public static Optional<String> complaint(String pattern) {
         if (pattern.length() > LONGEST) {
             return Optional.of(

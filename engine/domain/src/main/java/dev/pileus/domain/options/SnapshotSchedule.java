@@ -15,12 +15,13 @@ public final class SnapshotSchedule {
     private static final String STARTUP = "@startup";
     private static final int LONGEST = 500;
 
-    /// Finds a comma next to an alias, or between the fifth field and five more.
+    /// Matches schedule entries that are separated by a comma without the required space: a comma
+    /// next to an alias, or between two five-field expressions.
     private static final Pattern RUN_TOGETHER =
             Pattern.compile(",@|@\\w+,\\S|^(\\S+\\s+){4}\\S+,\\S+(\\s+\\S+){4}");
 
-    /// The first argument is a minute and the second an hour. They are derived from the object's
-    /// ID, so that not all snapshots are taken at once.
+    /// The cron format string for each alias such as `@daily`. Its arguments, a minute and an hour,
+    /// are derived from the instance's or volume's ID, so that not all snapshots are taken at once.
     private static final Map<String, String> ALIASES =
             Map.of(
                     "@hourly",
@@ -58,7 +59,8 @@ public final class SnapshotSchedule {
 
     private static CronExpression entry(String part, long id) {
         var alias = ALIASES.get(part);
-        // both factors are coprime to the modulus, so consecutive IDs are spread evenly
+        // Derives an alias's minute and hour from the ID. Both factors are coprime to their
+        // modulus, so consecutive IDs are spread evenly.
         var cron =
                 alias == null ? part : String.format(Locale.ROOT, alias, id * 37 % 60, id * 7 % 24);
         return CronExpression.parse(cron);
@@ -102,11 +104,11 @@ public final class SnapshotSchedule {
                 : complaint(text);
     }
 
-    /// Rejects a schedule that is new or has changed, if one of its entries names no existing date.
-    /// The rules of the keys accept such an entry, so that a stored one blocks no start, copy or
-    /// other change. They also report a malformed schedule, which passes here.
+    /// Rejects a new or changed snapshot schedule with an entry that matches no existing date, such
+    /// as 31 February. The ordinary key validation accepts such an entry, so that a stored one
+    /// blocks no start, copy or other change. Malformed schedules are left to that validation.
     ///
-    /// @param before the stored keys; empty for a new object
+    /// @param before the stored keys; empty on creation
     /// @throws ApiException 400
     public static void checkChange(Map<String, String> before, Map<String, String> after) {
         for (var key : List.of("snapshots.schedule", "volume.snapshots.schedule")) {

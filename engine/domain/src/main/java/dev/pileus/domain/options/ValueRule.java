@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// Validates the value of a configuration key. Error messages match the stock servers'.
+/// Validates the value of a configuration key. Error messages match those of LXD and Incus.
 @FunctionalInterface
 public interface ValueRule {
     /// Returns the error message for an invalid value; empty if the value is valid.
@@ -16,7 +16,7 @@ public interface ValueRule {
         return value -> Optional.empty();
     }
 
-    /// `true`, `false` and their usual synonyms.
+    /// Returns the rule that accepts `true`, `false` and their usual synonyms.
     static ValueRule bool() {
         var words = Set.of("true", "false", "1", "0", "yes", "no", "on", "off");
         return value ->
@@ -29,7 +29,7 @@ public interface ValueRule {
         return value -> unless(isLong(value), "Invalid value for an integer \"" + value + "\"");
     }
 
-    /// A whole number from 0 up to 2^32 - 1.
+    /// Returns the rule that accepts an integer from 0 to 2^32 - 1.
     static ValueRule count() {
         return value ->
                 unless(
@@ -52,12 +52,12 @@ public interface ValueRule {
         return value -> unless(pattern.matcher(value).matches(), "Invalid value: " + value);
     }
 
-    /// A number of bytes or bits, such as `10GiB`.
+    /// Returns the rule that accepts a number of bytes or bits, such as `10GiB`.
     static ValueRule size() {
         return matching(Patterns.SIZE);
     }
 
-    /// A size, or a percentage.
+    /// Returns the rule that accepts a size such as `10GiB`, or a percentage.
     static ValueRule sizeOrPercent() {
         return matching(Patterns.SIZE_OR_PERCENT);
     }

@@ -1,4 +1,4 @@
-/// Which keys the configuration of an object may have, and what their values look like.
+/// The allowed configuration keys of each entity, and the validation and parsing of their values.
 @NullMarked
 package dev.pileus.domain.options;
 

@@ -20,8 +20,9 @@ public interface Message<A> {
         return Duration.ofSeconds(30);
     }
 
-    /// Marks the messages that keep a cluster together during an upgrade. A member answers them in
-    /// every [PeerProtocol] and while it waits, so they may only ever gain optional fields.
+    /// Marks the messages that must work between members of different versions during an upgrade. A
+    /// member answers them in every [PeerProtocol] version, also while it waits for the upgrade, so
+    /// they may only ever gain optional fields.
     interface Unversioned {}
 
     /// An empty response that reports success.

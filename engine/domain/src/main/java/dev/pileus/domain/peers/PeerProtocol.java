@@ -9,10 +9,11 @@ import java.util.List;
 /// schema step of its own, which may be empty. The migration thus switches all members to the new
 /// protocol at one point of the log, and they wait for it as for any new schema.
 public final class PeerProtocol {
-    /// The first schema of each protocol version, beginning with version 1.
+    /// The database schema version with which each peer protocol version begins, starting with
+    /// protocol version 1.
     static final List<Integer> FIRST_SCHEMAS = List.of(1);
 
-    /// The version that this program speaks.
+    /// The peer protocol version that this program uses.
     public static final int VERSION = FIRST_SCHEMAS.size();
 
     private PeerProtocol() {}

@@ -49,7 +49,8 @@ public interface Peers {
                     .debug("{} does not answer {}: {}", member.name(), message, e.text());
             return Optional.empty();
         } catch (RuntimeException e) {
-            // a fault about one member must not hide the responses of the others
+            // Logs the failure and omits this member's response, so that the responses of the other
+            // members are still returned.
             LoggerFactory.getLogger(Peers.class)
                     .warn("Cannot ask {}: {}", member.name(), e.toString());
             return Optional.empty();

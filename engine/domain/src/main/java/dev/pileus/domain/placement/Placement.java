@@ -26,7 +26,8 @@ public final class Placement {
                         new ApiException(500, "Couldn't find a cluster member for the instance"));
     }
 
-    /// Returns the members among which [#choose] takes the first; possibly none.
+    /// Returns the members on which an instance may be placed, best first: the named target, or
+    /// else all eligible members. May be empty.
     static List<PlacementCandidate> offer(
             List<PlacementCandidate> candidates, Set<String> groups, PlacementNeeds need) {
         if (need.wish() instanceof PlacementTarget.OnMember(var name)) {
@@ -163,7 +164,8 @@ public final class Placement {
             architectures = Set.copyOf(architectures);
         }
 
-        /// `scheduler.instance` of a member.
+        /// The values of a member's `scheduler.instance` key, which decides when placement may
+        /// choose it.
         public enum Scheduling {
             ALL,
             /// Chosen only if the target names the member or one of its groups.

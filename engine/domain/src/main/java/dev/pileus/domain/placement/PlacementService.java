@@ -124,7 +124,8 @@ public final class PlacementService {
     public interface Scriptlet {
         boolean isSet();
 
-        /// Returns one of the candidates' names, or empty; see [PlacementService#consult].
+        /// Runs the placement scriptlet and returns the name of the candidate member that it
+        /// chooses; empty if it chooses none. See [PlacementService#consult].
         Optional<String> choose(PlacementRequest request, List<String> candidates);
     }
 

@@ -63,7 +63,7 @@ final class DeviceOptions {
     private static final Map<String, Options> BY_TYPE =
             Map.of("disk", DISK, "nic", NIC, "proxy", PROXY, "none", Options.builder().build());
 
-    /// Types that only the stock servers have.
+    /// The device types that LXD or Incus supports but this server does not.
     private static final Set<String> UNSUPPORTED =
             Set.of(
                     "gpu",
@@ -82,7 +82,7 @@ final class DeviceOptions {
         return Optional.ofNullable(BY_TYPE.get(type));
     }
 
-    /// Whether only the stock servers have such devices.
+    /// Returns whether a device type is one that LXD or Incus supports but this server does not.
     static boolean lacks(String type) {
         return UNSUPPORTED.contains(type);
     }

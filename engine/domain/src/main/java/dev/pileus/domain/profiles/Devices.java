@@ -20,11 +20,11 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Validates the devices of profiles and instances. Error messages match the stock servers'.
+/// Validates the devices of profiles and instances. Error messages match those of LXD and Incus.
 public final class Devices {
     private static final Set<String> NIC_TYPES = Set.of("bridged", "macvlan", "p2p", "physical");
 
-    /// NIC types that only the stock servers support.
+    /// The NIC types that LXD or Incus supports but this server does not.
     private static final Set<String> UNSUPPORTED_NICS = Set.of("ipvlan", "ovn", "routed", "sriov");
 
     private static final List<String> FLAGS = List.of("readonly", "recursive", "required", "shift");

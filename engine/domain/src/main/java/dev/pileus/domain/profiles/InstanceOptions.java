@@ -47,10 +47,12 @@ public final class InstanceOptions {
     /// The kernel's default upper bound on open files per process (`fs.nr_open`).
     private static final long MOST_FILES = 1L << 20;
 
-    /// In bytes. The kernel allows 128 KiB for one environment string.
+    /// The maximum size in bytes of an `environment.*` value. The kernel allows 128 KiB for one
+    /// environment string.
     private static final int LONGEST_VARIABLE = 100_000;
 
-    /// In bytes. The kernel allows 2 MiB for a program's environment and arguments together.
+    /// The maximum total size in bytes of an instance's `environment.*` keys and values. The kernel
+    /// allows 2 MiB for a program's environment and arguments together.
     private static final int LARGEST_ENVIRONMENT = 1_000_000;
 
     private static final Pattern SOFT_AND_HARD =
@@ -59,11 +61,12 @@ public final class InstanceOptions {
 
     private static final int LONGEST_RAW = 64_000;
 
-    /// The maximum size of a configuration in characters, since members keep those in use in
-    /// memory.
+    /// The maximum size of an instance's or profile's configuration in characters, since members
+    /// keep the configurations in use in memory.
     private static final int LARGEST = 1 << 20;
 
-    /// Limited because each sysctl is tested on the host.
+    /// The maximum number of `linux.sysctl.*` keys in a configuration, since each one is tested on
+    /// the host.
     private static final int MOST_SYSCTLS = 50;
 
     /// Matches `raw.lxc` settings that the server manages itself or that have a dedicated key.
@@ -72,10 +75,11 @@ public final class InstanceOptions {
 
     private static final long LEAST_ID = 65_536;
 
-    /// Starting a container needs several processes besides init.
+    /// The minimum value of `limits.processes`, since starting a container needs several processes
+    /// besides init.
     private static final int LEAST_PROCESSES = 8;
 
-    /// Bytes.
+    /// The minimum value of `limits.memory`, in bytes.
     private static final long LEAST_MEMORY = 4L << 20;
 
     private static final String UNSUPPORTED =
@@ -124,7 +128,8 @@ public final class InstanceOptions {
                             "cloud-init.network-config",
                             "cloud-init.user-data",
                             "cloud-init.vendor-data")
-                    // these only qualify features that cannot be turned on, so they change nothing
+                    // Accepts these keys without effect: they only configure features that cannot
+                    // be enabled on this server.
                     .keys(
                             anything(),
                             "nvidia.driver.capabilities",
@@ -245,7 +250,8 @@ public final class InstanceOptions {
         }
     }
 
-    /// Returns the rule for the switch of a feature that this server lacks: it may only be off.
+    /// Returns the rule for a boolean key that enables a feature this server lacks: it accepts only
+    /// false values.
     private static ValueRule off(String key) {
         var refusal = "Configuration key \"%s\" is not supported by this server".formatted(key);
         return value ->
@@ -272,7 +278,8 @@ public final class InstanceOptions {
                 : Optional.of("Invalid value: " + value);
     }
 
-    /// Validates a percentage or a quota and period; the kernel accepts periods up to one second.
+    /// Validates `limits.cpu.allowance`: a percentage, or a quota and period. The kernel accepts
+    /// periods up to one second.
     private static Optional<String> allowance(String value) {
         var parts = ALLOWANCE.matcher(value);
         if (!parts.matches()) {

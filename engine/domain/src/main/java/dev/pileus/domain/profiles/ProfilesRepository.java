@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// The profiles' SQL.
+/// Reads and writes profiles, with their configuration and devices, in the database.
 final class ProfilesRepository {
     private static final String BY_NAME =
             " SELECT p.id, ?, ? FROM profiles p JOIN projects o ON o.id = p.project_id"
@@ -33,7 +33,8 @@ final class ProfilesRepository {
         return ids.isEmpty() ? List.of() : load(reader, "id IN (" + list + ")");
     }
 
-    /// Reads the revisions first, so that they detect any change during the later selects.
+    /// Loads the matching profiles, sorted by name. Reads their revisions first, so that a write
+    /// based on the result conflicts if a profile changed during the later selects.
     ///
     /// @param where a condition on the table `profiles` alone
     private static List<StoredProfile> load(Reader reader, String where) {

@@ -36,7 +36,7 @@ public final class ProfilesService {
     private final Devices devices;
     private final EventHub events;
 
-    /// Creates the service.
+    /// Creates the service that manages profiles.
     public ProfilesService(Database database, ProfileUse use, Devices devices, EventHub events) {
         this.database = database;
         this.use = use;
@@ -95,7 +95,7 @@ public final class ProfilesService {
         events.publish(event("profile-created", home, wanted.name()));
     }
 
-    /// Changes description, config and devices.
+    /// Updates a profile's description, configuration and devices.
     ///
     /// @param edit may throw to refuse; called again after a concurrent change
     public void update(String project, String name, UnaryOperator<ProfileUpdate> edit) {

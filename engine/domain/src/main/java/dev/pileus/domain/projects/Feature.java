@@ -3,7 +3,8 @@ package dev.pileus.domain.projects;
 import dev.pileus.api.Flags;
 import java.util.Map;
 
-/// A kind of object that a project can isolate. Without the feature it uses the default project's.
+/// A project feature (`features.*`): a kind of resource, such as images or profiles, that a project
+/// can have separately. Without the feature, the project uses those of the default project.
 public enum Feature {
     IMAGES("features.images", true),
     NETWORKS("features.networks", false),

@@ -5,18 +5,19 @@ import dev.pileus.database.Reader;
 import java.util.List;
 import java.util.Map;
 
-/// Reports and checks the objects of one kind, such as profiles or networks, within projects.
+/// Reports and checks the resources of one kind, such as profiles or networks, within projects.
 public interface ProjectContents {
-    /// Returns the URLs of the objects in the project.
+    /// Returns the URLs of the project's resources of this kind, for its `used_by` list.
     List<String> urls(Reader reader, StoredProject project);
 
-    /// Returns the URLs of the objects that make the project count as non-empty.
+    /// Returns the URLs of the resources that make the project count as non-empty, which prevents
+    /// its deletion, renaming or a change of its features.
     default List<String> obstacles(Reader reader, StoredProject project) {
         return urls(reader, project);
     }
 
-    /// Returns a batch that creates the initial objects of a new project, or of an empty project
-    /// whose features change.
+    /// Returns a batch that creates the initial resources, such as the default profile, of a new
+    /// project or of an empty project whose features change.
     ///
     /// @param project its name; its row is inserted earlier in the same batch
     /// @param config the project's new configuration
@@ -24,7 +25,8 @@ public interface ProjectContents {
         return Batch.empty();
     }
 
-    /// Returns the objects' usage of the resources that projects can limit, by resource name.
+    /// Returns the project's current usage for the `limits.*` keys, by resource name such as `cpu`
+    /// or `networks`.
     default Map<String, Long> usage(Reader reader, StoredProject project) {
         return Map.of();
     }

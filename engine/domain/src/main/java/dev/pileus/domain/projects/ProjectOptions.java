@@ -14,7 +14,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The keys of projects.
+/// Defines and validates the configuration keys of projects.
 final class ProjectOptions {
     static final String RESTRICTED_GROUPS = "restricted.cluster.groups";
 

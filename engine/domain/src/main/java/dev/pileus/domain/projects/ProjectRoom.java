@@ -4,11 +4,12 @@ import dev.pileus.api.ApiException;
 import dev.pileus.database.Reader;
 import dev.pileus.domain.caller.Caller;
 
-/// Limits the database space that a project's objects take. Every member stores all of it and reads
-/// much of it at once, so restricted clients must not be able to fill it. Unrestricted clients are
-/// exempt, since they can stop a member anyway.
+/// Limits the database space that a project's profiles, instances, volumes and images take. Every
+/// member stores all of it and reads much of it at once, so restricted clients must not be able to
+/// fill it. Unrestricted clients are exempt, since they can stop a member anyway.
 public final class ProjectRoom {
-    /// The limit in bytes. Each object counts as 200 bytes more than its text.
+    /// The maximum database space per project, in bytes. Each profile, instance, snapshot, volume,
+    /// image, image origin and alias counts as 200 bytes more than its text.
     private static final long LARGEST = 8L << 20;
 
     private static final String SIZE =

@@ -30,8 +30,8 @@ public final class Projects {
         return new ApiException(404, "Project not found");
     }
 
-    /// Returns the project that owns a feature's objects as seen from the named project: that
-    /// project if it has the feature, otherwise the default project.
+    /// Returns the project that owns the images, profiles or other resources of a feature as seen
+    /// from the named project: that project if it has the feature, otherwise the default project.
     ///
     /// @throws ApiException 404 if there is no such project
     public static StoredProject owner(Reader reader, String name, Feature feature) {

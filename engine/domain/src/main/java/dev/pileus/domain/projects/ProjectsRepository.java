@@ -9,13 +9,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// The projects' SQL.
+/// Reads and writes projects and their configuration in the database.
 final class ProjectsRepository {
     private ProjectsRepository() {}
 
     /// Returns all projects, sorted by name.
     static List<StoredProject> all(Reader reader) {
-        // read first, so that the revision detects any change during the later select
+        // Reads the project rows before their configuration, so that a concurrent change leaves the
+        // revision outdated and a write based on it conflicts.
         var projects =
                 reader.select("SELECT id, name, description, revision FROM projects ORDER BY name");
         var configs = new HashMap<Long, Map<String, String>>();

@@ -20,7 +20,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/// Projects (contract 18). Refusals are [ApiException]s. Safe for use by many threads.
+/// Lists, creates, updates, renames and deletes projects (contract 18). Refusals are
+/// [ApiException]s. Safe for use by many threads.
 public final class ProjectsService {
     private static final String POOL_LIMIT = "limits.disk.pool.";
     private static final List<String> LIMITED =
@@ -38,9 +39,10 @@ public final class ProjectsService {
     private final List<ProjectContents> tenants;
     private final EventHub events;
 
-    /// Creates the service.
+    /// Creates the service that manages projects.
     ///
-    /// @param tenants one for each kind of object that projects contain
+    /// @param tenants one for each kind of resource that projects contain, such as instances or
+    ///     profiles
     public ProjectsService(Database database, List<ProjectContents> tenants, EventHub events) {
         this.database = database;
         this.tenants = List.copyOf(tenants);
@@ -78,7 +80,7 @@ public final class ProjectsService {
         events.publish(event("project-created", wanted.name()));
     }
 
-    /// Changes description and config.
+    /// Updates a project's description and configuration.
     ///
     /// @param edit may throw to refuse; called again after a concurrent change
     public void update(String name, UnaryOperator<ConfigUpdate> edit) {
@@ -237,8 +239,8 @@ public final class ProjectsService {
         }
     }
 
-    /// Rejects a new or changed limit for a pool that does not exist. A stored one may outlive its
-    /// pool.
+    /// Rejects a new or changed `limits.disk.pool.NAME` key for a storage pool that does not exist.
+    /// An unchanged key is accepted even if its pool has been deleted.
     private static void checkPools(
             Reader reader, Map<String, String> before, Map<String, String> after) {
         after.forEach((key, value) -> {
@@ -276,7 +278,8 @@ public final class ProjectsService {
                     name.contains("'") || name.contains("\""),
                     "Project names may not contain quotes");
             refuseIf(RESERVED.contains(name), "Reserved project name");
-            // directory names that start with a dot are reserved for the daemon
+            // Rejects a leading dot: the project name becomes part of directory names, and those
+            // that start with a dot are reserved for the daemon.
             refuseIf(name.startsWith("."), "Invalid project name \"%s\"".formatted(name));
         }
 

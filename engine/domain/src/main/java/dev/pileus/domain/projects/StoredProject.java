@@ -22,12 +22,12 @@ public record StoredProject(
         return feature.isIn(config);
     }
 
-    /// Whether its instances and volumes may be on a storage pool.
+    /// Returns whether the project's instances and volumes may be on a storage pool.
     public boolean allowsPool(String pool) {
         return isListed("restricted.storage-pools.access", pool);
     }
 
-    /// Whether its instances may be connected to a network.
+    /// Returns whether the project's instances may be connected to a network.
     public boolean allowsNetwork(String network) {
         return isListed("restricted.networks.access", network);
     }

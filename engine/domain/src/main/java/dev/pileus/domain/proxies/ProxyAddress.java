@@ -36,7 +36,8 @@ public sealed interface ProxyAddress {
     /// TCP or UDP ports of one IP address, in the order given.
     record Ports(boolean isUdp, InetAddress address, List<Integer> numbers)
             implements ProxyAddress {
-        /// Each port takes a file descriptor of the daemon.
+        /// The maximum number of ports in a proxy address, since each one takes a file descriptor
+        /// of the daemon.
         private static final int MOST = 16_384;
 
         private static final int HIGHEST = 65_535;
@@ -91,7 +92,8 @@ public sealed interface ProxyAddress {
 
     /// The absolute path of a Unix socket.
     record SocketPath(String path) implements ProxyAddress {
-        /// In bytes. The kernel's 107 must also hold `/proc/self/fd/N/`, through which it is bound.
+        /// The maximum length in bytes of a Unix socket's file name. The kernel's path limit of 107
+        /// bytes must also fit the prefix `/proc/self/fd/N/`, through which the socket is bound.
         private static final int LONGEST_NAME = 80;
 
         @Override

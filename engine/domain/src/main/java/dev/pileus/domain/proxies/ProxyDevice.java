@@ -21,10 +21,12 @@ public record ProxyDevice(
         ProxyAddress connect,
         boolean listensInside,
         SocketAccess access) {
-    /// The last two are older names of `instance`.
+    /// The rule for a proxy device's `bind` key; `container` and `guest` are older names for
+    /// `instance`.
     private static final ValueRule BIND = ValueRule.oneOf("host", "instance", "container", "guest");
 
-    /// The permission bits and the owner of a socket file, with the IDs of the side that it is on.
+    /// The permission bits and owner of a proxy's listening Unix socket. The UID and GID are those
+    /// of the listening side, host or instance.
     public record SocketAccess(int mode, long uid, long gid) {}
 
     /// Returns the sorted names of the proxy devices.

@@ -99,7 +99,8 @@ public final class ProjectPurge {
         try {
             peers.ask(member, new Delete(project, Stage.CHECK));
         } catch (ApiException e) {
-            // a member of an earlier release does not know the message
+            // Reports a 404 as a need to upgrade: a member of an earlier release does not know the
+            // purge message.
             var reason = e.status() == 404 ? "must be upgraded first" : "does not answer";
             throw new ApiException(
                     503,
@@ -108,7 +109,8 @@ public final class ProjectPurge {
         }
     }
 
-    /// Also empties the default profile, whose devices may use the project's networks and volumes.
+    /// Deletes the project's profiles and empties its default profile, whose devices may use the
+    /// project's networks and volumes.
     private void deleteProfiles(String project) {
         var profiles = services.profiles();
         if (!profiles.owner(project).equals(project)) {
@@ -154,14 +156,15 @@ public final class ProjectPurge {
                 });
     }
 
-    /// What a member deletes; `CHECK` deletes nothing and shows that the member takes part.
+    /// The steps of a project purge on one member: deleting its instances or its volumes. `CHECK`
+    /// deletes nothing and only verifies that the member responds and supports the request.
     enum Stage {
         CHECK,
         INSTANCES,
         VOLUMES
     }
 
-    /// Asks a member to delete its share of a project.
+    /// Asks a member to run one stage of a project purge on its local instances or volumes.
     record Delete(String project, Stage stage) implements Message<Done> {
         @Override
         public Class<Done> answer() {

@@ -19,23 +19,23 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Takes the snapshots that `snapshots.schedule` asks for, of this member's instances and custom
-/// volumes. A time at which the daemon was not running is not made up for. For one thread at a
-/// time.
+/// Takes the snapshots that `snapshots.schedule` specifies for this member's instances and custom
+/// volumes. Snapshots that were due while the daemon was not running are skipped. Not thread-safe.
 public final class SnapshotScheduler {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotScheduler.class);
 
-    /// How far a poll looks back after a stall, a lost quorum or a jump of the clock.
+    /// The longest time for which a poll catches up on missed snapshots after a stall, a lost
+    /// quorum or a clock jump.
     private static final Duration LONGEST_DELAY = Duration.ofHours(1);
 
     private final Clock clock;
     private final Supplier<List<Subject>> subjects;
     private final Predicate<Operation> isRunning;
 
-    /// The last snapshot operation of each subject, by URL.
+    /// The last scheduled snapshot operation of each instance or volume, by its URL.
     private final Map<String, Operation> started = new HashMap<>();
 
-    /// The last minute that has been handled.
+    /// The last minute for which the snapshot schedules have been evaluated.
     private Instant handled;
 
     /// An instance or volume that has a schedule.
@@ -68,8 +68,8 @@ public final class SnapshotScheduler {
         }
     }
 
-    /// Starts one snapshot of each subject that has become due since the last call. A subject whose
-    /// previous snapshot is still waiting or running is skipped.
+    /// Starts one snapshot of each instance or volume whose schedule has become due since the last
+    /// call. Skips those whose previous snapshot is still waiting or running.
     public void poll() {
         var now = clock.instant().truncatedTo(ChronoUnit.MINUTES);
         var minutes =

@@ -24,8 +24,8 @@ import dev.pileus.scriptlet.ClusterData;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Answers a scriptlet's questions from this member's copy of the database, and by asking other
-/// members. Each answer is a short read of its own. Thread-safe.
+/// Provides the cluster data that a placement scriptlet queries, from this member's database
+/// replica and by requests to other members. Each query is a separate short read. Thread-safe.
 public final class LiveClusterData implements ClusterData {
     private final Database database;
     private final ThisMember here;
@@ -64,7 +64,8 @@ public final class LiveClusterData implements ClusterData {
         this.peers = peers;
     }
 
-    /// Registers the handlers for the questions of scriptlets on other members.
+    /// Registers the handlers for the hardware and load requests that scriptlets on other members
+    /// send.
     public void answer(MessageHandlers handlers) {
         handlers.on(ReadResources.class, (_, _) -> host.resources());
         handlers.on(ReadState.class, (_, _) -> host.state());

@@ -17,16 +17,17 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs `instances.placement.scriptlet` with the time limit and the error texts of each reason.
-/// Thread-safe.
+/// Runs `instances.placement.scriptlet`. The time limit and the error message depend on the
+/// placement reason: creation, relocation, evacuation or rebalancing. Thread-safe.
 public final class ScriptletService implements PlacementService.Scriptlet {
     private static final Logger LOG = LoggerFactory.getLogger(ScriptletService.class);
     private static final String KEY = "instances.placement.scriptlet";
 
-    /// The limit of Incus for evacuation and rebalancing.
+    /// The scriptlet's time limit during evacuation and rebalancing, which matches that of Incus.
     private static final Duration BACKGROUND_LIMIT = Duration.ofSeconds(5);
 
-    /// The limit for a user's request, where Incus waits until the client gives up.
+    /// The scriptlet's time limit when a client creates or moves an instance. Incus waits in those
+    /// cases until the client gives up.
     private static final Duration REQUEST_LIMIT = Duration.ofSeconds(30);
 
     private final ConfigValues settings;

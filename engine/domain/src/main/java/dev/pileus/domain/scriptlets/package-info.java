@@ -1,4 +1,5 @@
-/// Runs the cluster's placement scriptlet, and answers its questions (contract 12.3).
+/// Runs the cluster's placement scriptlet, and provides the cluster data that it queries (contract
+/// 12.3).
 @NullMarked
 package dev.pileus.domain.scriptlets;
 

@@ -62,7 +62,8 @@ public final class Inventory {
         return found;
     }
 
-    /// Returns the place that a volume of this name has, or would have, in each listed pool.
+    /// Returns a `PoolVolume` with this name for each listed pool, whether or not the volume exists
+    /// there.
     public List<PoolVolume> everywhere(String volume) {
         return pools.entrySet().stream()
                 .map(pool ->

@@ -15,13 +15,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// What a pool prescribes for its volumes: its `volume.*` keys, and whether sizes can be limited.
+/// The defaults that a storage pool sets for its volumes (`volume.*` keys), and whether its driver
+/// can limit their size.
 ///
 /// @param keys the defaults for new volumes, without the prefix `volume.`
 public record PoolDefaults(String pool, String driver, Map<String, String> keys) {
     private static final String PREFIX = "volume.";
 
-    /// Known by name, since profiles are validated from the database alone.
+    /// The storage drivers that cannot limit a volume's size. They are listed by name, since
+    /// profiles are validated from the database alone.
     private static final Set<String> WITHOUT_QUOTAS = Set.of("dir");
 
     /// The keys that pools of all drivers accept.

@@ -45,14 +45,14 @@ public interface PoolDriver {
     /// @return the member-specific keys to store, including the location of the storage
     Map<String, String> create(String pool, Map<String, String> config);
 
-    /// Does what [#create] does on a server that joins the cluster. The storage of a shared pool
-    /// exists then, and must be found.
+    /// Sets up a pool's storage on a server that joins the cluster; by default the same as
+    /// [#create]. The storage of a shared pool already exists and must be found, not created.
     default Map<String, String> join(String pool, Map<String, String> config) {
         return create(pool, config);
     }
 
-    /// Removes this member's part of a pool that the other members keep. The data of a shared pool
-    /// stays.
+    /// Removes a pool from this member's host while the other members keep it. The data of a shared
+    /// pool stays.
     default void leave(String pool, Map<String, String> config) {
         if (features().contains(PoolFeature.SHARED)) {
             deactivate(pool, config);
@@ -65,16 +65,18 @@ public interface PoolDriver {
     /// the daemon first uses the pool, and again when a key has changed.
     default void activate(String pool, Map<String, String> config) {}
 
-    /// Releases what the pool and its volumes hold on the host, after the instances have stopped
-    /// for a shutdown of the host. Keeps all data.
+    /// Releases the host resources of a pool and its volumes, such as mounts, after the instances
+    /// have stopped for a host shutdown. Keeps all data.
     default void deactivate(String pool, Map<String, String> config) {}
 
-    /// Removes what [#create] made, and nothing else. The pool may be inactive.
+    /// Removes the storage that [#create] set up for a pool, and nothing else. The pool may be
+    /// inactive.
     void delete(String pool, Map<String, String> config);
 
     /// Returns the space and inodes of an active pool.
     PoolUsage usage(String pool, Map<String, String> config);
 
-    /// Returns the volumes of an active pool. Called for each use, so it must not access the host.
+    /// Returns the driver for the volumes of an active pool. Called for each use, so it must not
+    /// access the host.
     VolumeDriver volumes(String pool, Map<String, String> config);
 }

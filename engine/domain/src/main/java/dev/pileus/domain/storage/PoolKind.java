@@ -21,7 +21,8 @@ import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The pool-specific part of definitions: validation, and delegation to the storage drivers.
+/// Supplies the pool-specific behavior for the two-phase creation in `DefinitionsService`:
+/// validation, and delegation to the storage drivers.
 final class PoolKind implements DefinitionKind {
     static final String ENTITY = "storage-pool";
 
@@ -71,8 +72,9 @@ final class PoolKind implements DefinitionKind {
                 .checkSize(wanted.config().getOrDefault("volume.size", ""));
     }
 
-    /// Returns the member-specific keys among those that a joining member names. Like stock servers
-    /// it ignores global keys, and `driver`, which the preseed in the manual of Incus has.
+    /// Returns the member-specific keys among the pool keys that a joining member supplies. Like
+    /// LXD and Incus, it ignores global keys and `driver`, which the preseed example in the Incus
+    /// manual includes.
     ///
     /// @throws ApiException 400 for another driver than the pool's, or a key that the driver lacks
     Map<String, String> ownKeys(StoragePool pool, Map<String, String> named) {
@@ -97,7 +99,7 @@ final class PoolKind implements DefinitionKind {
         if (name.chars().anyMatch(Character::isWhitespace)) {
             throw new ApiException(400, "Storage name cannot contain white space");
         }
-        // the name becomes a folder
+        // Rejects `.`, `..` and control characters, since the pool name becomes a directory name.
         if (name.equals(".") || name.equals("..") || name.chars().anyMatch(c -> c < ' ')) {
             throw new ApiException(400, "Invalid storage pool name \"%s\"".formatted(name));
         }
@@ -172,7 +174,8 @@ final class PoolKind implements DefinitionKind {
     @Override
     public void delete(Definition pool, Map<String, String> config) {
         var driver = driver(pool.type());
-        // the keys of a part whose creation failed may name the storage of another pool
+        // Deletes image volumes only if the pool was created with this configuration: after a
+        // failed creation, it may name the storage of another pool.
         var created =
                 pool.parts().stream()
                         .anyMatch(part ->
@@ -188,8 +191,9 @@ final class PoolKind implements DefinitionKind {
                 });
     }
 
-    /// Deletes the unpacked images, which are no reason to keep a pool. A failure is only logged:
-    /// the storage may be gone already, and the driver refuses if volumes are left.
+    /// Deletes a pool's unpacked image volumes, so that they do not block the pool's deletion. A
+    /// failure is only logged: the storage may be gone already, and the driver refuses if volumes
+    /// are left.
     private void deleteImages(PoolDriver driver, String pool, Map<String, String> config) {
         try {
             active.activate(driver, pool, config);
@@ -202,7 +206,8 @@ final class PoolKind implements DefinitionKind {
         }
     }
 
-    /// Removes this member's part of a pool. A shared pool keeps its volumes, also those of images.
+    /// Removes a pool from this member's host when the member leaves the cluster. A shared pool
+    /// keeps its volumes, including those of images.
     void leave(Definition pool, Map<String, String> config) {
         var driver = driver(pool.type());
         if (driver.features().contains(PoolFeature.SHARED)) {

@@ -10,12 +10,13 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// The keys of pools (contract 13.1).
+/// Validates the configuration keys of storage pools and changes to them (contract 13.1).
 final class PoolOptions {
     static final String SOURCE = "source";
     private static final String ID = "volatile.pool.id";
 
-    /// The same for all drivers, as on stock servers, whose clients ask for these keys per member.
+    /// The member-specific pool keys. As in LXD and Incus, whose clients ask for these keys per
+    /// member, the set does not depend on the driver.
     private static final Set<String> MEMBER_SPECIFIC =
             Set.of(
                     "size",
@@ -48,7 +49,8 @@ final class PoolOptions {
                                 checkGrowth(
                                         present.getOrDefault(key, ""),
                                         wanted.getOrDefault(key, ""));
-                        // read only at the creation
+                        // Allows changes to these keys, which are read only when the pool is
+                        // created.
                         case "source.wipe", "volatile.initial_source" -> {}
                         default -> throw fixed(key);
                     }
@@ -64,8 +66,9 @@ final class PoolOptions {
         }
     }
 
-    /// Adds the keys that cannot change to a request that lacks the pool's ID. Such a request, a
-    /// repeated creation or a preseed, was written without knowing what the server has chosen.
+    /// Adds the pool's stored immutable keys to an update that lacks `volatile.pool.id`. Such a
+    /// request, a repeated creation or a preseed, was written without knowing the values that the
+    /// server chose.
     static Map<String, String> withChosenKeys(
             Map<String, String> present, Map<String, String> wanted) {
         if (!present.containsKey(ID) || wanted.containsKey(ID)) {

@@ -41,9 +41,10 @@ public final class PoolVolume {
         return new PoolVolume(pool, driver, new VolumeName(name.kind(), other));
     }
 
-    /// Returns the temporary volume of an object in this pool.
+    /// Returns the temporary volume that an instance or custom volume has in this pool for the
+    /// given purpose.
     ///
-    /// @param row the object's ID in the database
+    /// @param row the owner's ID in the database
     public PoolVolume temporary(VolumeName.Purpose purpose, long row) {
         return sibling(purpose.of(row));
     }
@@ -73,12 +74,14 @@ public final class PoolVolume {
         driver.create(name, settings);
     }
 
-    /// Creates the volume like [#create], but may leave its quota to [#filled].
+    /// Creates the volume empty before files are copied into it, replacing an existing one. If the
+    /// driver has soft quotas, the size limit is set only afterwards, by [#filled].
     public void createToFill(VolumeSettings settings) {
         create(driver.hasSoftQuotas() ? VolumeSettings.DEFAULT : settings);
     }
 
-    /// Sets the quota that [#createToFill] has left out.
+    /// Sets the volume's size limit after it has been filled, if [#createToFill] deferred it
+    /// because the driver has soft quotas.
     public void filled(VolumeSettings settings) {
         if (driver.hasSoftQuotas() && settings.size() > 0) {
             resize(settings.size());
@@ -202,7 +205,7 @@ public final class PoolVolume {
         driver.fence(name);
     }
 
-    /// Revokes the access of the member with this row ID.
+    /// Revokes the access to this shared volume of the cluster member with the given row ID.
     public void fence(long member) {
         driver.fence(name, Long.toString(member));
     }

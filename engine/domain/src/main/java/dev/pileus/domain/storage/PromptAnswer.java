@@ -9,14 +9,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
-/// Asks shared storage a question whose answer the caller can do without.
+/// Runs an optional query against shared storage with a one-second timeout, so that a slow pool
+/// does not block the caller.
 final class PromptAnswer {
     private static final Duration LIMIT = Duration.ofSeconds(1);
 
     private PromptAnswer() {}
 
-    /// Returns the answer; empty if it takes more than a second, or is an [ApiException]. A late
-    /// question runs to its end, so that a driver can keep the answer for the next caller.
+    /// Returns the query's result; empty if it takes more than a second or throws an
+    /// [ApiException]. A slow query still runs to completion, so that a driver can cache the result
+    /// for the next caller.
     static <T> Optional<T> of(Supplier<T> question) {
         var task = new FutureTask<>(question::get);
         Thread.startVirtualThread(task);

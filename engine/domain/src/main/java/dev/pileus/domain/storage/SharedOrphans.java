@@ -12,9 +12,9 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Deletes the temporary volumes of shared pools whose owner's row is gone. The member that deleted
-/// the row normally deletes the volume too, so this waits until it has had ample time. Not
-/// thread-safe.
+/// Deletes the temporary volumes in shared pools whose instance or custom volume has been deleted
+/// from the database. The member that deleted the row normally deletes the volume too, so each is
+/// kept for ten minutes first. Not thread-safe.
 public final class SharedOrphans {
     private static final Logger LOG = LoggerFactory.getLogger(SharedOrphans.class);
     private static final Duration GRACE = Duration.ofMinutes(10);
@@ -23,7 +23,7 @@ public final class SharedOrphans {
     private final LocalPools pools;
     private final InstantSource time;
 
-    /// When each orphan was first seen.
+    /// The time at which each orphaned temporary volume was first seen.
     private final Map<PoolVolume, Instant> seen = new HashMap<>();
 
     public SharedOrphans(Database database, LocalPools pools, InstantSource time) {
@@ -32,7 +32,8 @@ public final class SharedOrphans {
         this.time = time;
     }
 
-    /// Runs one pass. Called periodically, on one member of the cluster.
+    /// Deletes the temporary volumes in shared pools that have been orphaned for longer than the
+    /// grace period. Called periodically, on one member of the cluster.
     ///
     /// @param ready the pools that this member can use
     public void delete(List<String> ready) {
@@ -48,7 +49,8 @@ public final class SharedOrphans {
         }
     }
 
-    /// Reads the rows after the pools, since a row is inserted before its volumes are created.
+    /// Returns the temporary volumes whose owner has no row in the table. Reads the rows after
+    /// listing the pools, since a row is inserted before its volumes are created.
     private List<PoolVolume> find(List<String> shared, VolumeName.Kind kind, String table) {
         var temporary = pools.inventory(shared, kind).temporary();
         if (!temporary.isEmpty()) {

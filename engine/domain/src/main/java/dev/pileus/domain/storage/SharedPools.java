@@ -4,8 +4,9 @@ import dev.pileus.api.ApiException;
 import dev.pileus.database.Reader;
 import java.util.Set;
 
-/// Tells from the database what a pool's driver can do, for decisions that every member must reach
-/// alike, whatever its host has installed. A test keeps it in step with [PoolDriver#features].
+/// Determines a pool's driver features, such as being shared, from the database alone, so that all
+/// members decide alike whatever their hosts have installed. A test keeps it consistent with
+/// [PoolDriver#features].
 
 public final class SharedPools {
     /// An SQL condition that holds if the row `p` of `storage_pools` is a shared pool.

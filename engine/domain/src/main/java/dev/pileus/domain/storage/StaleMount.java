@@ -7,16 +7,17 @@ import dev.pileus.database.Reader;
 import dev.pileus.domain.members.MembersReader;
 import java.util.List;
 
-/// A volume of a shared pool that a member may have mounted, and has lost or is to lose by fencing.
-/// That member must unmount it, and delete this row, before it uses the volume again.
+/// The database record of a shared volume that a member may still have mounted, although its access
+/// has been or will be revoked by fencing. That member must unmount the volume and delete this row
+/// before it uses the volume again.
 ///
-/// The row is written before the fence and again after it, with a new ID. A member that returns
+/// The row is written before the fencing and again after it, with a new ID. A member that returns
 /// between the two therefore cleans up twice.
 ///
 /// @param id 0 if it is not stored
 /// @param owner the row ID of the instance or custom volume, which may be gone
-/// @param volume the name at that time
-/// @param fenced whether the fence is proved
+/// @param volume the volume's name when the row was written
+/// @param fenced whether the fencing is confirmed
 public record StaleMount(
         long id, long member, long owner, String pool, VolumeName volume, boolean fenced) {
     /// Returns a mount that is still to be fenced.
@@ -96,8 +97,8 @@ public record StaleMount(
     /// Revokes the member's access to the volume and to its owner's temporary volumes, and stores
     /// the outcome.
     ///
-    /// @param files the volume under its present name
-    /// @throws ApiException unless the fence is proved
+    /// @param files the volume under its current name
+    /// @throws ApiException unless the fencing is confirmed
     public void fence(Database database, PoolVolume files) {
         try {
             files.withTemporaries(owner).forEach(one -> one.fence(member));

@@ -41,10 +41,10 @@ public final class StoragePoolsService implements LocalPools {
     private final DefinitionsService pools;
     private final EventHub events;
 
-    /// Creates the service.
+    /// Creates the service that manages storage pools.
     ///
     /// @param drivers the storage drivers, including those that cannot work on this host
-    /// @param uses report the objects that use a pool
+    /// @param uses report the resources, such as instances, that use a pool
     public StoragePoolsService(
             Database database,
             ThisMember self,
@@ -155,7 +155,7 @@ public final class StoragePoolsService implements LocalPools {
         publish("storage-pool-updated", name);
     }
 
-    /// Changes the keys of one member.
+    /// Changes the member-specific keys of a storage pool on one member.
     ///
     /// @param edit may throw to refuse; called again after a concurrent change
     public void updateOn(String name, String member, UnaryOperator<ConfigUpdate> edit) {
@@ -194,9 +194,9 @@ public final class StoragePoolsService implements LocalPools {
         return usageOf(database.read(reader -> known(reader, name)));
     }
 
-    /// Returns the usage of every pool that is created on this member, by pool name. Leaves out a
-    /// shared pool that does not answer promptly, or clients would take the member itself for
-    /// silent.
+    /// Returns the usage of every pool that is created on this member, by pool name. Omits a shared
+    /// pool that does not respond within a second, since clients would otherwise consider the
+    /// member itself unresponsive.
     public Map<String, PoolUsage> usages() {
         var usages = new TreeMap<String, PoolUsage>();
         database.read(reader -> pools.all(reader, Scope.SERVER)).stream()
@@ -219,7 +219,7 @@ public final class StoragePoolsService implements LocalPools {
         return pools.memberConfig(reader, Scope.SERVER);
     }
 
-    /// Runs a task from another member on this host.
+    /// Creates or deletes a storage pool on this host at the request of another member.
     public void perform(HostTask task) {
         pools.perform(Scope.SERVER, task);
     }
@@ -237,9 +237,9 @@ public final class StoragePoolsService implements LocalPools {
         return kind.available(pool.driver()).join(pool.name(), wanted.config());
     }
 
-    /// Undoes [#prepare].
+    /// Removes a pool that [#prepare] created on this host, after the join has failed.
     ///
-    /// @param config what it returned
+    /// @param config the member-specific keys that [#prepare] returned
     public void undo(StoragePool pool, Map<String, String> config) {
         var all = new TreeMap<>(pool.config());
         all.putAll(config);
@@ -255,9 +255,9 @@ public final class StoragePoolsService implements LocalPools {
                                 .ifPresent(part -> kind.leave(pool, pool.config(part))));
     }
 
-    /// Returns a batch that records a joining member's parts of the pools.
+    /// Returns the batch that stores a joining member's configuration for each storage pool.
     ///
-    /// @param config what [#prepare] returned, by pool
+    /// @param config the member-specific keys that [#prepare] returned, by pool
     public Batch join(Reader reader, long newcomer, Map<String, Map<String, String>> config) {
         return pools.join(reader, Scope.SERVER, newcomer, config);
     }
@@ -312,7 +312,8 @@ public final class StoragePoolsService implements LocalPools {
                 wanted.name(), wanted.driver(), wanted.description(), wanted.config());
     }
 
-    /// Reports which objects are stored on a pool or refer to it. A pool in use cannot be deleted.
+    /// Reports which resources, such as instances or profiles, are stored on a pool or refer to it.
+    /// A pool in use cannot be deleted.
     @FunctionalInterface
     public interface PoolUse {
         /// Returns the URLs of the objects that use the pool.

@@ -5,10 +5,12 @@ import java.util.List;
 /// Copies a volume with its snapshots within this member.
 @FunctionalInterface
 public interface VolumeCopier {
-    /// Copies each snapshot in the way of the drivers, which between pools means in full.
+    /// The copier that uses only the storage drivers' own operations, which between pools copy each
+    /// snapshot in full.
     VolumeCopier BY_DRIVERS = PoolVolume::createCopyOf;
 
-    /// Has the effect of [PoolVolume#createCopyOf].
+    /// Creates the target volume as a copy of the source with the given snapshots, oldest first,
+    /// replacing an existing volume, as [PoolVolume#createCopyOf] does.
     void copy(PoolVolume target, PoolVolume source, List<String> snapshots, VolumeSettings settings)
             throws InterruptedException;
 }
