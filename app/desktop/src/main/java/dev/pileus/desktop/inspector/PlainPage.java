@@ -184,8 +184,8 @@ record PlainPage(Phrase title, Tone tone, Phrase status, List<Fact> facts) {
         return new Fact("inspector.users", UsedByLines.lines(urls));
     }
 
-    /// Returns a fact with the first 100 lines only: a label with thousands would take seconds to
-    /// lay out.
+    /// Returns a property row with only the first 100 lines: a label with thousands would take
+    /// seconds to lay out.
     private static Fact lines(String key, List<String> lines) {
         return new Fact(key, Phrase.firstOf(lines, 100, "\n"));
     }
@@ -274,7 +274,8 @@ record PlainPage(Phrase title, Tone tone, Phrase status, List<Fact> facts) {
         return String.join(", ", names);
     }
 
-    /// Servers send the epoch (or the year 1) for "never".
+    /// Formats a timestamp, or returns an empty text for the epoch or the year 1, which servers
+    /// send for "never".
     private static Phrase moment(Instant moment) {
         return moment.getEpochSecond() <= 0 ? Phrase.verbatim("") : new Phrase.FullMoment(moment);
     }

@@ -19,8 +19,8 @@ final class UsedByLines {
 
     private UsedByLines() {}
 
-    /// Returns one line for each of the first users, such as `web · shop (instance)`. A URL of an
-    /// unknown kind is shown as it is.
+    /// Returns one line for each of the first 100 `used_by` URLs, such as `web · shop (instance)`.
+    /// A URL of an unknown kind is shown as it is.
     static Phrase lines(List<String> urls) {
         var first =
                 urls.stream().sorted(NaturalOrder.IGNORING_CASE).limit(MOST).map(UsedByLines::line);

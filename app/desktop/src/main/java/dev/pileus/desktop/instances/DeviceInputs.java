@@ -122,7 +122,8 @@ final class DeviceInputs {
         return offered().findAny().map(_ -> chosen().map(Profile::name).toList());
     }
 
-    /// Returns the instance's own devices.
+    /// Returns the root disk and NIC that override the profiles' devices, for a chosen pool and
+    /// network.
     Map<String, Map<String, String>> devices() {
         var devices = new TreeMap<String, Map<String, String>>();
         if (!pool.get().isEmpty()) {

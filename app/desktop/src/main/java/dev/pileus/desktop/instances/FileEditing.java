@@ -22,9 +22,9 @@ final class FileEditing {
     /// The content of the edited file as last read or written, used to detect concurrent changes.
     private String known = "";
 
-    /// The parts of the page that shows the editor.
+    /// The controls and callbacks of the files tab that the text editor uses.
     ///
-    /// @param show receives the editor when it opens, and nothing when it closes
+    /// @param show receives the editor when it opens, and an empty value when it closes
     /// @param failed reports a failed transfer
     record Page(
             TransferLine line,
@@ -40,7 +40,7 @@ final class FileEditing {
         this.page = page;
     }
 
-    /// Loads a file and opens the editor, or says that the file is not a small text.
+    /// Loads a file and opens the editor, or reports that the file is too large or is not text.
     void edit(String path) {
         tasks.start(
                 "read a file",

@@ -25,7 +25,7 @@ final class FileQuestion {
     private final BooleanSupplier refused;
     private final HBox node = new HBox(8);
 
-    /// What a change of files has to pass.
+    /// The read-only and production checks that run before any file in the instance is changed.
     ///
     /// @param refused returns true, and tells the user, if the connection is read-only
     /// @param production returns the question to confirm before each change, if there is one

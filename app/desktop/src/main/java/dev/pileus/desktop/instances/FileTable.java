@@ -39,7 +39,8 @@ final class FileTable extends TableView<Map.Entry<String, Entry>> {
         addColumn("modified", 160, file -> modified(file.getValue()));
     }
 
-    /// Shows these entries in the order that the user has chosen, by default with folders first.
+    /// Shows a folder's entries in the sort order that the user has chosen, by default with folders
+    /// first.
     void show(Map<String, Entry> entries) {
         setPlaceholder(new Label(messages.text("instances.files.none")));
         getItems()

@@ -54,6 +54,8 @@ final class FilesPane {
     private Lifetime listing;
     private List<File> replacing = List.of();
 
+    /// Creates the file browser and lists the instance's root directory.
+    ///
     /// @param disks returns the paths at which volumes and host folders are mounted in the instance
     /// @param connection the lifetime of transfers, which continue after the page is closed
     /// @param report receives transfer failures once the page is closed
@@ -335,7 +337,8 @@ final class FilesPane {
                 });
     }
 
-    /// Shows the editor in place of the browser, or the browser again.
+    /// Shows the text editor in place of the file browser; if `editor` is empty, restores and
+    /// reloads the browser.
     private void showEditor(Optional<Node> editor) {
         node.getChildren().setAll(editor.orElse(browser), question.node(), line.node());
         if (editor.isEmpty()) {
@@ -343,12 +346,13 @@ final class FilesPane {
         }
     }
 
-    /// Returns whether the page can be closed; see [FileEditing#canClose].
+    /// Returns whether the files tab can be closed. With unsaved edits, the first call warns and
+    /// returns false.
     boolean canClose() {
         return editing.canClose();
     }
 
-    /// Returns whether a transfer is under way, or a text has not been saved.
+    /// Returns whether a file transfer is running or the editor has unsaved changes.
     boolean isBusy() {
         return line.isMoving() || (!shown.hasEnded() && editing.isUnsaved());
     }

@@ -36,7 +36,8 @@ public final class InstanceActions {
         this.context = context;
     }
 
-    /// Registers the actions for the lifetime of the connection.
+    /// Registers the instance actions, such as create, start, snapshot and delete, until the
+    /// connection ends.
     public void offer() {
         context.offer(
                 Action.of(
@@ -146,12 +147,12 @@ public final class InstanceActions {
                 : Optional.empty();
     }
 
-    /// Starts or unfreezes at once. For a change that interrupts the instances, shows the plan
-    /// first.
+    /// Changes the power state of the selected instances. Start and unfreeze run at once; a change
+    /// that interrupts the instances shows its plan first.
     private void change(Power power, Entity entity) {
         var instances = instances(entity).stream().filter(power::suits).toList();
         if (instances.isEmpty()) {
-            // The instances changed state after the action was offered.
+            // Does nothing: the instances changed state after the action was offered.
             return;
         }
         var ordinary = InstanceRequest.ChangePower.of(power, instances, false);

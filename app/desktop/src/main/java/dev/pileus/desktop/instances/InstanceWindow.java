@@ -72,8 +72,9 @@ public final class InstanceWindow {
         add(Page.FILES, MaterialDesignF.FOLDER_OUTLINE, entity -> instance(entity).isPresent());
     }
 
-    /// Registers the log action. It is separate so that it can follow the state change actions:
-    /// only the first actions get buttons in the inspector, where Stop is more useful.
+    /// Registers the action that shows an instance's log. It is separate so that it can be
+    /// registered after the power actions: only the first actions get buttons in the inspector,
+    /// where Stop is more useful.
     public void offerLog() {
         add(Page.LOG, MaterialDesignT.TEXT_BOX_OUTLINE, entity -> instance(entity).isPresent());
     }
@@ -204,7 +205,7 @@ public final class InstanceWindow {
         }
     }
 
-    /// Returns where disks other than the root disk are mounted.
+    /// Returns the paths at which an instance's disks other than the root disk are mounted.
     private List<String> disks(InstanceKey instance) {
         return context.image().instance(instance).stream()
                 .flatMap(found -> found.expandedDevices().values().stream())
@@ -231,7 +232,8 @@ public final class InstanceWindow {
         var scene = new Scene(root, 900, 600);
         var question = terminals.layer(messages, open, scene);
         root.getChildren().add(question);
-        // Uses a filter, since the terminal consumes every key event.
+        // Handles the new-terminal shortcut in an event filter, since the terminal consumes every
+        // key event.
         scene.addEventFilter(
                 KeyEvent.KEY_PRESSED,
                 key -> {

@@ -60,6 +60,8 @@ final class InstanceWorkflow extends FormWorkflow {
     private final BooleanProperty machine = new SimpleBooleanProperty();
     private final BooleanProperty starts = new SimpleBooleanProperty(true);
 
+    /// Creates the form for a new or copied instance.
+    ///
     /// @param original the instance to copy; empty to create one from an image
     /// @param within the project that is shown; may be empty
     /// @param finished receives the request when the form is submitted

@@ -61,7 +61,8 @@ final class LogPane {
                 () -> instances.logs(instance.project(), instance.name()),
                 logs.getItems()::addAll,
                 _ -> {
-                    // Ignores the failure: the console log is readable without this list.
+                    // Ignores a failure to list the log files: the console log is readable without
+                    // that list.
                 });
         read();
         var page = new VBox(8, new HBox(8, logs, refresh), text);

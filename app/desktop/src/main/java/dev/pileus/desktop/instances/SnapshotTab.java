@@ -32,9 +32,9 @@ public final class SnapshotTab {
     private final ClusterContext context;
     private final LiveCluster live;
 
-    /// Creates the tab of a connected cluster.
+    /// Creates the snapshot tab for a connected cluster.
     ///
-    /// @param live its snapshot events reload the list
+    /// @param live the source of the snapshot events that reload the list
     public SnapshotTab(ClusterContext context, LiveCluster live) {
         this.context = context;
         this.live = live;

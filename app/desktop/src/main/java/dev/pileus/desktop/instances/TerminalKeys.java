@@ -16,7 +16,8 @@ final class TerminalKeys {
     private static final Set<KeyCode> COMMANDS = Set.of(KeyCode.C, KeyCode.V, KeyCode.F);
     private static final Set<KeyCode> PAGES = Set.of(KeyCode.PAGE_UP, KeyCode.PAGE_DOWN);
 
-    /// On macOS the Option key types characters, such as `|` on many layouts.
+    /// Whether Alt types characters instead of acting as a modifier, as the Option key does on
+    /// macOS, e.g. `|` on many layouts.
     private static final boolean ALT_TYPES = System.getProperty("os.name").startsWith("Mac");
 
     private static final boolean ALT_GRAPH_IS_CONTROL_ALT =
@@ -24,20 +25,24 @@ final class TerminalKeys {
 
     private final IntFunction<byte @Nullable []> specialKeys;
 
+    /// Creates a key encoder for one terminal.
+    ///
     /// @param specialKeys returns the sequence for a key code in the terminal's current mode, or
-    ///   null
+    ///     null
     TerminalKeys(IntFunction<byte @Nullable []> specialKeys) {
         this.specialKeys = specialKeys;
     }
 
-    /// Returns whether the key copies, pastes, finds or scrolls, instead of being sent.
+    /// Returns whether a key is a shortcut for copy, paste, find or scrolling, and so is not sent
+    /// to the instance.
     static boolean isCommand(KeyEvent key) {
         boolean shortcut = key.isShortcutDown() && (key.isMetaDown() || key.isShiftDown());
         return (shortcut && COMMANDS.contains(key.getCode()))
                 || (key.isShiftDown() && PAGES.contains(key.getCode()));
     }
 
-    /// Returns what to send for an event; may be empty.
+    /// Returns the characters or escape sequence to send to the instance for a key event; may be
+    /// empty.
     String encode(KeyEvent key) {
         if (key.isMetaDown() || key.getEventType().equals(KeyEvent.KEY_RELEASED)) {
             return "";
@@ -45,8 +50,8 @@ final class TerminalKeys {
         return key.getEventType().equals(KeyEvent.KEY_TYPED) ? typed(key) : pressed(key);
     }
 
-    /// Returns whether Ctrl or Alt changes the meaning of a character. Windows reports AltGr as
-    /// both, which types a character.
+    /// Returns whether a key is pressed with Ctrl or Alt as a modifier. Excludes AltGr, which types
+    /// a character and which Windows reports as Ctrl+Alt.
     private static boolean isChord(KeyEvent key) {
         boolean alt = key.isAltDown() && !ALT_TYPES;
         return key.isControlDown() ? !(alt && ALT_GRAPH_IS_CONTROL_ALT) : alt;
@@ -98,7 +103,8 @@ final class TerminalKeys {
                 : ESC + (key.isShiftDown() ? text : text.toLowerCase(Locale.ROOT));
     }
 
-    /// See "PC-Style Function Keys" in xterm's list of control sequences.
+    /// Encodes Shift, Alt and Ctrl into a special key's escape sequence; see "PC-Style Function
+    /// Keys" in xterm's list of control sequences.
     private static String withModifiers(String sequence, KeyEvent key) {
         if (!sequence.startsWith(ESC)) {
             return key.isAltDown() ? ESC + sequence : sequence;

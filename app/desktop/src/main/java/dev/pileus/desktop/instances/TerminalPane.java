@@ -44,6 +44,8 @@ final class TerminalPane {
     private final Label composed = new Label();
     private boolean started;
 
+    /// Creates the terminal widget for a session; it starts after its first layout.
+    ///
     /// @param shown closes the session when it ends
     /// @param ended is run when the command has ended
     TerminalPane(TerminalSession session, Look look, Lifetime shown, Runnable ended) {
@@ -150,7 +152,8 @@ final class TerminalPane {
 
         @Override
         public void cancelLatestCommittedText() {
-            // Committed text has already been sent to the instance.
+            // Does nothing: text that the input method has committed was already sent to the
+            // instance.
         }
 
         @Override

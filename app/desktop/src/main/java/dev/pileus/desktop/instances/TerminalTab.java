@@ -20,7 +20,8 @@ import javafx.scene.layout.VBox;
 
 /// A terminal tab: starts a shell in an instance and shows it, or the error if that fails.
 final class TerminalTab {
-    /// Starts a login shell in the home directory: bash if the instance has it, otherwise sh.
+    /// The command that starts a login shell in the home directory: bash if the instance has it,
+    /// otherwise sh.
     private static final List<String> SHELL =
             List.of("sh", "-c", "cd; exec \"$(command -v bash || echo sh)\" -l");
 
@@ -35,6 +36,8 @@ final class TerminalTab {
     private final StackPane node = new StackPane();
     private Optional<TerminalSession> session = Optional.empty();
 
+    /// Creates the content of a terminal tab, without connecting yet.
+    ///
     /// @param shown closes the session when it ends
     /// @param ended is run when the shell has ended
     TerminalTab(
@@ -47,7 +50,7 @@ final class TerminalTab {
         tab.setContent(node);
     }
 
-    /// Returns whether its shell runs.
+    /// Returns whether the tab's shell session is still open.
     boolean isOpen() {
         return session.filter(TerminalSession::isOpen).isPresent();
     }

@@ -33,11 +33,13 @@ final class TransferLine {
     private final Button stop;
     private final HBox node;
 
-    /// Closing this lifetime cancels all running transfers.
+    /// The lifetime of the running transfers; closing it cancels them all.
     private Lifetime running = new Lifetime();
 
     private int moving;
 
+    /// Creates the status line of a files tab.
+    ///
     /// @param connection the lifetime of transfers
     /// @param report receives failures once the tab is closed
     TransferLine(
@@ -106,7 +108,7 @@ final class TransferLine {
     private void sayProgress(String name, long done, OptionalLong size) {
         if (moving > 0) {
             var bytes = new Phrase.Bytes(done);
-            // files in /proc have the size 0
+            // Omits the total size if it is unknown or 0, which files in /proc report.
             say(
                     size.orElse(0) > 0
                             ? Phrase.of(

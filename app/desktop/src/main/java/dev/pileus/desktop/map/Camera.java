@@ -4,7 +4,8 @@ import dev.pileus.desktop.map.MemberCard.Detail;
 import javafx.geometry.Point2D;
 import javafx.geometry.Rectangle2D;
 
-/// Which part of the map the window shows: screen = map × zoom + offset. Immutable.
+/// The zoom and offset with which the window shows the cluster map: screen = map × zoom + offset.
+/// Immutable.
 record Camera(double zoom, double offsetX, double offsetY) {
     static final double LEAST = 0.02;
     static final double MOST = 2;

@@ -48,7 +48,7 @@ record CardContent(
                     .thenComparing(InstanceDot::name)
                     .thenComparing(InstanceDot::project);
 
-    /// What is known about whether a member runs.
+    /// A member's status and reachability, as shown on its card.
     ///
     /// @param name the status, with the reachability where the status does not tell it
     /// @param current whether the status and the roles come from a current, undisputed member list
@@ -58,7 +58,8 @@ record CardContent(
         return of(image, dots(image, instances), false, true);
     }
 
-    /// Returns a past card, which never says that the quorum needs its member.
+    /// Returns the card content of a member from the recorded history. It never marks the member as
+    /// needed for quorum.
     static CardContent of(RecordedMember member, Collection<RecordedInstance> instances) {
         var image = member.image();
         var dots = instances.stream().map(instance -> InstanceDot.of(instance, image.answers()));
@@ -69,6 +70,8 @@ record CardContent(
         return instances.stream().map(instance -> InstanceDot.of(instance, image.answers()));
     }
 
+    /// Returns the card content for a member and its instances.
+    ///
     /// @param tight whether losing one more voter would lose quorum
     /// @param current whether the member list is current
     private static CardContent of(
@@ -90,8 +93,8 @@ record CardContent(
                 tight && answers && member.isVoter());
     }
 
-    /// Returns the contents by member name, in the image's order. Makes one pass over the
-    /// instances.
+    /// Returns the card contents of all members by name, in the order of the member list. Makes one
+    /// pass over the instances.
     static Map<String, CardContent> allOf(ClusterImage image) {
         var byMember =
                 image.instances().stream().collect(Collectors.groupingBy(Instance::location));
@@ -131,7 +134,8 @@ record CardContent(
         return presence.reachability().state() == Reachability.State.SILENT;
     }
 
-    /// Returns whether the member has the leader's role, but may have lost it since.
+    /// Returns whether the member is listed as database leader but may have lost that role, because
+    /// it does not answer or the member list is not current.
     boolean isDoubtfulLeader() {
         return isLeader() && !(presence.current() && answers());
     }
@@ -153,7 +157,7 @@ record CardContent(
                         });
     }
 
-    /// `host:port` of the member's URL, without the port where it is the usual 8443.
+    /// Returns `host:port` of a member's URL, without the port if it is the default 8443.
     private static String address(String url) {
         try {
             var authority = URI.create(url).getAuthority();

@@ -10,10 +10,11 @@ import java.util.Set;
 import java.util.function.Supplier;
 import javafx.scene.layout.Pane;
 
-/// Pools the card nodes. A member keeps its node while it is visible, since changing the text of
-/// every node on each frame would make the map slow.
+/// Pools the member card nodes of the cluster map. A member keeps its node while it is visible,
+/// since changing the text of every node on each frame would make the map slow.
 final class CardPool {
-    /// Identifies a card. Includes the lane, since a member may appear in several lanes.
+    /// Identifies a member's card on the map. Includes the lane, such as a cluster group, since a
+    /// member may appear in several.
     record Key(String lane, String member) {
         static Key of(MapLayout.Place place) {
             return new Key(place.lane(), place.card().member());
@@ -40,7 +41,7 @@ final class CardPool {
                 });
     }
 
-    /// Returns all cards except the wanted ones to the pool.
+    /// Removes all cards except the wanted ones from the map, and keeps them for reuse.
     void keep(Set<Key> wanted) {
         var entries = inUse.entrySet().iterator();
         while (entries.hasNext()) {
@@ -53,7 +54,7 @@ final class CardPool {
         }
     }
 
-    /// Releases the spare cards.
+    /// Discards the unused card nodes that were kept for reuse.
     void trim() {
         spare.clear();
     }

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Provides the localized texts of cards and lanes.
+/// Provides the localized texts of the cluster map's member cards and of the lanes that group them.
 final class CardTexts {
     private final Messages messages;
 
@@ -22,7 +22,9 @@ final class CardTexts {
         return messages.text("map.processor");
     }
 
-    /// @param load per processor; above 1 when processes wait
+    /// Returns the label for an overloaded member's CPU meter.
+    ///
+    /// @param load the load per processor; above 1 when processes wait
     String overload(double load) {
         return messages.text("map.processor.overload", load);
     }
@@ -39,8 +41,8 @@ final class CardTexts {
         return messages.text("map.needed");
     }
 
-    /// Describes the impact of all members of a lane failing together; empty if it has none
-    /// computed.
+    /// Describes the impact of all members in a map lane failing together; empty if that has not
+    /// been computed.
     String impact(MapLayout.Lane lane) {
         return lane.impact().map(FailureTexts::of).map(messages::text).orElse("");
     }
@@ -49,9 +51,9 @@ final class CardTexts {
         return messages.text("map.arrivals", count);
     }
 
-    /// Returns a lane's summary: the numbers of members, members in maintenance, voters and
-    /// expected members. Members that do not answer take precedence, and then the quorum's
-    /// dependence on the lane.
+    /// Returns a map lane's summary: the numbers of members, members in maintenance, voters and
+    /// expected members. Shows instead how many members do not answer, if any, or else that the
+    /// quorum depends on the lane.
     String lane(MapLayout.Lane lane) {
         var silent = lane.silent();
         if (silent > 0) {
@@ -119,14 +121,15 @@ final class CardTexts {
         };
     }
 
-    /// Returns the text of a card's badge; a leader that is not confirmed is called so.
+    /// Returns the text of a role badge on a member's card. A leader whose role is not confirmed is
+    /// labelled as the last known leader.
     String badge(CardContent card, RoleBadge badge) {
         return badge.kind() == RoleBadge.Kind.LEADER && card.isDoubtfulLeader()
                 ? messages.text("map.role.lastLeader")
                 : badge(badge);
     }
 
-    /// Returns the status and, for a silent member, since when it does not answer.
+    /// Returns a member's status text and, if it does not answer, since when.
     String condition(CardContent card) {
         var name = messages.text(card.presence().name());
         var key = card.condition() == MemberStatus.OFFLINE ? "map.offlineSince" : "map.silentSince";
@@ -157,9 +160,9 @@ final class CardTexts {
                 : messages.text(States.remark(card.message()));
     }
 
-    /// Describes what a member does for the database.
+    /// Describes a member's database role: leader, voter, voter whose vote is missing, or stand-by.
     ///
-    /// @param replaces the voters that it would probably replace
+    /// @param replaces the voters that a stand-by would probably replace
     String duty(CardContent card, List<String> replaces) {
         if (card.isStandby()) {
             return replaces.isEmpty()
@@ -173,7 +176,7 @@ final class CardTexts {
         return messages.text(leads ? "map.raft.leads" : "map.raft.votes");
     }
 
-    /// Returns whether a member answers, for the Raft view.
+    /// Returns the text for the Raft view that says whether a member answers.
     String answering(CardContent card) {
         if (card.condition() == MemberStatus.ONLINE) {
             return card.answers() ? messages.text("map.raft.answers") : condition(card);
@@ -194,7 +197,8 @@ final class CardTexts {
         };
     }
 
-    /// Returns the label that says how a past card differs from the present; empty for none.
+    /// Returns the label that says how a member in a past view of the map differs from the present;
+    /// empty if it does not.
     String difference(PastMap.Marks marks, CardContent card) {
         var tag = marks.tags().get(card.member());
         return tag == null ? "" : messages.text(tag);

@@ -12,11 +12,13 @@ import javafx.geometry.Bounds;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
 
-/// Shows what a drop would do, from the first movement of a drag to its end.
+/// Previews the effect of dropping a member or instance that is dragged on the cluster map, from
+/// the first movement to the end of the drag.
 final class DragFeedback {
     private static final PseudoClass TARGET = PseudoClass.getPseudoClass("target");
 
-    /// The distance that the drag image keeps from the drop areas; it covers the image's tilt.
+    /// The gap in pixels between the drag image and the drop areas; large enough for the image's
+    /// tilt.
     private static final double MARGIN = 8;
 
     private final Places places;
@@ -28,7 +30,8 @@ final class DragFeedback {
     private boolean lifted;
     private Optional<DropTarget> target = Optional.empty();
 
-    /// Lifts the item and shows the drop areas.
+    /// Starts the feedback for a drag: creates the drag image and, for a member, shows the drop
+    /// areas.
     DragFeedback(Places places, MapActions actions, DraggedItem item, LaneMode lanes) {
         this.places = places;
         this.stage = places.stage();
@@ -61,12 +64,14 @@ final class DragFeedback {
         lift(true);
         places.newDomain().setVisible(lanes == LaneMode.FAILURE_DOMAINS && !item.fromTray());
         announce();
-        // The forecasts decide how high the tray is, and so where the drag image may go.
+        // Lays out at once: the drop previews determine the maintenance tray's height, which limits
+        // where the drag image may go.
         places.root().applyCss();
         places.root().layout();
     }
 
-    /// Follows the pointer, and shows the forecast for the target under it.
+    /// Moves the drag image to the pointer, and previews the effect of a drop on the target under
+    /// it.
     void aim(Point2D pointer, Optional<DropTarget> newTarget) {
         if (!newTarget.equals(target)) {
             target = newTarget;
@@ -76,7 +81,7 @@ final class DragFeedback {
         item.moveTo(pointer, freeArea());
     }
 
-    /// Removes all feedback.
+    /// Removes the drag image and all drop previews and highlights.
     void end() {
         item.end();
         lift(false);
@@ -87,7 +92,8 @@ final class DragFeedback {
         stage.markLane(null, "");
     }
 
-    /// Returns the area in which the drag image covers no forecast, in scene coordinates.
+    /// Returns the area above the maintenance tray, in scene coordinates, in which the drag image
+    /// hides no drop preview.
     private Bounds freeArea() {
         var map = stage.localToScene(stage.getLayoutBounds());
         var tray = places.tray().localToScene(places.tray().getLayoutBounds());

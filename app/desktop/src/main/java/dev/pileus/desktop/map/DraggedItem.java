@@ -34,8 +34,10 @@ final class DraggedItem {
     private @Nullable Node picture;
     private Point2D grip = Point2D.ZERO;
 
+    /// Records the press that may become a drag.
+    ///
     /// @param member the dragged member, or the member that hosts the dragged instance
-    /// @param lane the lane of the card; empty for a card in the tray
+    /// @param lane the map lane of the card; empty for a card in the maintenance tray
     DraggedItem(Entity subject, String member, String lane, boolean fromTray, Point2D start) {
         this.subject = subject;
         this.member = member;
@@ -130,7 +132,8 @@ final class DraggedItem {
                                 Math.max(x, area.getMinX()),
                                 Math.min(y, area.getMaxY() - size.getHeight()));
         picture.relocate(corner.getX(), corner.getY());
-        // Over the tray a card shrinks, since it would hide what the other cards receive.
+        // Shrinks a member's drag image over the maintenance tray, where it would hide how many
+        // instances the other members receive.
         var scale = isOfMember() && scenePoint.getY() > area.getMaxY() ? SHRUNK : 1;
         picture.setScaleX(scale);
         picture.setScaleY(scale);

@@ -2,14 +2,14 @@ package dev.pileus.desktop.map;
 
 import javafx.scene.layout.Region;
 
-/// The row below the map that holds the maintenance tray and, during a drag, the bin. Its height
-/// does not depend on their texts: a long forecast grows upwards over the map instead of resizing
-/// it.
+/// The row below the map that holds the maintenance tray and, during a drag, the bin for removing a
+/// member. Its height does not depend on their texts: a long drop preview grows upwards over the
+/// map instead of resizing it.
 final class DropRow extends Region {
     private static final double HEIGHT = 88;
     private static final double LOW_HEIGHT = 68;
 
-    /// The height of the view below which the row is low.
+    /// The view height in pixels below which the row uses its reduced height.
     private static final double LOW_VIEW = 540;
 
     private static final double BIN_WIDTH = 300;
@@ -31,7 +31,7 @@ final class DropRow extends Region {
         setPrefHeight(viewHeight < LOW_VIEW ? LOW_HEIGHT : HEIGHT);
     }
 
-    /// Sets whether the row leaves its room to the map.
+    /// Hides or shows the row; while it is hidden, the map takes its space.
     void fold(boolean folded) {
         setVisible(!folded);
         setManaged(!folded);

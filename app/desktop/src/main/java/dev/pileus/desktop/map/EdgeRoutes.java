@@ -15,12 +15,13 @@ import javafx.geometry.Point2D;
 final class EdgeRoutes {
     private static final double ROW = MapLayout.CARD_HEIGHT + MapLayout.CARD_GAP;
 
-    /// The greatest distance between the starts of two edges on the leader's card.
+    /// The maximum distance between the start points of two replication edges on the leader's card.
     private static final double START_GAP = 14;
 
     private EdgeRoutes() {}
 
-    /// The edges that leave the leader on the same side and turn the same way.
+    /// A group of replication edges that leave the leader's card on the same side (top or bottom)
+    /// and turn the same way.
     private record Bundle(boolean above, boolean toRight) {
         static Bundle of(Edge edge) {
             return new Bundle(rows(edge) < 0, across(edge) > 0);
@@ -43,14 +44,15 @@ final class EdgeRoutes {
         return routes;
     }
 
-    /// Orders the edges of a bundle from the leader's row outwards, so that they do not cross:
-    /// those that turn back into that row from near to far, then the others from far to near.
+    /// Orders replication edges that share a side of the leader's card so that they do not cross:
+    /// first those to the leader's own row, from near to far, then the others from far to near.
     private static Comparator<Edge> nested() {
         return Comparator.comparing((Edge edge) -> rows(edge) != 0)
                 .thenComparingDouble(edge -> Math.abs(across(edge)) * (rows(edge) == 0 ? 1 : -1));
     }
 
-    /// Returns the line between two neighbours; empty if another card may lie between them.
+    /// Returns the end points of a straight edge between adjacent cards; empty if another card may
+    /// lie between them.
     private static List<Point2D> straight(Edge edge) {
         var from = edge.from().bounds();
         var to = edge.to().bounds();
@@ -69,6 +71,9 @@ final class EdgeRoutes {
         return List.of();
     }
 
+    /// Returns the corners of a replication edge that is routed through the gaps around other
+    /// cards.
+    ///
     /// @param track the edge's position among the `tracks` edges of its bundle
     private static List<Point2D> around(Edge edge, Bundle bundle, int track, int tracks) {
         var from = edge.from().bounds();

@@ -16,7 +16,8 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/// The placeholder card of a server that is expected to join, shown in its future lane.
+/// The placeholder card on the cluster map for a server that is expected to join, shown in the lane
+/// in which it will appear.
 final class ExpectedCard extends VBox {
     private final List<String> offered;
 

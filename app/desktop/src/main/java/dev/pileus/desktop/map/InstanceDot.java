@@ -5,18 +5,19 @@ import dev.pileus.api.StatusCode;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.timeline.RecordedInstance;
 
-/// One instance on a card.
+/// An instance, shown as a coloured dot on its member's card in the cluster map.
 ///
 /// @param status the status string from the server
 record InstanceDot(String project, String name, String status, Tone tone) {
-    /// The colours of dots, in the order in which a bar stacks them.
+    /// The status colours of instance dots, in the order in which a card's summary bar stacks them.
     enum Tone {
         RUNNING,
         BUSY,
         FROZEN,
         STOPPED,
         FAULTY,
-        /// On a member that is not known to answer; drawn as a ring.
+        /// The instance's status is unknown because its member is not known to answer; drawn as a
+        /// ring.
         UNKNOWN
     }
 
@@ -38,8 +39,9 @@ record InstanceDot(String project, String name, String status, Tone tone) {
 
     private static Tone tone(int statusCode, boolean memberAnswers) {
         var tone = tone(statusCode);
-        // The server reports Error for every instance that it cannot reach, although it may still
-        // run, and an outdated Running proves nothing either.
+        // Treats any status but Stopped as unknown if the member does not answer: the server
+        // reports Error for every instance that it cannot reach, although it may still run, and
+        // Running may be outdated.
         return tone == Tone.STOPPED || memberAnswers ? tone : Tone.UNKNOWN;
     }
 

@@ -17,11 +17,11 @@ import javafx.scene.shape.Shape;
 import javafx.scene.text.Text;
 import org.jspecify.annotations.Nullable;
 
-/// Draws one dot per instance, with its name where there is room. If the dots do not fit or exceed
-/// [#MOST_DOTS], draws a stacked bar with one proportional segment per state, followed by the
-/// count.
+/// Draws one dot per instance on a member's card, with its name where there is room. If the dots do
+/// not fit or exceed [#MOST_DOTS], draws a stacked bar with one proportional segment per state,
+/// followed by the count.
 ///
-/// All dots of one tone form a single shape. A canvas would hold 150 kB of pixels for each card.
+/// All dots of one colour form a single shape. A canvas would hold 150 kB of pixels for each card.
 final class InstanceDots extends Group {
     static final int MOST_DOTS = 60;
 
@@ -31,10 +31,11 @@ final class InstanceDots extends Group {
     private static final double NAME_LEFT = 15;
     private static final double NAME_GAP = 8;
 
-    /// A generous estimate of a letter's width, which saves measuring each name.
+    /// A generous estimate of a letter's width in pixels, which saves measuring each instance name.
     private static final double LETTER = 6.2;
 
-    /// Names that would have to be cut shorter than this are not shown.
+    /// The minimum number of letters to which an instance name is truncated; with less room, no
+    /// names are shown.
     private static final int FEWEST_LETTERS = 12;
 
     private final double shownWidth;
@@ -53,6 +54,8 @@ final class InstanceDots extends Group {
         setMouseTransparent(true);
     }
 
+    /// Draws the given instances, unless they are unchanged.
+    ///
     /// @param withNames whether to show the names if they fit
     void show(List<InstanceDot> newDots, boolean withNames) {
         boolean nowNamed = withNames && haveRoomForNames(newDots);
@@ -64,7 +67,8 @@ final class InstanceDots extends Group {
         repaint();
     }
 
-    /// Sets whether the instances that are up are drawn as failed.
+    /// Sets whether running instances are drawn as failed, for the preview of their member's
+    /// failure.
     void showFailing(boolean nowFailing) {
         if (nowFailing != failing) {
             failing = nowFailing;
@@ -78,7 +82,7 @@ final class InstanceDots extends Group {
                 || shown.stream().allMatch(dot -> dot.name().length() <= letters);
     }
 
-    /// Returns how many letters of a name fit when a number of instances share the area.
+    /// Returns how many letters of an instance name fit when `count` instances share the area.
     private int letters(int count) {
         return (int) ((columnWidth(count) - NAME_LEFT - NAME_GAP) / LETTER);
     }
@@ -94,7 +98,8 @@ final class InstanceDots extends Group {
     private String label(InstanceDot dot) {
         int letters = letters(dots.size());
         var name = dot.name();
-        // Keeps the end, where the names of similar instances differ.
+        // Truncates the name in the middle, since similar instances differ at the end of their
+        // names.
         return name.length() <= letters
                 ? name
                 : name.substring(0, letters - 4) + "…" + name.substring(name.length() - 3);
@@ -115,7 +120,7 @@ final class InstanceDots extends Group {
         }
     }
 
-    /// Draws rings around the dots of those instances that are here.
+    /// Draws a ring around the dot of each given instance that is on this card.
     void ring(Set<InstanceKey> instances) {
         var here =
                 instances.isEmpty()

@@ -7,24 +7,26 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.layout.Pane;
 import javafx.scene.transform.Scale;
 
-/// The frame and heading of a lane.
+/// The frame and heading of a lane, the column of the cluster map that holds the members of one
+/// failure domain or group.
 final class LaneFrame extends Pane {
     private static final PseudoClass TARGET = PseudoClass.getPseudoClass("target");
     private static final PseudoClass SILENT = PseudoClass.getPseudoClass("silent");
     private static final double PADDING = 16;
 
-    /// The height in screen pixels reserved for the title above a lane while members are drawn as
-    /// marks.
+    /// The height in screen pixels reserved for the title above a map lane at the lowest zoom,
+    /// where members are drawn as dots.
     static final double CAPTION_HEIGHT = 16;
 
-    /// The on-screen size of that title, as a fraction of its normal size.
+    /// The on-screen size of a lane's title at the lowest zoom, as a fraction of its normal size.
     private static final double CAPTION_SCALE = 0.72;
 
-    /// The on-screen size below which the heading inside a lane does not shrink, as a fraction of
-    /// its normal size.
+    /// The minimum on-screen size of a map lane's heading when zooming out, as a fraction of its
+    /// normal size.
     private static final double READABLE = 0.92;
 
-    /// The greatest magnification at which the heading fits above the cards.
+    /// The maximum factor by which a map lane's heading is enlarged, so that it still fits above
+    /// the member cards.
     private static final double MOST_SCALE = 2.2;
 
     private static final double HEADING_MIDDLE = 21;

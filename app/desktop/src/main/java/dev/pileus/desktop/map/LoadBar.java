@@ -6,8 +6,8 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 
-/// A label and a thin bar: how much of the processors or the memory is in use. It turns amber when
-/// nearly full, and red when more is demanded than there is.
+/// A labelled bar that shows a member's CPU or memory usage. It turns amber when nearly full, and
+/// red when demand exceeds capacity.
 final class LoadBar extends Pane {
     private static final double WIDTH = 102;
     private static final double NEARLY_FULL = 0.9;
@@ -33,6 +33,8 @@ final class LoadBar extends Pane {
         getChildren().addAll(label, track, fill);
     }
 
+    /// Sets the bar's label, fill and colour.
+    ///
     /// @param newShare 0 when idle, 1 when full, more when overloaded
     void show(String text, double newShare) {
         label.setText(text);

@@ -39,8 +39,8 @@ final class MaintenanceTray extends HBox {
     private boolean low;
     private boolean past;
 
-    /// The cards of a past moment. They are kept apart, since a card remembers whether its member
-    /// was away.
+    /// The member cards for a past view of the map. They are kept apart from the current cards,
+    /// which remember whether their member was unreachable.
     private final Map<CardContent, TrayCard> pastCards = new LinkedHashMap<>();
 
     MaintenanceTray(Messages messages, Supplier<TrayCard> newCard) {
@@ -70,7 +70,10 @@ final class MaintenanceTray extends HBox {
         refresh();
     }
 
-    /// @param nowLow whether the tray has only the height for two lines
+    /// Shows a card for each member that is in maintenance, with the progress of its evacuation or
+    /// restore.
+    ///
+    /// @param nowLow whether the tray is only high enough for two lines
     void show(
             List<CardContent> members,
             Set<String> selected,
@@ -109,7 +112,7 @@ final class MaintenanceTray extends HBox {
         pastCards.values().forEach(TrayCard::repaint);
     }
 
-    /// Returns the cards of the present.
+    /// Returns the cards of the members currently in maintenance, not those of a past view.
     List<TrayCard> cards() {
         return List.copyOf(cards.values());
     }
@@ -125,7 +128,8 @@ final class MaintenanceTray extends HBox {
         }
     }
 
-    /// Shows the predicted effect of a drop; null means that nothing is being dragged.
+    /// Shows the predicted effect of dropping a member on the maintenance tray; null means that
+    /// nothing is being dragged.
     ///
     /// @param over whether the pointer is over the tray
     void announce(@Nullable DragForecast newForecast, boolean over) {

@@ -9,12 +9,12 @@ import java.util.function.Consumer;
 
 /// The callbacks through which the map changes the selection and the cluster.
 public interface MapActions {
-    /// Makes members the window's selection.
+    /// Selects the given members in the window.
     ///
     /// @param members at least one
     void select(List<String> members);
 
-    /// Makes an instance the window's selection.
+    /// Selects an instance in the window.
     void select(InstanceKey instance);
 
     /// Clears the window's selection.
@@ -28,43 +28,48 @@ public interface MapActions {
     /// Begins the workflow that adds a member to a failure domain.
     void addMember(String failureDomain);
 
-    /// Predicts the effect of a drop without changing anything.
+    /// Predicts the effect of dropping a member or instance on a map target, without changing
+    /// anything.
     DragForecast forecast(Entity dragged, DropTarget target);
 
-    /// Predicts the effect of a drop that may take long to compute. The receiver runs on the FX
-    /// thread: once before this returns, and again if that was a placeholder.
+    /// Predicts the effect of a drag-and-drop on the map when that may take long to compute. The
+    /// receiver runs on the FX thread: once before this returns, and again if the first result was
+    /// a placeholder.
     default void forecast(Entity dragged, DropTarget target, Consumer<DragForecast> receiver) {
         receiver.accept(forecast(dragged, target));
     }
 
-    /// Performs a drop. Unless the change is trivial, shows its plan to the user first.
+    /// Makes the change that dropping a member or instance on a map target stands for. Unless the
+    /// change is trivial, shows its plan to the user first.
     void drop(Entity dragged, DropTarget target);
 
-    /// Returns the progress of evacuations and restores by member name. Called for every new
-    /// cluster image.
+    /// Returns the progress of evacuations and restores by member name. Called for every update of
+    /// the cluster state.
     Map<String, TrayProgress> underway();
 
-    /// A place on the map that accepts a drop.
+    /// An area of the cluster map onto which a member or instance can be dropped.
     sealed interface DropTarget {
-        /// The tray for members in maintenance.
+        /// The maintenance tray as a drop target; dropping a member there evacuates it.
         record Maintenance() implements DropTarget {}
 
-        /// The area that appears while a card is dragged; a drop removes the member from the
-        /// cluster.
+        /// The bin that appears while a member's card is dragged; a drop removes the member from
+        /// the cluster.
         record Bin() implements DropTarget {}
 
-        /// A lane other than the one that the card is dragged from.
+        /// A map lane, such as a failure domain or group, as the drop target of a member dragged
+        /// from another lane or from the maintenance tray.
         ///
         /// @param from the lane that the card is dragged from; empty for a card from the tray
         /// @param leaves whether the member also leaves its source group (Shift is held)
         record Lane(LaneMode kind, String name, String from, boolean leaves)
                 implements DropTarget {}
 
-        /// The area that appears above the failure domains while a card is dragged; a drop asks for
-        /// the name of a new one.
+        /// The drop area that appears while a member's card is dragged; a drop asks for the name of
+        /// a new failure domain for the member.
         record NewDomain() implements DropTarget {}
 
-        /// The card of another member, for instances.
+        /// Another member's card as a drop target; dropping an instance there moves it to that
+        /// member.
         record OtherMember(String name) implements DropTarget {}
     }
 
@@ -81,11 +86,12 @@ public interface MapActions {
         }
     }
 
-    /// How the map arranges members into lanes.
+    /// How the cluster map arranges the members: in lanes by failure domain or by group, or by Raft
+    /// role.
     public enum LaneMode {
         FAILURE_DOMAINS,
         GROUPS,
-        /// Database members only, the leader in the middle.
+        /// Shows only the members that hold the database, with the Raft leader in the middle.
         RAFT
     }
 

@@ -5,7 +5,8 @@ import dev.pileus.desktop.theme.Swatch;
 import dev.pileus.model.text.Tone;
 import javafx.scene.paint.Color;
 
-/// The colours that the map paints marks and dots with; everything else is styled by CSS.
+/// The colours of the member and instance dots on the cluster map; everything else is styled by
+/// CSS.
 record MapColours(Look look) {
     Color dot(InstanceDot.Tone tone) {
         return of(

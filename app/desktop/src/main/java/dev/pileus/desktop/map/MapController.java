@@ -38,7 +38,7 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignU;
 
-/// Controls the map view: renders a cluster image on the stage and in the maintenance tray. FX
+/// Controls the map view: renders the cluster's members on the map and in the maintenance tray. FX
 /// thread only.
 public final class MapController {
     private final Messages messages;
@@ -60,7 +60,7 @@ public final class MapController {
     private Optional<PastMap> past = Optional.empty();
     private @Nullable PastLabels pastLabels;
 
-    /// The card columns of the present layout; 0 to arrange the cards anew.
+    /// The number of card columns per lane in the current map layout; 0 to have it recomputed.
     private int columns;
 
     private Map<String, CardContent> cards = Map.of();
@@ -163,12 +163,13 @@ public final class MapController {
                                                 : ExpectedMember.DEFAULT));
     }
 
-    /// Adds a node below the tray.
+    /// Adds a node at the bottom of the map view, below the maintenance tray.
     void addBelow(Node node) {
         content.getChildren().add(node);
     }
 
-    /// Shows a past moment, on which nothing can be selected or changed; empty for the present.
+    /// Shows the map as it was at a past time, with selection and changes disabled. An empty value
+    /// returns to the present.
     void showPast(Optional<PastMap> moment) {
         if (moment.equals(past)) {
             return;
@@ -193,7 +194,7 @@ public final class MapController {
         refresh();
     }
 
-    /// Brings the map up to date. Cheap when nothing visible has changed.
+    /// Updates the map from a new cluster state. Cheap when nothing visible has changed.
     public void show(ClusterImage image) {
         shown = image;
         if (past.isPresent()) {
@@ -252,7 +253,7 @@ public final class MapController {
         fit();
     }
 
-    /// Returns what the map shows, read from its nodes.
+    /// Returns the map's content for `--dump`, read from its JavaFX nodes.
     public MapDump dump(MapDump.Pills pills) {
         return MapDump.read(stage, tray, pills);
     }
@@ -295,7 +296,8 @@ public final class MapController {
         past.ifPresentOrElse(this::drawPast, this::drawPresent);
     }
 
-    /// Draws cards alone: no expected member, failure impact or Raft forecast.
+    /// Draws a past state of the map with member cards only, without expected members, failure
+    /// impacts or Raft predictions.
     private void drawPast(PastMap map) {
         var resting =
                 map.cards().stream().filter(card -> card.condition().inMaintenance()).toList();
@@ -329,7 +331,8 @@ public final class MapController {
         showSelection();
     }
 
-    /// Updates the figures of the Raft view, and returns the texts for its cards.
+    /// Updates the quorum summary of the Raft view, and returns a function that describes each
+    /// member's database role.
     private Function<CardContent, String> showRaft() {
         var overview = RaftOverview.of(shown);
         raft.show(overview);

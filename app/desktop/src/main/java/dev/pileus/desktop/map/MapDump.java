@@ -8,7 +8,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// What the map shows, for `--dump`, as read from the cards, edges and pills in the scene.
+/// The content of the cluster map for `--dump`, as read from the member cards, replication edges
+/// and status badges in the scene.
 ///
 /// @param cards sorted by name, with one entry per member even if it has several cards
 public record MapDump(
@@ -24,7 +25,7 @@ public record MapDump(
         edges = List.copyOf(edges);
     }
 
-    /// One member.
+    /// A member's card on the map, as written by `--dump`.
     ///
     /// @param status the status string from the server
     /// @param badges the roles that its badges represent
@@ -58,7 +59,7 @@ public record MapDump(
     /// A database replication edge between two members.
     public record Connection(String from, String to) {}
 
-    /// The texts of the pills in the top bar.
+    /// The texts of the quorum and certificate badges in the top bar.
     public record Pills(String quorum, String certificate) {}
 
     static MapDump read(MapStage stage, MaintenanceTray tray, Pills pills) {

@@ -13,8 +13,8 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.shape.Line;
 
-/// The line below the map: the legend of the edges or a remark in its place, and the switch for the
-/// failure preview.
+/// The line below the map: the legend of the replication edges or a remark in its place, and the
+/// toggle that previews the failure of the selected members.
 final class MapFooter extends HBox {
     private static final double HEIGHT = 28;
 
@@ -72,6 +72,8 @@ final class MapFooter extends HBox {
         whatIf.setVisible(offered);
     }
 
+    /// Shows the legend for the map's replication edges, or a remark.
+    ///
     /// @param text replaces the legend unless it is empty
     void show(List<EdgeLine.Edge> edges, String text) {
         remark.setText(text);

@@ -72,18 +72,21 @@ final class MapGestures {
     }
 
     void install() {
-        // Uses filters, since the tray's scroll pane would consume a press before it bubbles up.
+        // Registers event filters, since the maintenance tray's scroll pane would consume a mouse
+        // press before it bubbles up.
         for (Node area : new Node[] {stage, tray, bin}) {
             area.addEventFilter(MouseEvent.MOUSE_PRESSED, this::pressed);
             area.addEventFilter(MouseEvent.MOUSE_CLICKED, this::clicked);
         }
-        // A drag goes on outside those areas, also if the pressed node has been replaced.
+        // Tracks drags on the root pane, so that they continue outside the map and tray, and after
+        // the pressed node is replaced.
         root.addEventFilter(MouseEvent.MOUSE_DRAGGED, this::dragged);
         root.addEventFilter(MouseEvent.MOUSE_RELEASED, this::released);
         stage.addEventHandler(ScrollEvent.SCROLL, this::scrolled);
         stage.addEventHandler(MouseEvent.MOUSE_MOVED, this::hovered);
         stage.addEventHandler(MouseEvent.MOUSE_EXITED, _ -> hint.hide());
-        // Filters on the scene, so that Esc cancels a drag whichever node has the focus.
+        // Registers the key filter on the scene, so that Esc cancels a drag whichever node has the
+        // focus.
         EventHandler<KeyEvent> escape = this::escape;
         root.sceneProperty()
                 .subscribe((before, now) -> {
@@ -128,7 +131,8 @@ final class MapGestures {
         return new DraggedItem(subject, member, lane, false, point);
     }
 
-    /// Returns all selected members if this member is among them, otherwise only this member.
+    /// Returns the members to drag: all selected members if the pressed one is among them,
+    /// otherwise only that one.
     private Entity membersWith(String member) {
         return selection.members().contains(member)
                 ? Entity.ofMembers(selection.members())
@@ -284,7 +288,8 @@ final class MapGestures {
         return isOver(stage, point) ? stage.laneAt(local.getX(), local.getY()) : Optional.empty();
     }
 
-    /// Returns the failure domain of the lane at a point; empty in other lane modes.
+    /// Returns the failure domain at a point of the map; empty unless the map is arranged by
+    /// failure domain.
     private Optional<String> domainAt(Point2D point) {
         return laneAt(point)
                 .filter(_ -> lanes.get() == LaneMode.FAILURE_DOMAINS)

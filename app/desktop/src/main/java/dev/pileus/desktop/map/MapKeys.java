@@ -12,7 +12,8 @@ import javafx.scene.layout.Pane;
 /// Handles the keyboard on the map: arrow keys move between cards, including those in the tray, and
 /// Enter opens the inspector. The shortcuts for member actions are handled by the window.
 final class MapKeys {
-    /// The weight of distance across the arrow's direction, relative to distance along it.
+    /// The weight of sideways distance, relative to distance in the arrow key's direction, when
+    /// choosing the next card to select.
     private static final double SIDEWAYS = 3;
 
     private final Pane root;

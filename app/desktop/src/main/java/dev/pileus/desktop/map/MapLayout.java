@@ -15,8 +15,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.geometry.Rectangle2D;
 
-/// The positions of lanes and cards, in map units (pixels at 100 %). Pure computation: the same
-/// members give the same positions, so that the map does not jump on a status update.
+/// The positions of the cluster map's lanes (failure domains or groups) and member cards, in map
+/// units (pixels at 100 %). Pure computation: the same members give the same positions, so that the
+/// map does not jump on a status update.
 ///
 /// @param width of the whole map
 /// @param height of the whole map
@@ -38,12 +39,14 @@ record MapLayout(
     private static final double LANE_HEADER = 40;
     private static final double LANE_FOOT = CARD_GAP;
 
-    /// The share of the best zoom that the previous arrangement must reach to be kept.
+    /// The fraction of the best possible zoom that the previous number of card columns must reach
+    /// to be kept.
     private static final double STEADY = 0.85;
 
-    /// The area that the map is shown in; one that has no size yet counts as a usual one.
+    /// The size of the area in which the map is shown. An area that has no size yet gets a default
+    /// size.
     ///
-    /// @param columns those of the previous layout; 0 to arrange the cards anew
+    /// @param columns the number of card columns of the previous layout; 0 to have it recomputed
     record Viewport(double width, double height, int columns) {
         Viewport {
             if (width <= 0 || height <= 0) {
@@ -53,7 +56,7 @@ record MapLayout(
         }
     }
 
-    /// A framed column of cards.
+    /// A framed column of the map with the member cards of one failure domain or group.
     ///
     /// @param name the failure domain or group
     /// @param cards the members shown in the lane
@@ -90,8 +93,8 @@ record MapLayout(
         }
     }
 
-    /// The position of one card. In the group view a member has one in the lane of each of its
-    /// groups; in the raft view the lane is empty.
+    /// The position of one member card on the map. In the group view a member has a card in each of
+    /// its groups; in the Raft view `lane` is empty.
     record Place(CardContent card, String lane, Rectangle2D bounds) {
         double centreX() {
             return bounds.getMinX() + bounds.getWidth() / 2;
@@ -105,11 +108,11 @@ record MapLayout(
     /// The position of a server that is expected to join, after the members of its lane.
     record ExpectedPlace(ExpectedMember member, String lane, Rectangle2D bounds) {}
 
-    /// Computes the layout for a lane mode.
+    /// Computes the map layout, with the members arranged by failure domain, group or Raft role.
     ///
-    /// @param cards all members; those in maintenance are placed only in the raft view, but their
-    ///   lanes remain as drop targets for restoring them
-    /// @param expected the servers expected to join; not shown in the raft view
+    /// @param cards all members; those in maintenance are placed only in the Raft view, but their
+    ///     lanes remain as drop targets for restoring them
+    /// @param expected the servers expected to join; not shown in the Raft view
     /// @param laneNames the lanes to show even when empty
     /// @param view the area that the lanes fill
     static MapLayout of(
@@ -145,8 +148,8 @@ record MapLayout(
         byLane.forEach((lane, members) ->
                 sizes.add(members.size() + waiting.getOrDefault(lane, List.of()).size()));
         var columns = bestColumns(sizes, view);
-        // The lanes fill the viewport at the zoom that fits them, which enlarges the drop targets
-        // and aligns the frames with the view's title and the tray.
+        // Stretches the lanes to fill the viewport at the zoom that fits them, which enlarges the
+        // drop targets and aligns their frames with the view's title and the maintenance tray.
         var zoom = Math.min(1, scale(sizes, columns, view));
         var height = view.height() / zoom;
         var spare = (view.width() / zoom - lanesWidth(sizes, columns)) / Math.max(1, sizes.size());
@@ -185,7 +188,8 @@ record MapLayout(
                 places.isEmpty() ? 0 : columns);
     }
 
-    /// Returns a copy in which each lane has its failure impact.
+    /// Returns a copy of the layout in which each lane carries the impact of all its members
+    /// failing.
     MapLayout withImpacts(Function<Lane, Optional<FailureImpact>> impacts) {
         return new MapLayout(
                 lanes.stream()

@@ -32,7 +32,9 @@ final class MapMenu {
         this.actions = actions;
     }
 
-    /// @param add adds a member to a lane
+    /// Installs the context menus on the map and the maintenance tray.
+    ///
+    /// @param add starts adding a member to the clicked lane
     void installOn(
             MapStage stage,
             MaintenanceTray tray,

@@ -21,7 +21,8 @@ final class MapSelection {
         this.changed = changed;
     }
 
-    /// Sets whether the cards are out of reach of mouse, keys and menus, as those of the past are.
+    /// Sets whether the map's cards ignore mouse, keys and menus, as they do while a past state is
+    /// shown.
     void lock(boolean nowLocked) {
         locked = nowLocked;
     }
@@ -43,7 +44,8 @@ final class MapSelection {
         return instance;
     }
 
-    /// Updates the highlight without changing the window's selection.
+    /// Sets the members or the instance highlighted on the map, without changing the window's
+    /// selection.
     ///
     /// @param newInstance null if no instance is selected
     void mark(Set<String> newMembers, @Nullable InstanceKey newInstance) {

@@ -23,8 +23,8 @@ import javafx.scene.shape.Rectangle;
 import javafx.scene.transform.Affine;
 import org.jspecify.annotations.Nullable;
 
-/// The viewport that shows the lanes through a camera. Only visible cards are nodes; at low zoom,
-/// members are drawn as marks on a canvas instead.
+/// The pannable, zoomable viewport of the cluster map. Only visible member cards are JavaFX nodes;
+/// at low zoom, members are drawn as dots on a canvas instead.
 final class MapStage extends Region {
     private final Function<ExpectedMember, ExpectedCard> newExpected;
     private final CardTexts texts;
@@ -48,6 +48,8 @@ final class MapStage extends Region {
     private PastMap.Marks differing = PastMap.Marks.NONE;
     private Function<CardContent, String> duties = _ -> "";
 
+    /// Creates an empty map viewport.
+    ///
     /// @param newExpected creates the card of a server that is expected to join
     MapStage(
             Supplier<MemberCard> newCard,
@@ -74,6 +76,8 @@ final class MapStage extends Region {
         sceneProperty().subscribe((_, _) -> pool.trim());
     }
 
+    /// Draws a layout of the cluster's current state.
+    ///
     /// @param newDuties gives the text that a card shows in place of its instances; empty for none
     void show(MapLayout newLayout, Function<CardContent, String> newDuties) {
         duties = newDuties;
@@ -81,7 +85,7 @@ final class MapStage extends Region {
         draw(newLayout);
     }
 
-    /// Shows a past map, with nothing selected and no failure previewed.
+    /// Draws a layout of a past cluster state, with nothing selected and no failure previewed.
     void showPast(MapLayout newLayout, PastMap.Marks newDiffering) {
         duties = _ -> "";
         differing = newDiffering;
@@ -131,7 +135,7 @@ final class MapStage extends Region {
         lookThrough(camera.zoomed(factor, new Point2D(getWidth() / 2, getHeight() / 2)));
     }
 
-    /// Repaints cards and marks after the palette has changed.
+    /// Repaints the members and instances on the map after the colour palette has changed.
     void repaint() {
         pool.shown().forEach(MemberCard::repaint);
         look();
@@ -159,13 +163,14 @@ final class MapStage extends Region {
         look();
     }
 
-    /// The card under a point of this region.
+    /// Returns the position of the member card at a point in this region's coordinates, if any.
     Optional<MapLayout.Place> placeAt(double x, double y) {
         var point = camera.toMap(x, y);
         return layout.places().stream().filter(place -> place.bounds().contains(point)).findFirst();
     }
 
-    /// Returns the member at a point of this region, if it is drawn as a mark instead of a card.
+    /// Returns the member at a point of this region, if the zoom is so low that it is drawn as a
+    /// dot instead of a card.
     Optional<CardContent> markAt(double x, double y) {
         return placeAt(x, y).filter(place -> cardOf(place).isEmpty()).map(MapLayout.Place::card);
     }
@@ -182,7 +187,7 @@ final class MapStage extends Region {
         return layout.lanes().stream().filter(lane -> lane.bounds().contains(point)).findFirst();
     }
 
-    /// The instance whose dot is under a point of the scene.
+    /// Returns the instance whose dot is at a point in scene coordinates, if any.
     Optional<InstanceDot> dotAt(Point2D scene) {
         var point = sceneToLocal(scene);
         return placeAt(point.getX(), point.getY())
@@ -324,8 +329,9 @@ final class MapStage extends Region {
                 .toList();
     }
 
-    /// Returns the content of every card on the map: from its node if it has one, otherwise from
-    /// the layout. Creating nodes for a thousand marks or off-screen cards would take seconds.
+    /// Returns the content of every member card on the map: from its node if it has one, otherwise
+    /// from the layout. Creating nodes for a thousand zoomed-out or off-screen members would take
+    /// seconds.
     List<CardContent> contents() {
         return layout.places().stream()
                 .map(place -> cardOf(place).flatMap(MemberCard::content).orElse(place.card()))

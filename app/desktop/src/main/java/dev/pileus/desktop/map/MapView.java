@@ -26,8 +26,9 @@ import javafx.scene.Node;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
-/// The map as a view of the window. It outlives its nodes, which are recreated when the language
-/// changes, and so preserves the chosen lane mode.
+/// The cluster map as a view of the window. It outlives its nodes, which are recreated when the
+/// language changes, and so preserves whether members are arranged by failure domain, group or Raft
+/// role.
 public final class MapView implements Content {
     private final Shell shell;
     private final ShownCluster cluster;
@@ -45,12 +46,13 @@ public final class MapView implements Content {
         this.actions = actions;
     }
 
-    /// Sets what is shown below the map; call it before the map is opened.
+    /// Sets the content shown below the map; call it before the map is opened.
     public void showBelow(Content content) {
         below = Optional.of(content);
     }
 
-    /// Returns the past moment that is shown in place of the present, if any.
+    /// Returns the property with the past cluster state that the map shows; empty while it shows
+    /// the present.
     public ObjectProperty<Optional<PastMap>> past() {
         return past;
     }
@@ -92,7 +94,8 @@ public final class MapView implements Content {
         below.ifPresent(content -> map.addBelow(content.open(messages, lifetime)));
         drawn = map;
         lifetime.atEnd(() -> drawn = null);
-        // Updates pause while another view is shown, and resume with the latest image.
+        // Pauses map updates while another view is shown, and resumes with the latest cluster
+        // state.
         lifetime.follow(cluster.image().when(node.parentProperty().isNotNull()), map::show);
         lifetime.follow(
                 shell.selection().entity(), entity -> map.mark(members(entity), instance(entity)));
@@ -100,8 +103,8 @@ public final class MapView implements Content {
         return node;
     }
 
-    /// Returns what the map shows, read from its nodes; empty while it is not open or shows no
-    /// cluster.
+    /// Returns the map's content for `--dump`, read from its nodes; empty while the map is not open
+    /// or shows no cluster.
     public Optional<MapDump> dump(MapDump.Pills pills) {
         return Optional.ofNullable(drawn)
                 .filter(_ -> !cluster.image().get().equals(ClusterImage.nothing()))

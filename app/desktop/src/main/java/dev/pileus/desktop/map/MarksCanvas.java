@@ -54,7 +54,8 @@ final class MarksCanvas extends Canvas {
         graphics.setGlobalAlpha(1);
     }
 
-    /// Outlines the lanes, since the gaps between them can shrink to a pixel at this zoom.
+    /// Outlines the map's lanes, since the gaps between them can shrink to a pixel at the lowest
+    /// zoom.
     private void outlineLanes(MapLayout layout, Camera camera) {
         var graphics = getGraphicsContext2D();
         graphics.setGlobalAlpha(FADED);

@@ -18,8 +18,8 @@ import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 
-/// The card of a member on the map. Cards are pooled: [#show] assigns new content to a card. The
-/// positions of its parts are taken from the reference picture.
+/// The card of a member on the cluster map. Cards are pooled: [#show] assigns new content to a
+/// card. The positions of its labels and bars follow the design's reference picture.
 final class MemberCard extends Pane {
     private static final PseudoClass COMPACT = PseudoClass.getPseudoClass("compact");
     private static final PseudoClass SELECTED = PseudoClass.getPseudoClass("selected");
@@ -72,8 +72,11 @@ final class MemberCard extends Pane {
                         groups, needed, tag);
     }
 
-    /// @param newDuty what the member does for the database, which replaces its instances and load;
-    ///   empty outside the Raft view
+    /// Fills the card with a member's data at a level of detail; does nothing if both are
+    /// unchanged.
+    ///
+    /// @param newDuty the description of the member's database role, which replaces its instances
+    ///     and load; empty outside the Raft view
     void show(CardContent newContent, String newDuty, Detail newDetail) {
         if (newContent.equals(content) && newDuty.equals(duty) && newDetail == detail) {
             return;
@@ -176,7 +179,7 @@ final class MemberCard extends Pane {
         }
     }
 
-    /// Shows how the member and its instances differ from the present.
+    /// Marks how the member and its instances in a past view of the map differ from the present.
     void showDifference(PastMap.Marks marks) {
         dots.ring(marks.instances());
         var text = content == null ? "" : texts.difference(marks, content);
@@ -187,7 +190,8 @@ final class MemberCard extends Pane {
         }
     }
 
-    /// Updates the label in the top right corner, which takes the place of the address.
+    /// Updates the tag that replaces the address in the card's top right corner: arriving
+    /// instances, the effect of a previewed failure, or a difference from the present.
     private void updateTag() {
         var previewed = content == null ? "" : texts.effect(effect, content);
         tag.setText(arriving > 0 ? texts.arrivals(arriving) : previewed + difference);
@@ -204,7 +208,7 @@ final class MemberCard extends Pane {
         return Optional.ofNullable(content);
     }
 
-    /// The instance whose dot is under a point of the scene.
+    /// Returns the instance whose dot is at a point in scene coordinates, if any.
     Optional<InstanceDot> dotAt(Point2D scene) {
         if (!dots.isVisible()) {
             return Optional.empty();
@@ -292,13 +296,15 @@ final class MemberCard extends Pane {
 
     /// The level of detail at which a card is drawn, which depends on the zoom.
     enum Detail {
-        /// Everything.
+        /// The highest level of detail, at which the card also shows the address, groups and
+        /// instance names.
         FULL,
-        /// Name, state, database role, instances and load, in a type that stays readable.
+        /// The level of detail that shows name, state, database role, instances and load, in a font
+        /// size that stays readable.
         MEDIUM,
-        /// Name, state and badges, in a larger type.
+        /// The level of detail that shows only name, state and role badges, in a larger font.
         COMPACT,
-        /// Only a coloured mark on the canvas, without a node.
+        /// The lowest level of detail: the member is a coloured dot on a canvas, with no card node.
         MARK;
 
         private static final double FULL_FROM = 0.72;

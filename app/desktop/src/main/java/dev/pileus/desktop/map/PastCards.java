@@ -9,12 +9,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Makes the cards of past moments. It keeps those of the last moment, since a step of the time
-/// slider changes few members. For one thread at a time.
+/// Builds the member cards for past states of the map. It caches those of the previous call, since
+/// a step of the time slider changes few members. Not thread-safe.
 public final class PastCards {
     private Map<String, Made> last = Map.of();
 
-    /// Returns a card for each member, in the state's order.
+    /// Returns a card for each member of a recorded cluster state, in the order of its member list.
     List<CardContent> of(MapState state) {
         var byMember = HashMap.<String, List<RecordedInstance>>newHashMap(state.members().size());
         state.instances()

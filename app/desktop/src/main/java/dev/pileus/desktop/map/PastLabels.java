@@ -7,7 +7,8 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 
-/// Marks the map as past: tints it, dates it in the toolbar, and says why it has no members.
+/// Shows that the map displays a past state: tints it, puts the time in the toolbar and, if it has
+/// no members, says why.
 final class PastLabels {
     private static final PseudoClass PAST = PseudoClass.getPseudoClass("past");
 

@@ -14,8 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// The map of a past moment, ready to be drawn. Its cards carry no verdict and no load. Immutable;
-/// create it in the background, since that takes time linear in the number of instances.
+/// The cluster map at a past time, ready to be drawn. Its member cards show neither quorum warnings
+/// nor load. Immutable; create it in the background, since that takes time linear in the number of
+/// instances.
 public final class PastMap {
     private final Instant at;
     private final List<CardContent> cards;
@@ -29,7 +30,7 @@ public final class PastMap {
         this.absence = absence;
     }
 
-    /// Returns the map of a recorded state.
+    /// Returns the map of a cluster state from the recorded history.
     ///
     /// @param marked the changes since then that are marked on the cards
     public static PastMap of(Instant at, MapState state, MapDifference marked, PastCards maker) {

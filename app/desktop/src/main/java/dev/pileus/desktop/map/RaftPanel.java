@@ -10,7 +10,8 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/// The figures above the Raft view: leader, votes, tolerated failures and successors.
+/// The summary above the Raft view: the leader, the voters that answer, the tolerated failures, and
+/// the members that would replace a voter.
 final class RaftPanel extends HBox {
     private final Messages messages;
     private final Label leader;

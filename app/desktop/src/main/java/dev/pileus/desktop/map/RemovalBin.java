@@ -8,8 +8,8 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
-/// Appears beside the tray while a card is being dragged: a drop removes the member from the
-/// cluster.
+/// The drop area that appears beside the maintenance tray while a member's card is dragged; a drop
+/// removes the member from the cluster.
 final class RemovalBin extends VBox {
     private static final PseudoClass TARGET = PseudoClass.getPseudoClass("target");
 

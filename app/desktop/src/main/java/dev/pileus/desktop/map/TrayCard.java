@@ -35,7 +35,7 @@ final class TrayCard extends VBox {
     private final ProgressBar progress = new ProgressBar();
     private @Nullable CardContent content;
 
-    /// Whether the member has failed a probe since it came into the tray.
+    /// Whether the member has failed a reachability probe since it entered the maintenance tray.
     private boolean wasAway;
 
     TrayCard(CardTexts texts, MapColours colours) {
@@ -53,7 +53,8 @@ final class TrayCard extends VBox {
         HBox.setHgrow(space, Priority.ALWAYS);
         var heading = new HBox(8, dot, name, badges, space, home);
         heading.setAlignment(Pos.CENTER_LEFT);
-        // Fixes the height, so that it is the same for dots and for a bar.
+        // Gives the instance row a fixed height, whether it shows one dot per instance or a summary
+        // bar.
         dotsRow.getChildren().add(dots);
         dotsRow.setAlignment(Pos.CENTER_LEFT);
         dotsRow.setMinHeight(16);
@@ -61,8 +62,10 @@ final class TrayCard extends VBox {
         getChildren().addAll(heading, state, dotsRow, progress);
     }
 
+    /// Fills the card with the data of a member in maintenance.
+    ///
     /// @param busy the progress of a running evacuation or restore; empty if there is none
-    /// @param low whether the tray is too low for the instances
+    /// @param low whether the tray is too short to show the instances
     void show(CardContent shown, Optional<TrayProgress> busy, boolean low) {
         content = shown;
         setId("card-" + shown.member());
@@ -103,7 +106,8 @@ final class TrayCard extends VBox {
         dots.repaint();
     }
 
-    /// Marks the member and its instances where they differ from the present.
+    /// Marks the member and its instances in a past view of the map where they differ from the
+    /// present.
     void showDifference(PastMap.Marks marks) {
         dots.ring(marks.instances());
         pseudoClassStateChanged(
@@ -118,7 +122,7 @@ final class TrayCard extends VBox {
         pseudoClassStateChanged(SELECTED, selected);
     }
 
-    /// The round mark of a member's state.
+    /// The coloured dot that shows a member's status.
     static final class StatusDot extends Region {
         StatusDot() {
             getStyleClass().setAll("status-dot");

@@ -1,5 +1,5 @@
-/// The map: lanes, member cards, raft edges, drag to evacuate and restore, and what it shows as
-/// JSON.
+/// The cluster map: member cards by failure domain or group, Raft replication edges, drag and drop
+/// to evacuate and restore, and a JSON dump of its content.
 @NullMarked
 package dev.pileus.desktop.map;
 

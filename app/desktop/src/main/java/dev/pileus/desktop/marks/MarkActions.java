@@ -24,7 +24,8 @@ import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 
-/// Lets a user say what the open cluster is for, and shows it.
+/// Lets the user mark the open cluster with a purpose, such as production, and as read-only; shows
+/// the mark in the window.
 public final class MarkActions {
     private final ClusterContext context;
     private final ConnectServices services;
@@ -34,7 +35,8 @@ public final class MarkActions {
         this.services = services;
     }
 
-    /// Offers it as long as the connection lasts.
+    /// Shows the cluster's purpose and read-only mark, and registers the action that changes it,
+    /// until the connection ends.
     public void offer() {
         show();
         context.lifetime().atEnd(() -> context.shell().mark().set(Optional.empty()));
@@ -47,7 +49,8 @@ public final class MarkActions {
                         _ -> ask()));
     }
 
-    /// Also over a connection that only looks: this is how it changes again.
+    /// Opens the form for the cluster's mark. It also opens on a read-only connection, since this
+    /// is how read-only is turned off.
     private void ask() {
         WizardDialog.open(
                 context.shell(),
@@ -70,8 +73,8 @@ public final class MarkActions {
         return purpose.name().toLowerCase(Locale.ROOT);
     }
 
-    /// A cluster that was only found is saved with its mark; a sandbox is marked as long as it is
-    /// open.
+    /// Applies a purpose and read-only mark to the connection and saves it, also for a cluster that
+    /// was not saved yet. A sandbox's mark is not saved and lasts only while it is open.
     private void mark(ConnectionMark mark) {
         context.connection().mark(mark);
         show();

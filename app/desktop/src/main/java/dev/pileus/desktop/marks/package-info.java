@@ -1,4 +1,5 @@
-/// What a cluster is for, said by the user: then the console is as careful as that needs.
+/// Lets the user mark a cluster with its purpose, such as production, or as read-only, which
+/// decides how the console guards changes.
 @NullMarked
 package dev.pileus.desktop.marks;
 

@@ -87,7 +87,8 @@ public final class ClusterMapActions implements MapActions {
         };
     }
 
-    /// Under a placement scriptlet, forecasts an evacuation or a removal in the background.
+    /// Predicts the effect of a drop on the map. If a placement scriptlet is set, an evacuation or
+    /// a removal is computed in the background.
     @Override
     public void forecast(Entity dragged, DropTarget target, Consumer<DragForecast> receiver) {
         boolean evacuates =
@@ -167,7 +168,7 @@ public final class ClusterMapActions implements MapActions {
             case Entity.Several(var members) when target instanceof DropTarget.NewDomain ->
                     changes.toNewDomain(members.stream().map(Entity::name).toList());
             default -> {
-                // no other entity can be dragged
+                // Ignores the drop: no other combination of entity and target makes a change.
             }
         }
     }
@@ -191,7 +192,7 @@ public final class ClusterMapActions implements MapActions {
             case FAILURE_DOMAINS -> changes.toDomain(members, lane.name());
             case GROUPS -> changes.toGroup(members, lane.name(), lane.leaves() ? lane.from() : "");
             case RAFT -> {
-                // the cluster assigns database roles itself
+                // Ignores a drop in the Raft view: the cluster assigns database roles itself.
             }
         }
     }

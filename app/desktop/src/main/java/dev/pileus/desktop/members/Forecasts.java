@@ -148,7 +148,8 @@ public final class Forecasts {
         return targets;
     }
 
-    /// Where the instances go, e.g. `2 → m1, 1 → m3`; empty when none moves.
+    /// Returns the number of evacuated instances per target member, e.g. `2 → m1, 1 → m3`; empty
+    /// when none moves.
     private String arrows(EvacuationPlan plan) {
         return arrows(targets(plan.instances()));
     }

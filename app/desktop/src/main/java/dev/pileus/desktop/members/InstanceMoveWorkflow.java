@@ -28,6 +28,8 @@ final class InstanceMoveWorkflow extends FormWorkflow {
     private final Consumer<String> finished;
     private final StringProperty target = new SimpleStringProperty("");
 
+    /// Creates the form, preselecting the eligible member with the lowest memory usage.
+    ///
     /// @param finished receives the name of the chosen member
     InstanceMoveWorkflow(
             ClusterImage image,

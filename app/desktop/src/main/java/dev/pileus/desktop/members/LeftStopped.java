@@ -47,7 +47,7 @@ public final class LeftStopped {
         }
     }
 
-    /// Starts watching the cluster.
+    /// Starts watching the cluster for instances that an evacuation or restore has left stopped.
     ///
     /// @param starter starts instances and reports the result to the user
     /// @param lifetime the lifetime of the connection

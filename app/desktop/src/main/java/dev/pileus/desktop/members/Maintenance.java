@@ -51,6 +51,8 @@ public final class Maintenance {
         restore(member, "");
     }
 
+    /// Shows the plan for restoring an evacuated member, with a choice of restore modes.
+    ///
     /// @param domain the member's new failure domain; empty to keep the current one
     void restore(String member, String domain) {
         var modes =
@@ -66,7 +68,8 @@ public final class Maintenance {
         return Phrase.of("plan.mode." + InstanceTexts.word(mode));
     }
 
-    /// Returns the computation of a forecast from the present image, for any thread.
+    /// Returns a task that previews a member's evacuation from the current cluster state; it may
+    /// run on any thread.
     Supplier<DragForecast> evacuationForecast(String member) {
         var forecasts = forecasts();
         var image = context.image();
@@ -76,7 +79,8 @@ public final class Maintenance {
                                 image, member, EvacuationMode.AUTOMATIC, context.remote()));
     }
 
-    /// Like [#evacuationForecast], for the removal of a member that has no volumes.
+    /// Returns a task that previews a member's removal, assuming that it has no custom volumes; it
+    /// may run on any thread.
     Supplier<DragForecast> removalForecast(String member) {
         var forecasts = forecasts();
         var image = context.image();

@@ -39,7 +39,7 @@ public final class MemberActions {
         this.leftStopped = leftStopped;
     }
 
-    /// Registers the actions until `lifetime` ends.
+    /// Registers the member actions, such as evacuate, restore and remove, until `lifetime` ends.
     public void offer(Actions actions, Lifetime lifetime) {
         actions.add(
                 Action.of(
@@ -113,8 +113,8 @@ public final class MemberActions {
                 lifetime);
     }
 
-    /// Returns the reason to disable the action for an offline member: a member runs its own
-    /// evacuation and restore.
+    /// Returns why evacuate and restore are disabled: the member, which runs both itself, does not
+    /// answer, or this client is restricted.
     private Optional<Phrase> silence(Entity entity) {
         return member(entity)
                 .filter(MemberImage::isSilent)
