@@ -25,7 +25,8 @@ import java.util.Set;
 /// var result = budget.run(() -> function.call(arguments));
 /// ```
 public final class Program {
-    /// Bounds the time and memory of compiling, in `char`s.
+    /// The maximum length of a program's source in `char`s, which bounds the time and memory of
+    /// compiling.
     private static final int LONGEST_SOURCE = 256 * 1024;
 
     private final List<Stmt> statements;
@@ -52,12 +53,12 @@ public final class Program {
         return new Program(statements, NameResolver.resolve(statements, names));
     }
 
-    /// Runs the top level, and returns fresh, frozen globals. Use them on one thread at a time, and
-    /// call their functions inside [RunBudget#run].
+    /// Runs the program's top-level statements, and returns fresh, frozen global variables. Use
+    /// them on one thread at a time, and call their functions inside [RunBudget#run].
     ///
     /// @param predeclared the host's values; reading a name that is missing here fails the run
     /// @throws StarlarkException if the program fails or exceeds the budget, or if the thread is
-    ///   interrupted, in which case it stays so
+    ///     interrupted, in which case it stays so
     public Map<String, Value> run(Map<String, Value> predeclared, RunBudget budget) {
         return budget.run(() -> ModuleRun.execute(statements, bindings, predeclared));
     }

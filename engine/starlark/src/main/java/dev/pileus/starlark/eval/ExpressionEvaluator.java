@@ -25,7 +25,8 @@ import java.util.HashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Evaluates expressions, and assigns to them, in one frame.
+/// Evaluates Starlark expressions, and assigns to assignment targets, with the variables of one
+/// call frame.
 final class ExpressionEvaluator {
     private final VariableFrame frame;
 
@@ -33,7 +34,8 @@ final class ExpressionEvaluator {
         this.frame = frame;
     }
 
-    /// Returns the value of an expression. An error gets the position of the innermost one.
+    /// Returns the value of an expression. An error gets the source position of the innermost
+    /// expression that failed.
     Value evaluate(Expr expression) {
         try {
             RunBudget.enter();
@@ -152,7 +154,8 @@ final class ExpressionEvaluator {
         };
     }
 
-    /// Runs the clauses of a comprehension from an index on, and the body in the innermost.
+    /// Runs a comprehension's `for` and `if` clauses from `index` on as nested loops and filters,
+    /// with `body` innermost.
     private void iterate(List<Expr.Clause> clauses, int index, Runnable body) {
         if (index == clauses.size()) {
             body.run();

@@ -32,12 +32,12 @@ public final class FunctionValue implements CallableValue {
         return definition.name();
     }
 
-    /// Returns the place of `def` or `lambda`.
+    /// Returns the source position of the function's `def` or `lambda` keyword.
     public SourcePosition position() {
         return definition.position();
     }
 
-    /// Returns the names of the parameters, without stars.
+    /// Returns the names of the parameters, without the `*` or `**` of variadic ones.
     public List<String> parameterNames() {
         return definition.parameters().stream()
                 .map(Expr.Parameter::name)

@@ -45,7 +45,8 @@ public final class ModuleRun {
         return bindings;
     }
 
-    /// Returns the host's value of a name, or else the universal one.
+    /// Returns the value that the host application has predeclared for a name, or else the Starlark
+    /// built-in of that name.
     Value predeclared(String name) {
         var value = predeclared.getOrDefault(name, Universe.VALUES.get(name));
         if (value == null) {
@@ -55,7 +56,8 @@ public final class ModuleRun {
         return value;
     }
 
-    /// Runs the body of a function, unless it is running already: the dialect has no recursion.
+    /// Runs the body of a function, and fails if that function is already running: this Starlark
+    /// dialect forbids recursion.
     Value withoutRecursion(Expr.FunctionLiteral function, Supplier<Value> body) {
         if (!running.add(function)) {
             throw StarlarkException.failure("function " + function.name() + " called recursively");

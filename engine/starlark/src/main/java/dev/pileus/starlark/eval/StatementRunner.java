@@ -29,7 +29,8 @@ final class StatementRunner {
         evaluator = new ExpressionEvaluator(frame);
     }
 
-    /// Runs a body, and returns its result.
+    /// Runs the statements of a function body or of the top level, and returns the value of its
+    /// `return`, or `None`.
     Value run(List<Stmt> body) {
         block(body);
         return result;
@@ -106,7 +107,8 @@ final class StatementRunner {
         return last[0] == Flow.RETURN ? Flow.RETURN : Flow.NEXT;
     }
 
-    /// Evaluates the operands of the target once, and before the right side.
+    /// Executes an augmented assignment such as `a[i] += x`. Evaluates `a` and `i` only once, and
+    /// before the right side.
     private void augment(Stmt.Augment statement) {
         UnaryOperator<Value> update =
                 old ->

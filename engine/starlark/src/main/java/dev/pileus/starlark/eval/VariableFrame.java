@@ -10,12 +10,14 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The variables of one call, or of the top level.
+/// The variables of one Starlark function call, or of a program's top level.
 final class VariableFrame {
     private final ModuleRun module;
     private final @Nullable VariableFrame enclosing;
     private final @Nullable Value[] slots;
 
+    /// Creates a frame with `size` unassigned variable slots.
+    ///
     /// @param enclosing the frame in which the called function was defined
     VariableFrame(ModuleRun module, @Nullable VariableFrame enclosing, int size) {
         RunBudget.scan(size);

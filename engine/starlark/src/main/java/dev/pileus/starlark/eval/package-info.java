@@ -1,4 +1,4 @@
-/// Runs a resolved syntax tree.
+/// Evaluates the syntax tree of a Starlark program whose names have been resolved.
 @NullMarked
 package dev.pileus.starlark.eval;
 

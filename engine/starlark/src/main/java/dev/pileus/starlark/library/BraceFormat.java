@@ -48,7 +48,8 @@ final class BraceFormat {
         return out.toValue();
     }
 
-    /// Expands `name!conversion:specification`, of which each part is optional.
+    /// Expands a replacement field `{name!conversion:specification}` of a format string; each of
+    /// its parts is optional.
     private void field(String field) {
         int colon = field.indexOf(':', Math.max(0, field.indexOf('!')));
         var head = colon < 0 ? field : field.substring(0, colon);

@@ -148,7 +148,8 @@ final class Conversions {
         return base;
     }
 
-    /// Parses lower-case text. Base 0 takes the base from a prefix, as a literal does.
+    /// Parses a lower-case string as an integer for the built-in `int`. Base 0 takes the base from
+    /// a prefix such as `0x`, as a literal does.
     private static Optional<BigInteger> parseInt(String text, int base) {
         boolean negative = text.startsWith("-");
         var unsigned = negative || text.startsWith("+") ? text.substring(1) : text;

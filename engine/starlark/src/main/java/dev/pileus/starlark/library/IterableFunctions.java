@@ -26,7 +26,8 @@ import java.util.stream.IntStream;
 final class IterableFunctions {
     private IterableFunctions() {}
 
-    /// Returns the elements of the optional only argument, for `list` and `tuple`.
+    /// Returns the elements of the iterable passed to `list`, `tuple` or `set`; empty if the call
+    /// has no argument.
     static List<Value> elements(BuiltinCall call) {
         var arguments = call.positional(0, 1);
         return arguments.has(0) ? arguments.iterable(0).toList() : List.of();
@@ -113,7 +114,8 @@ final class IterableFunctions {
                         .toList());
     }
 
-    /// Implements `min` with `LESS` and `max` with `GREATER`. The first of equal elements wins.
+    /// Implements the built-ins `min`, if `better` is `LESS`, and `max`, if it is `GREATER`. Of
+    /// equal elements, the first is returned.
     static Value extreme(BuiltinCall call, TokenKind better) {
         var positional = call.arguments().positional();
         if (positional.isEmpty()) {
@@ -136,7 +138,7 @@ final class IterableFunctions {
                 .element();
     }
 
-    /// Sorts stably, also in reverse.
+    /// Implements the built-in `sorted`. The sort is stable, also with `reverse=True`.
     static Value sorted(BuiltinCall call) {
         var arguments = call.bind(1, "iterable", "key", "reverse");
         var iterable = arguments.iterable(0);

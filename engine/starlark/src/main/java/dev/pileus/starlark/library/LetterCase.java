@@ -6,7 +6,8 @@ import dev.pileus.starlark.value.StringValue;
 import dev.pileus.starlark.value.Value;
 import dev.pileus.starlark.value.ValuePrinter;
 
-/// The string methods that test and change case. Each code point maps to one, whatever the locale.
+/// The Starlark string methods that test and change letter case. Each code point maps to exactly
+/// one code point, whatever the locale.
 final class LetterCase {
     private static final int NONE = -1;
 

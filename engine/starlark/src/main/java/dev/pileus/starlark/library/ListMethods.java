@@ -9,7 +9,7 @@ import dev.pileus.starlark.value.ValueComparison;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
-/// The methods of lists.
+/// The methods of Starlark lists, such as `append` and `pop`.
 final class ListMethods {
     static final MethodTable<ListValue> TABLE =
             new MethodTable<>(ListValue.class)

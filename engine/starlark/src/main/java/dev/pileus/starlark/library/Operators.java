@@ -24,9 +24,11 @@ import java.util.ArrayList;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Implements the unary and binary operators but `and` and `or`, which the evaluator cuts short.
+/// Implements Starlark's unary and binary operators, except `and` and `or`, which the evaluator
+/// short-circuits.
 public final class Operators {
-    /// The size at which starlark-go refuses a repetition, whatever memory there is.
+    /// The result size from which a repetition such as `"a" * n` is refused whatever the memory
+    /// budget, as in starlark-go.
     private static final long EXCESSIVE_REPEAT = 1L << 30;
 
     private Operators() {}
@@ -156,7 +158,8 @@ public final class Operators {
         return Optional.empty();
     }
 
-    /// Returns how often to repeat a value, after checking that the result fits the memory.
+    /// Returns the repeat count for `value * times`, after checking that the result fits the run's
+    /// memory budget.
     private static int repetitions(SizedValue value, IntValue times, int elementBytes) {
         if (value.size() == 0) {
             return 0;
@@ -196,7 +199,8 @@ public final class Operators {
         };
     }
 
-    /// Lets `[] in {}` be false instead of an error, as in starlark-go.
+    /// Returns whether a value can be a dictionary key, so that `[] in {}` is false instead of an
+    /// error, as in starlark-go.
     private static boolean isHashable(Value value) {
         try {
             value.hash();

@@ -10,7 +10,7 @@ import dev.pileus.starlark.value.Value;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// The methods of sets.
+/// The methods of Starlark sets, such as `add` and `union`.
 final class SetMethods {
     static final MethodTable<SetValue> TABLE =
             new MethodTable<>(SetValue.class)

@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
-/// The table of all string methods, and those that search and replace.
+/// The table of all Starlark string methods, and the implementations of those that search and
+/// replace.
 final class StringMethods {
     static final MethodTable<StringValue> TABLE =
             new MethodTable<>(StringValue.class)
@@ -113,7 +114,8 @@ final class StringMethods {
         return out.append(string.octets().substring(copied)).toValue();
     }
 
-    /// Returns where a part occurs without overlap. The empty string occurs around each code point.
+    /// Returns the indexes of the non-overlapping occurrences of a substring. The empty string
+    /// occurs before and after each code point.
     private static IntStream occurrences(StringValue string, String part, int from, int to) {
         return IntStream.iterate(
                 string.find(part, from, to),

@@ -112,7 +112,8 @@ final class StringSplitting {
         return fields;
     }
 
-    /// Finds the separators from the left, as starlark-go does, which matters if they overlap.
+    /// Implements `rsplit` with a separator. Finds the separators from the left, as starlark-go
+    /// does, which matters if they overlap.
     private static List<Value> fieldsFromRight(StringValue string, String separator, long most) {
         var fields = fields(string, separator, Long.MAX_VALUE);
         var joined = fields.subList(0, (int) Math.max(1, fields.size() - most));

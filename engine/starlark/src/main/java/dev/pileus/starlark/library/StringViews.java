@@ -20,7 +20,8 @@ final class StringViews {
 
     private StringViews() {}
 
-    /// The bytes of a value, as numbers or as strings of length 1.
+    /// The result of `elems()` or `elem_ords()`: the bytes of a string or bytes value, as numbers
+    /// or as strings of length 1.
     record Elements(OctetsValue source, String method, boolean numbers)
             implements IndexableValue, IterableValue {
         @Override

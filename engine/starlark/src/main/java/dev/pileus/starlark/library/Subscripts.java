@@ -53,7 +53,7 @@ public final class Subscripts {
             throw StarlarkException.failure("zero is not a valid slice step");
         }
         long size = sequence.size();
-        // Going backwards, the bounds lie between the last element and the place before the first.
+        // Clamps the slice bounds to 0..size or, for a negative step, to -1..size-1.
         long low = step > 0 ? 0 : -1;
         long high = size + low;
         long from = Math.clamp(bound(start, "start", size, step > 0 ? low : high), low, high);
@@ -85,7 +85,8 @@ public final class Subscripts {
 
     /// The part of a sequence that a method's optional `start` and `end` arguments select.
     record Span(int from, int to) {
-        /// Reads the argument at `first` and the one after it.
+        /// Returns the range that a method's optional `start` and `end` arguments select; they are
+        /// at the positions `first` and `first + 1`.
         static Span of(BuiltinCall call, BoundArguments arguments, int first, long size) {
             return StarlarkException.prefixing(
                     call.name() + ": ",

@@ -26,7 +26,8 @@ public final class Universe {
     private static final int FNV_OFFSET = 0x811c9dc5;
     private static final int FNV_PRIME = 0x01000193;
 
-    /// The values by name. `print` discards its output; a host that wants it predeclares its own.
+    /// Starlark's built-in constants and functions by name. `print` discards its output; a host
+    /// application that wants the output predeclares its own `print`.
     public static final Map<String, Value> VALUES =
             Map.ofEntries(
                     Map.entry("None", NoneValue.NONE),
@@ -113,7 +114,8 @@ public final class Universe {
         throw call.error("value of type " + value.type() + " has no len");
     }
 
-    /// Uses the functions that the specification prescribes: Java's for strings, FNV-1a for bytes.
+    /// Implements the built-in `hash` with the algorithms that the Starlark specification
+    /// prescribes: Java's `String.hashCode` for strings, FNV-1a for bytes.
     private static Value hash(BuiltinCall call) {
         return switch (call.single()) {
             case StringValue string -> IntValue.of(string.text().hashCode());
@@ -146,7 +148,8 @@ public final class Universe {
         return BoolValue.of(findQuietly(arguments.get(0), arguments.string(1).text()).isPresent());
     }
 
-    /// Treats a name that a host's value refuses as absent.
+    /// Looks up a field or method for `hasattr`, or for `getattr` with a default. An evaluation
+    /// error from the lookup counts as an absent attribute.
     private static Optional<Value> findQuietly(Value receiver, String name) {
         try {
             return ValueAttributes.find(receiver, name);

@@ -33,7 +33,7 @@ public final class ValueAttributes {
                 : methods(receiver).flatMap(table -> table.bind(receiver, name));
     }
 
-    /// Returns the names in alphabetical order.
+    /// Returns the names of a value's fields or methods in alphabetical order.
     static List<String> names(Value receiver) {
         var names =
                 receiver instanceof StructuredValue structure

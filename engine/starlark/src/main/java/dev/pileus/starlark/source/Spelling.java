@@ -6,7 +6,8 @@ import java.util.stream.IntStream;
 
 /// Suggests the name that a misspelt one was meant to be.
 public final class Spelling {
-    /// Longer names get no suggestion, since the comparison takes quadratic time.
+    /// The maximum length of a name that gets a spelling suggestion, since the comparison takes
+    /// quadratic time.
     private static final int LONGEST = 64;
 
     private Spelling() {}

@@ -36,7 +36,7 @@ public final class StarlarkException extends RuntimeException {
         this.position = position;
     }
 
-    /// Returns the error for invalid text.
+    /// Returns a syntax error at a position in the program's source.
     public static StarlarkException syntax(SourcePosition position, String message) {
         return new StarlarkException(Kind.SYNTAX, message, position);
     }
@@ -46,7 +46,8 @@ public final class StarlarkException extends RuntimeException {
         return new StarlarkException(Kind.EVALUATION, message);
     }
 
-    /// Returns the result of an action, and prefixes the message of an operation that fails in it.
+    /// Runs an action and returns its result. If it throws an evaluation error, rethrows that with
+    /// `prefix` before the message.
     public static <T> T prefixing(String prefix, Supplier<T> action) {
         try {
             return action.get();
@@ -66,7 +67,8 @@ public final class StarlarkException extends RuntimeException {
         return Objects.requireNonNull(super.getMessage());
     }
 
-    /// Returns the innermost place of the error; empty if no code of the program was running.
+    /// Returns the source position of the innermost expression or statement that failed; empty if
+    /// no code of the program was running.
     public Optional<SourcePosition> position() {
         return Optional.ofNullable(position);
     }

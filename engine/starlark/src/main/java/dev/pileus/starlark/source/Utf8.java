@@ -85,7 +85,8 @@ public final class Utf8 {
         return valid ? codePoint : -1;
     }
 
-    /// Returns the length of the sequence that a byte starts, or 0 if it starts none.
+    /// Returns the length of the UTF-8 sequence that a lead byte starts, or 0 if the byte cannot
+    /// start one.
     private static int announcedWidth(char first) {
         int leadingOnes = Integer.numberOfLeadingZeros(~first << 24);
         return switch (leadingOnes) {

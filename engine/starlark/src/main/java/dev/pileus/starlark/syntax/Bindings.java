@@ -16,7 +16,7 @@ public final class Bindings {
             new IdentityHashMap<>();
     private final LexicalBlock topLevel;
 
-    /// The storage of a variable.
+    /// The location of a variable: its call frame and its slot in that frame.
     ///
     /// @param hops the number of frames between its use and its declaration
     public record Variable(int hops, int slot, boolean global) {}
@@ -30,7 +30,8 @@ public final class Bindings {
         return Optional.ofNullable(variables.get(name));
     }
 
-    /// Returns the number of slots of a function. The parameters have the first, in their order.
+    /// Returns the number of variable slots in a function's frame. Its parameters take the first
+    /// slots, in their order.
     public int frameSize(Expr.FunctionLiteral function) {
         return Objects.requireNonNull(frameSizes.get(function));
     }

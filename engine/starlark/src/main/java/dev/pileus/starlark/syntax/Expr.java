@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /// An expression of the syntax tree.
 public sealed interface Expr {
-    /// Returns the place to which errors point: the operator, or else the first token.
+    /// Returns the source position that errors report for this expression: that of its operator, or
+    /// else of its first token.
     SourcePosition position();
 
     record Identifier(SourcePosition position, String name) implements Expr {}
@@ -71,13 +72,13 @@ public sealed interface Expr {
 
     /// The form of an argument or parameter.
     enum Form {
-        /// `x`
+        /// A positional argument or a required parameter: `x`.
         PLAIN,
-        /// `x=1`
+        /// A keyword argument or a parameter with a default: `x=1`.
         NAMED,
-        /// `*x`, or a bare `*` among parameters
+        /// A variadic argument or parameter `*x`, or a bare `*` among parameters.
         STAR,
-        /// `**x`
+        /// A variadic keyword argument or parameter: `**x`.
         STAR_STAR
     }
 

@@ -26,7 +26,7 @@ final class Lexer {
         return in.position();
     }
 
-    /// Returns the next token; `END` for ever at the end of the text.
+    /// Returns the next token. At the end of the source, every further call returns `END`.
     Lexeme next() {
         if (atLineStart && pending.isEmpty()) {
             startLine();
@@ -85,7 +85,8 @@ final class Lexer {
         }
     }
 
-    /// Ends the last line if it is inside a block and has no line break.
+    /// Returns the token at the end of the source: `END`, or first a `NEWLINE` if the last line is
+    /// in an indented block and has no line break.
     private Lexeme endOfText() {
         atLineStart = indents.size() > 1;
         return new Lexeme(atLineStart ? TokenKind.NEWLINE : TokenKind.END, "", in.position());

@@ -8,12 +8,14 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The names that the top level, a function or a comprehension declares.
+/// A lexical scope: the variables that a program's top level, a function or a comprehension
+/// declares.
 final class LexicalBlock {
     private final @Nullable LexicalBlock parent;
     private final Map<String, Integer> slots = new LinkedHashMap<>();
 
-    /// The block whose frame holds the variables: this one, unless it is a comprehension.
+    /// The block whose call frame holds this block's variables: the block itself or, for a
+    /// comprehension, the surrounding function or top level.
     private final LexicalBlock owner;
 
     private int frameSize;
@@ -47,7 +49,8 @@ final class LexicalBlock {
         return Collections.unmodifiableMap(slots);
     }
 
-    /// Gives a name a slot, unless it has one in this block.
+    /// Declares a variable by giving it a slot in the frame, unless this block has already declared
+    /// it.
     void declare(String name) {
         slots.computeIfAbsent(name, _ -> owner.frameSize++);
     }

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 /// Binds each name of a program to its variable, and checks the rules that the grammar cannot
 /// express, such as where `break` may stand and that a global is assigned once.
 public final class NameResolver {
-    /// Bounds the trees that the parser builds without recursion, such as `a + b + c + …`.
+    /// The maximum depth of an expression tree. It bounds the trees that the parser builds without
+    /// recursion, such as `a + b + c + …`.
     private static final int DEEPEST_EXPRESSION = 300;
 
     private final Set<String> predeclared;
@@ -178,7 +179,8 @@ public final class NameResolver {
         expression(entry.value());
     }
 
-    /// Resolves the first iterable outside of the comprehension, so `[x for x in x]` is valid.
+    /// Resolves the names of a comprehension. Its first iterable is resolved in the enclosing
+    /// scope, so that `[x for x in x]` is valid.
     private void comprehension(List<Expr.Clause> clauses, Runnable result) {
         var first = (Expr.ForClause) clauses.getFirst();
         expression(first.iterable());
@@ -233,7 +235,7 @@ public final class NameResolver {
         }
     }
 
-    /// Names an expression as starlark-go does.
+    /// Returns starlark-go's name for a kind of expression, such as `callexpr`, for error messages.
     private static String describe(Expr expression) {
         return switch (expression) {
             case Expr.Binary _ -> "binaryexpr";

@@ -7,7 +7,8 @@ import java.util.Map;
 
 /// Scans the literals of integers and floats.
 final class NumberLiterals {
-    /// Bounds the conversion, which takes quadratic time.
+    /// The maximum number of digits of an integer literal, since its conversion to `BigInteger`
+    /// takes quadratic time.
     private static final int MOST_DIGITS = 4096;
 
     private NumberLiterals() {}

@@ -93,7 +93,8 @@ final class OperandParser {
         return new Expr.Entry(key, expressions.single());
     }
 
-    /// Parses the items after the first, and the closing bracket.
+    /// Parses the rest of a list or dictionary literal after its first item, including the closing
+    /// bracket.
     private <T> List<T> rest(T first, Supplier<T> item, TokenKind closing) {
         var items = new ArrayList<>(List.of(first));
         while (in.accept(TokenKind.COMMA) && !in.at(closing)) {

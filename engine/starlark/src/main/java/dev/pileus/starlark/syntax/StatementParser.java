@@ -65,7 +65,8 @@ public final class StatementParser {
         return new Stmt.For(start, target, expressions.tuple(false), block());
     }
 
-    /// Parses a colon, and the rest of the line or the indented lines below.
+    /// Parses the body of a `def`, `if` or `for`: a colon, then the rest of the line or the
+    /// indented lines below.
     private List<Stmt> block() {
         in.expect(TokenKind.COLON);
         if (!in.accept(TokenKind.NEWLINE)) {

@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /// A statement of the syntax tree.
 public sealed interface Stmt {
-    /// Returns the place to which errors point: the operator, or else the first token.
+    /// Returns the source position that errors report for this statement: that of its operator, or
+    /// else of its first token.
     SourcePosition position();
 
     record Evaluate(SourcePosition position, Expr expression) implements Stmt {}
@@ -14,7 +15,8 @@ public sealed interface Stmt {
     /// An assignment, or a `def`, which assigns a function to its name.
     record Assign(SourcePosition position, Expr target, Expr value) implements Stmt {}
 
-    /// An assignment such as `x += 1`, whose operator is `PLUS`.
+    /// An augmented assignment such as `x += 1`. `operator` is the binary operator, `PLUS` in that
+    /// example.
     record Augment(SourcePosition position, TokenKind operator, Expr target, Expr value)
             implements Stmt {}
 

@@ -129,7 +129,7 @@ public enum TokenKind {
                 : Optional.empty();
     }
 
-    /// Returns the text for error messages, in which punctuation is quoted.
+    /// Returns how error messages name this kind of token, with punctuation in quotes.
     String quoted() {
         return Character.isLetter(text.charAt(0)) ? text : "'" + text + "'";
     }

@@ -74,7 +74,7 @@ final class TokenStream {
         return List.copyOf(items);
     }
 
-    /// Runs a rule that may contain itself.
+    /// Runs a recursive grammar rule, and fails with a syntax error beyond 100 levels of nesting.
     <T> T nested(Supplier<T> rule) {
         if (++depth > DEEPEST_NESTING) {
             throw error("excessive nesting");
@@ -93,7 +93,8 @@ final class TokenStream {
         return at(TokenKind.RESERVED) ? current.text() : kind().quoted();
     }
 
-    /// Returns an error that points behind the current token, as those of starlark-go do.
+    /// Returns a syntax error positioned just after the current token, as starlark-go positions its
+    /// errors.
     StarlarkException error(String message) {
         return StarlarkException.syntax(lexer.position(), message);
     }

@@ -11,7 +11,10 @@ public final class BoundArguments {
     private final List<String> names;
     private final Map<Integer, Value> values;
 
-    /// @param names the parameters; empty if they have only numbers
+    /// Creates the arguments of one call of a built-in function.
+    ///
+    /// @param names the parameter names for error messages; empty if the parameters are only
+    ///     positional, and so are reported by number
     BoundArguments(String function, List<String> names, Map<Integer, Value> values) {
         this.function = function;
         this.names = names;

@@ -14,12 +14,14 @@ public record BuiltinCall(String name, CallArguments arguments) {
         return StarlarkException.failure(name + ": " + message);
     }
 
-    /// Returns the result of an action, and puts the function's name before its errors.
+    /// Runs an action and returns its result. An evaluation error gets the built-in function's name
+    /// before its message.
     public Value named(Supplier<Value> action) {
         return StarlarkException.prefixing(name + ": ", action);
     }
 
-    /// Runs an action as [#named] does, and returns `None`.
+    /// Runs an action that has no result, and returns `None`. An evaluation error gets the built-in
+    /// function's name before its message.
     public Value perform(Runnable action) {
         return named(() -> {
             action.run();
@@ -49,7 +51,7 @@ public record BuiltinCall(String name, CallArguments arguments) {
         return new BoundArguments(name, List.of(), byIndex());
     }
 
-    /// Accepts the parameters by position or by keyword.
+    /// Binds the call's arguments to the named parameters, by position or by keyword.
     ///
     /// @param required how many of the first parameters must be given
     public BoundArguments bind(int required, String... parameters) {
@@ -83,7 +85,8 @@ public record BuiltinCall(String name, CallArguments arguments) {
         return new BoundArguments(name, names, values);
     }
 
-    /// Accepts the optional parameters by keyword, and leaves positional arguments to the caller.
+    /// Binds the call's keyword arguments to the named optional parameters, and leaves positional
+    /// arguments to the caller.
     public BoundArguments keywords(String... parameters) {
         var keywords = new CallArguments(arguments.position(), List.of(), arguments.keywords());
         return new BuiltinCall(name, keywords).bind(0, parameters);

@@ -14,7 +14,9 @@ public final class BuiltinFunction implements CallableValue {
         this(name, null, body);
     }
 
-    /// @param receiver the value of which this is a method
+    /// Creates a built-in function, or a method bound to a receiver.
+    ///
+    /// @param receiver the value that the method is called on; null for a plain function
     public BuiltinFunction(
             String name, @Nullable Value receiver, Function<BuiltinCall, Value> body) {
         this.name = name;

@@ -1,6 +1,7 @@
 package dev.pileus.starlark.value;
 
-/// Binary data. The constructor charges nothing, and is meant for the literals of a program.
+/// A Starlark bytes value. The constructor charges no memory to the run's budget, and is meant for
+/// the literals of a program.
 public record BytesValue(String octets) implements OctetsValue {
     public static BytesValue ofOctets(String octets) {
         RunBudget.allocate((long) RunBudget.OBJECT + octets.length());

@@ -1,6 +1,6 @@
 package dev.pileus.starlark.value;
 
-/// A function.
+/// A Starlark value that can be called: a built-in function or one that the program defines.
 public interface CallableValue extends Value {
     String name();
 

@@ -2,7 +2,7 @@ package dev.pileus.starlark.value;
 
 import java.util.Optional;
 
-/// A dictionary.
+/// A Starlark dictionary.
 public final class DictValue extends HashedValue {
     public Optional<Value> get(Value key) {
         return lookUp(key);

@@ -48,7 +48,8 @@ public record FloatValue(double value) implements NumberValue {
                 : Double.hashCode(value);
     }
 
-    /// Formats as `%e`, `%f` or `%g` do. A capital letter gives a capital `E`.
+    /// Formats the number as the conversions `%e`, `%f` or `%g` do. An upper-case conversion writes
+    /// the exponent with `E`.
     public String format(char conversion) {
         if (!Double.isFinite(value)) {
             return Double.isNaN(value) ? "nan" : value > 0 ? "+inf" : "-inf";
@@ -69,7 +70,8 @@ public record FloatValue(double value) implements NumberValue {
         return sign + (Character.isUpperCase(conversion) ? text.replace('e', 'E') : text);
     }
 
-    /// Returns the fewest digits that identify the magnitude, always with a point or an exponent.
+    /// Formats the absolute value with the fewest digits that identify it, always with a decimal
+    /// point or an exponent.
     private String shortest() {
         var digits = BigDecimal.valueOf(Math.abs(value)).stripTrailingZeros();
         if (exponent(digits) < -4 || exponent(digits) >= DECIMALS) {

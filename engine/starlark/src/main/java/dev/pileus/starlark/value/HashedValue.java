@@ -15,7 +15,7 @@ public abstract sealed class HashedValue implements SizedValue, IterableValue
     private final SequencedMap<Key, Value> table = new LinkedHashMap<>();
     private final Mutability mutability = new Mutability("hash table");
 
-    /// Gives a value the equality of the language, in which `1 == 1.0`.
+    /// Wraps a value as a Java map key that uses Starlark's equality, in which `1 == 1.0`.
     private record Key(Value value, int hash) {
         Key(Value value) {
             this(value, value.hash());
@@ -52,7 +52,8 @@ public abstract sealed class HashedValue implements SizedValue, IterableValue
 
     public void clear() {
         mutability.check("clear");
-        // Map.clear takes time for the table's capacity, which a program is not charged for.
+        // Removes the entries one by one: Map.clear takes time proportional to the table's
+        // capacity, which is not charged to the run's budget.
         while (!table.isEmpty()) {
             table.pollFirstEntry();
         }

@@ -6,12 +6,13 @@ import org.jspecify.annotations.Nullable;
 
 /// An integer of up to [#MOST_BITS] bits.
 public final class IntValue implements NumberValue {
-    /// Keeps each arithmetic operation short, since it cannot be interrupted.
+    /// The maximum size of an integer in bits. It keeps each arithmetic operation short, since an
+    /// operation cannot be interrupted.
     public static final int MOST_BITS = 32_768;
 
     private final long small;
 
-    /// The value if it does not fit a `long`.
+    /// The integer's value if it does not fit a `long`; otherwise null.
     private final @Nullable BigInteger large;
 
     private IntValue(long small, @Nullable BigInteger large) {
@@ -59,7 +60,8 @@ public final class IntValue implements NumberValue {
         return integer.small;
     }
 
-    /// Returns the value, and charges for an operation that is quadratic in its length.
+    /// Returns the value as a `BigInteger`. For a value beyond 64 bits, charges the run's step
+    /// budget for an operation that is quadratic in its length.
     public BigInteger big() {
         if (large == null) {
             return BigInteger.valueOf(small);

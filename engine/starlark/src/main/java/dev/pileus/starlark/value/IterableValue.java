@@ -8,8 +8,8 @@ import java.util.function.Predicate;
 
 /// A value that a `for` loop can traverse.
 public interface IterableValue extends Value {
-    /// Visits the elements until the visitor returns false. Each costs a step, and the value
-    /// refuses changes meanwhile.
+    /// Visits the elements until the visitor returns false. Each element is charged as one step of
+    /// the run's budget, and the collection cannot be modified during the visit.
     ///
     /// @return whether the visitor accepted all elements
     boolean visit(Predicate<Value> visitor);

@@ -2,7 +2,7 @@ package dev.pileus.starlark.value;
 
 import java.util.List;
 
-/// A list.
+/// A Starlark list.
 public final class ListValue extends SequenceValue {
     public ListValue(List<? extends Value> elements) {
         super(elements);

@@ -10,6 +10,8 @@ final class Mutability {
     private boolean frozen;
     private int iterations;
 
+    /// Creates the guard of a collection that is still mutable.
+    ///
     /// @param noun names the collection in error messages
     Mutability(String noun) {
         this.noun = noun;
@@ -31,7 +33,8 @@ final class Mutability {
         }
     }
 
-    /// Implements [IterableValue#visit].
+    /// Visits a collection's elements for [IterableValue#visit], and refuses changes to the
+    /// collection meanwhile.
     boolean visit(Iterator<Value> elements, Predicate<Value> visitor) {
         iterations++;
         try {
