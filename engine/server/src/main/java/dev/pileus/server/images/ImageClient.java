@@ -26,10 +26,11 @@ public final class ImageClient implements RemoteImages.Servers {
     private final UnaryOperator<String> settings;
     private final ProxySettings inherited;
 
-    /// Creates the client.
+    /// Creates the client for remote image servers.
     ///
     /// @param settings returns the value of a cluster-wide key
-    /// @param environment the daemon's, whose `HTTPS_PROXY` and `NO_PROXY` stand in for unset keys
+    /// @param environment the daemon's environment variables, whose `HTTPS_PROXY` and `NO_PROXY`
+    ///     apply where the proxy keys are unset
     public ImageClient(UnaryOperator<String> settings, Map<String, String> environment) {
         this.settings = settings;
         this.inherited = ProxySettings.from(environment);
@@ -94,7 +95,8 @@ public final class ImageClient implements RemoteImages.Servers {
             }
         }
 
-        /// Reports each percent, or every few megabytes if the size is unknown.
+        /// Returns a listener that updates the operation's `download_progress` after each percent,
+        /// or every 4 MB if the image's size is unknown.
         private LongConsumer telling(Progress progress) {
             long size = image.size();
             long step = size > 0 ? size / 100 : STEP;

@@ -75,8 +75,9 @@ public final class ClusterPeers implements AutoCloseable {
         folders.endLeaving();
     }
 
-    /// Fails if database members are remembered but the database directory is missing. Creating a
-    /// new database would split this member from its cluster and allocate conflicting ids.
+    /// Fails if the local state lists members of the cluster's database but the database directory
+    /// is missing. Creating a new database would split this member from its cluster and allocate
+    /// conflicting ids.
     private void demandDatabase(Path folder) {
         if (!ReplicatedDatabase.isIn(folder) && !local.holders().isEmpty()) {
             throw new DatabaseException(
@@ -107,7 +108,8 @@ public final class ClusterPeers implements AutoCloseable {
             ClientIdentity own,
             SecureRandom random) {
         var peers = new ClusterPeers(stateDirectory, databaseDirectory, localDatabase, own, random);
-        // the subscription ends when the database is closed
+        // Discards the handle of the members' table subscription, which ends when the database is
+        // closed.
         peers.changes.watch(peers.bookkeeping::ask);
         peers.database.onLeadership(peers.bookkeeping::ask);
         peers.bookkeeping.ask();
@@ -137,7 +139,8 @@ public final class ClusterPeers implements AutoCloseable {
     /// block.
     void onMembers(Runnable listener) {
         listeners.add(listener);
-        // the subscription ends when the database is closed
+        // Discards the handle of the members' table subscription, which ends when the database is
+        // closed.
         changes.watch(listener);
     }
 
@@ -203,7 +206,7 @@ public final class ClusterPeers implements AutoCloseable {
                 told(holders(members, roles));
             }
         } catch (DatabaseException e) {
-            // keeps the cached addresses until the database is reachable again
+            // Keeps the cached member addresses until the database is reachable again.
         }
     }
 

@@ -14,6 +14,9 @@ public final class DatabaseFolders {
     private final Path before;
     private final Path leaving;
 
+    /// Derives the paths of the cluster's database, its backup during a join, and the marker file
+    /// for leaving.
+    ///
     /// @param databases the parent directory of all databases of this member
     DatabaseFolders(Path databases) {
         this.current = databases.resolve("global");
@@ -64,7 +67,7 @@ public final class DatabaseFolders {
         delete(leaving);
     }
 
-    /// Replaces the current database with the backup.
+    /// Undoes a join by replacing the current database with the backup taken before the join.
     public void bringBack() {
         delete(current);
         move(before, current);

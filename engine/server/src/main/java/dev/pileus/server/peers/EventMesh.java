@@ -39,10 +39,12 @@ public final class EventMesh implements AutoCloseable {
     private static final Duration OVERLAP = Duration.ofSeconds(5);
     private static final Duration LONGEST_OVERLAP = Duration.ofMinutes(1);
 
-    /// A single hub is not used, since all events would be lost while it is down.
+    /// The minimum number of members with the `event-hub` role for hubs to be used. With a single
+    /// hub, all events would be lost while it is down.
     private static final int FEWEST_HUBS = 2;
 
-    /// The timeouts of a stream; one that stays idle for longer counts as broken.
+    /// The timeouts of an event stream from another member; a stream that stays idle for longer
+    /// counts as broken.
     private static final Timeouts TIMEOUTS =
             new Timeouts(Duration.ofSeconds(2), Duration.ofSeconds(10), Duration.ofSeconds(30));
 
@@ -103,7 +105,7 @@ public final class EventMesh implements AutoCloseable {
         try {
             wanted = wanted();
         } catch (DatabaseException e) {
-            // keeps the current streams until the database is reachable again
+            // Keeps the current event streams, and retries until the database is reachable again.
             task.askAfter(TIMEOUT);
             return;
         }
@@ -116,8 +118,8 @@ public final class EventMesh implements AutoCloseable {
         closeRelieved(wanted.sources());
     }
 
-    /// Consumes an urgent request, and returns whether the stream must be reopened to skip its
-    /// backoff.
+    /// Clears a pending request to reconnect to a member at once, and returns whether its event
+    /// stream must be reopened to skip the backoff.
     private boolean takeOverdue(Source source) {
         return urgent.remove(source.address()) && !eventSources.isHeard(source.address());
     }
@@ -219,11 +221,11 @@ public final class EventMesh implements AutoCloseable {
     /// @param trust the accepted certificates; a change replaces the stream
     private record Source(long member, String address, boolean relayed, ServerTrust trust) {}
 
-    /// The streams that the members' roles call for.
+    /// The event streams that this member needs, given which members are event hubs.
     ///
     /// @param sources the streams that must be open
     /// @param there the streams that may stay open during an overlap, as their member, address and
-    ///   trust are still current
+    ///     trust are still current
     private record Wanted(Set<Source> sources, Set<Source> there) {
         boolean allows(Source source) {
             return there.contains(source);

@@ -21,17 +21,21 @@ public final class EventSources {
         this(Duration.ofSeconds(3));
     }
 
+    /// Creates a tracker with no event stream connected.
+    ///
     /// @param attempt the timeout of one attempt to connect to a member
     EventSources(Duration attempt) {
         this.attempt = attempt;
     }
 
-    /// Sets the listener for the address of an awaited, disconnected member; it must not block.
+    /// Sets the listener that receives a member's address when a request waits for that member's
+    /// disconnected event stream. The listener must not block.
     synchronized void onMissing(Consumer<String> listener) {
         missing = listener;
     }
 
-    /// @param direct whether events come from each member directly, rather than through a hub
+    /// Sets whether events come from each member directly. If they come through a hub instead,
+    /// every member's event stream counts as connected.
     synchronized void setDirect(boolean direct) {
         this.direct = direct;
         notifyAll();
@@ -46,7 +50,8 @@ public final class EventSources {
         heard.remove(address);
     }
 
-    /// Waits up to three attempts for the stream of a member, which may have just come back online.
+    /// Waits for a member's event stream to connect, for up to three attempts, since the member may
+    /// have just come back online.
     ///
     /// @return whether its events arrive
     synchronized boolean awaits(String address) throws InterruptedException {

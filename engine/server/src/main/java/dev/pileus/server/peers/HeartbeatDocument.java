@@ -66,7 +66,7 @@ public record HeartbeatDocument(
                                         silence -> Duration.ofMillis(silence.getValue()))));
     }
 
-    /// The wire format of a voter or stand-by.
+    /// A database voter or stand-by member, as it is encoded in a heartbeat.
     public record HolderDocument(long id, String name, String address, int role) {
         public static HolderDocument of(Heartbeat.Holder holder) {
             return new HolderDocument(

@@ -48,7 +48,8 @@ public final class HttpForwarder implements Forwarder {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-    /// Leaves time to mount the volume of a stopped instance, which precedes an SFTP session.
+    /// How long the other member may take to accept a protocol upgrade. It leaves time to mount the
+    /// volume of a stopped instance, which precedes an SFTP session.
     private static final Duration UPGRADED_WITHIN = Duration.ofMinutes(2);
 
     private final MembersService members;
@@ -92,7 +93,8 @@ public final class HttpForwarder implements Forwarder {
         return member;
     }
 
-    /// Requires the member's event stream, which reports the end of any operation that it starts.
+    /// Waits for the member's event stream, and fails with 500 if it does not connect. Without it,
+    /// clients would miss the end of an operation that the forwarded request starts.
     private void demandHeard(Member member) {
         try {
             if (!eventSources.awaits(member.address())) {
@@ -235,7 +237,8 @@ public final class HttpForwarder implements Forwarder {
     record TunnelRelay(MemberStream far) implements TunnelHandler {
         private static final Logger LOG = LoggerFactory.getLogger(TunnelRelay.class);
 
-        /// Deliberately long, since the other member enforces its own idle timeout.
+        /// The idle timeout of a relayed connection; deliberately long, since the other member
+        /// enforces its own.
         private static final Duration IDLE_TIMEOUT = Duration.ofDays(1);
 
         @Override

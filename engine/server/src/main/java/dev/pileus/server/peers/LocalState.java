@@ -45,7 +45,8 @@ public final class LocalState {
         return edited;
     }
 
-    /// Deletes an edited address once the cluster has stored it or the member is removed.
+    /// Deletes the local override of a member's address, set by an administrator, once the cluster
+    /// has stored that address or the member is removed.
     void settle(long member) {
         local.write(
                 Batch.builder().run("DELETE FROM edited_addresses WHERE id = ?", member).build());

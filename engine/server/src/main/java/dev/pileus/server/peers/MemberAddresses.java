@@ -18,6 +18,8 @@ public final class MemberAddresses implements PeerBook {
     private volatile Map<Long, String> addresses = Map.of();
     private volatile Map<Long, String> edited;
 
+    /// Creates the address cache from this member's local state.
+    ///
     /// @param holders the voters and stand-bys saved by the previous run
     /// @param edited addresses that override all others until the members' table agrees
     MemberAddresses(List<Heartbeat.Holder> holders, Map<Long, String> edited) {
@@ -72,7 +74,8 @@ public final class MemberAddresses implements PeerBook {
         return holders.keySet();
     }
 
-    /// Returns the member's `host:port`, preferring an edited address; empty if unknown.
+    /// Returns the member's `host:port`, preferring an address that an administrator has edited
+    /// locally; empty if unknown.
     public Optional<String> address(long member) {
         return Optional.ofNullable(edited.get(member))
                 .or(() -> Optional.ofNullable(addresses.get(member)))

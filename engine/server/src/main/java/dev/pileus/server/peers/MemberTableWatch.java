@@ -26,11 +26,15 @@ final class MemberTableWatch implements AutoCloseable {
     private final CoalescingTask compare;
     private final ChangeSubscription tables;
 
-    /// Used only by the thread of [#compare]; empty if the last read failed.
+    /// The values last read from the members' tables, to compare the next read with; empty if the
+    /// last read failed. Used only by the thread of [#compare].
     private Optional<List<@Nullable Object>> last = Optional.empty();
 
-    /// @param delay after which an edit is reported that changed nothing of importance. It is still
-    ///   reported, since a listener may have read a state between two that look the same here
+    /// Starts watching the tables `nodes` and `nodes_roles`.
+    ///
+    /// @param delay how long to wait before reporting a cosmetic edit, such as a new description.
+    ///     It is still reported, since a listener may have read an intermediate state that this
+    ///     class has missed
     MemberTableWatch(Database database, Duration delay) {
         this.database = database;
         this.delay = delay;
@@ -60,8 +64,8 @@ final class MemberTableWatch implements AutoCloseable {
         }
     }
 
-    /// Returns the values of both tables without the cosmetic columns. Names no other column, so
-    /// that it works with every schema version.
+    /// Returns the values of the tables `nodes` and `nodes_roles` without the columns `description`
+    /// and `revision`. Selects `*` from `nodes`, so that it works with every schema version.
     static List<@Nullable Object> essentials(Reader reader) {
         var values = new ArrayList<@Nullable Object>();
         var nodes = reader.select("SELECT * FROM nodes ORDER BY id");

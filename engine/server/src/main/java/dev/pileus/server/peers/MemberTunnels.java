@@ -29,7 +29,7 @@ public final class MemberTunnels implements PeerTransport {
     static final String PROTOCOL = "ratis/1";
     static final String PATH = "/internal/database";
 
-    /// Carries the id of the connecting member.
+    /// The HTTP header that carries the id of the connecting member.
     static final String MEMBER_HEADER = "X-Pileus-Member";
 
     private final long own;
@@ -53,8 +53,8 @@ public final class MemberTunnels implements PeerTransport {
             return new OutgoingChannel(
                     MemberStream.open(tls, address, PATH, PROTOCOL, headers, MemberStream.TIMEOUT));
         } catch (InterruptedIOException slow) {
-            // rethrown as a plain IOException: this type would stop replication to that member
-            // permanently
+            // Rethrows the timeout as a plain IOException: an InterruptedIOException would stop
+            // replication to that member permanently.
             throw new IOException("no answer in time from " + address, slow);
         }
     }
@@ -95,8 +95,8 @@ public final class MemberTunnels implements PeerTransport {
             certificates.watch(
                     TableListener.of(
                             Set.of("certificates"),
-                            // on another thread: the check may query the database that is calling
-                            // this listener
+                            // Checks the connections' trust on another thread, since the check may
+                            // query the database that is calling this listener.
                             () -> Thread.ofVirtual().start(this::closeThoseOfOthers)));
         }
 

@@ -12,6 +12,8 @@ import java.net.UnknownHostException;
 final class MemberUris {
     private MemberUris() {}
 
+    /// Returns the URI of a request to another member.
+    ///
     /// @param address `host:port`
     /// @param path the encoded path, with its query
     /// @throws ApiException 503 if the address is malformed, or the name cannot be resolved

@@ -13,10 +13,12 @@ import org.slf4j.LoggerFactory;
 public final class NewestState implements Freshness {
     private static final Logger LOG = LoggerFactory.getLogger(NewestState.class);
 
-    /// Longer than a leader election.
+    /// How long a request waits for this member to catch up with the cluster's database; longer
+    /// than a leader election.
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    /// Long enough for a reachable quorum to respond.
+    /// How long a request waits to catch up after an earlier attempt found no quorum; long enough
+    /// for a reachable quorum to respond.
     private static final Duration MOMENT = Duration.ofMillis(300);
 
     private final Database database;

@@ -176,7 +176,7 @@ public final class PeerClient implements Peers {
         try {
             body.close();
         } catch (IOException e) {
-            // the body is being discarded anyway
+            // Ignores a failure to close the response body, which is being discarded anyway.
         }
     }
 
@@ -205,8 +205,8 @@ public final class PeerClient implements Peers {
     private static final class PeerTransfer<B> implements AutoCloseable {
         private static final Duration PERIOD = Duration.ofSeconds(5);
 
-        /// The consecutive failed probes that abort the exchange; one may be due to the transfer's
-        /// own load.
+        /// The number of consecutive failed readiness probes that aborts a transfer; a single
+        /// failure may be due to the transfer's own load.
         private static final int PATIENCE = 2;
 
         private final CompletableFuture<HttpResponse<B>> exchange;
@@ -215,6 +215,8 @@ public final class PeerClient implements Peers {
         private volatile boolean silent;
         private final Thread watch;
 
+        /// Starts probing the other member for as long as the HTTP exchange runs.
+        ///
         /// @param answers probes whether the member responds
         /// @param end closes a response body that is still being read
         PeerTransfer(
@@ -249,7 +251,7 @@ public final class PeerClient implements Peers {
                 }
                 throw switch (e.getCause()) {
                     case IOException fault -> fault;
-                    // reading the request body failed
+                    // Unwraps the IOException of a failure to read the request body.
                     case UncheckedIOException fault -> fault.getCause();
                     case null, default -> new IOException(e);
                 };

@@ -29,6 +29,8 @@ public final class PeerRoutes implements Routes {
     private final MessageHandlers handlers;
     private final Runnable demandServing;
 
+    /// Creates the routes for messages from other members.
+    ///
     /// @param demandServing throws while this member waits for an upgrade
     public PeerRoutes(MessageHandlers handlers, Runnable demandServing) {
         this.handlers = handlers;
@@ -55,8 +57,8 @@ public final class PeerRoutes implements Routes {
                 : answer(JsonCodec.read(decoded(header), type), request.body());
     }
 
-    /// Reads the body without a size limit, since a message may exceed the client request behind
-    /// it.
+    /// Reads a message's body without a size limit, since the message may be larger than the client
+    /// request that caused it.
     private static byte[] whole(InputStream body) {
         try (body) {
             return body.readAllBytes();

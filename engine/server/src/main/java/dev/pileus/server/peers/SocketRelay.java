@@ -139,7 +139,8 @@ final class SocketRelay implements SocketHandler {
 
         @Override
         public void onOpen(WebSocket far) {
-            // overrides the default, which requests a message before the client is connected
+            // Requests no message yet; the default implementation would request one before the
+            // client is connected.
         }
 
         @Override

@@ -58,7 +58,8 @@ public final class SwitchedDatabase implements Database {
     }
 
     private static void follow(ReplicatedDatabase database, Runnable listener) {
-        // the subscription ends when the database is closed
+        // Discards the handle of the leadership subscription, which ends when the database is
+        // closed.
         database.watchLeadership(listener);
     }
 

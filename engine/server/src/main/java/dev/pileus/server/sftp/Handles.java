@@ -11,8 +11,8 @@ import java.util.Map;
 final class Handles implements AutoCloseable {
     private static final int MOST = 256;
 
-    /// The limit on the names of all open directories, which stay in memory until closed; in
-    /// characters, including an overhead per name.
+    /// The limit on the total size of the entry names of all open directories, which stay in memory
+    /// until closed; in characters, including an overhead per name.
     private static final long MOST_LETTERS = 16L << 20;
 
     private static final int NAME_OVERHEAD = 48;
@@ -31,7 +31,8 @@ final class Handles implements AutoCloseable {
         }
     }
 
-    /// Whether there is room for the names of one more directory.
+    /// Returns whether the entry names of one more open directory fit into the session's memory
+    /// limit.
     boolean hasRoomFor(Listing listing) {
         var present = listings.values().stream().mapToLong(Listing::size).sum();
         return present + listing.size() <= MOST_LETTERS;

@@ -31,6 +31,6 @@ record OpenDirectory(FileTree tree, String path) implements OpenFile {
 
     @Override
     public void close() {
-        // nothing is open
+        // Does nothing: no file descriptor is held for the directory.
     }
 }

@@ -9,7 +9,8 @@ import java.util.Optional;
 
 /// An SFTP request packet, whose fields are read in order.
 final class SftpMessage {
-    /// Bytes; a little more than the largest block of data that clients send.
+    /// The maximum size of an SFTP packet in bytes; a little more than the largest block of data
+    /// that clients send.
     private static final int LARGEST = (1 << 18) + (1 << 14);
 
     private final int type;

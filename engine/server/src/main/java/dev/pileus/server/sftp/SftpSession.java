@@ -57,8 +57,10 @@ public final class SftpSession {
     private final FileTree tree;
     private final Runnable changed;
 
+    /// Creates a session that serves a file tree over a client's streams.
+    ///
     /// @param changed called after each request that may modify a file; throws if the change may be
-    ///   lost, which fails the request
+    ///     lost, which fails the request
     public SftpSession(InputStream in, OutputStream out, FileTree tree, Runnable changed) {
         this.in = new DataInputStream(new BufferedInputStream(in));
         this.out = out;
@@ -263,7 +265,8 @@ public final class SftpSession {
             case PacketType.RMDIR -> tree.removeDirectory(path);
             case PacketType.MKDIR -> makeDirectory(path, Attributes.read(message).mode());
             case PacketType.RENAME -> tree.rename(path, message.text(), false);
-            // implementations send the target before the link path, contrary to the draft
+            // Reads a SYMLINK request's target before its link path: SFTP implementations send them
+            // in that order, contrary to the protocol draft.
             case PacketType.SYMLINK -> makeLink(path, message);
             default -> {
                 return Reply.status(id, PacketType.UNSUPPORTED, "not supported");

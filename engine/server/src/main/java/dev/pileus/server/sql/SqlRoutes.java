@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// `/internal/sql`, used by `incus admin sql` and our `sql` command (contract 19.5).
+/// Serves `/internal/sql`, which dumps a database or runs SQL on it for `incus admin sql` and the
+/// engine's `sql` command. See section 19.5 of `engine/docs/contract.md`.
 public final class SqlRoutes implements Routes {
     private static final Logger LOG = LoggerFactory.getLogger(SqlRoutes.class);
     private static final String SQL = "/internal/sql";
@@ -34,7 +35,8 @@ public final class SqlRoutes implements Routes {
 
     private ApiResponse dump(Request request) {
         var database = database(request.query("database"));
-        // the client of Incus 7 asks with dump=1 for the schema and dump=2 for the tables' names
+        // Supports the Incus 7 client, which sends dump=1 for the schema and dump=2 for the table
+        // names.
         if (request.query("dump").equals("2")) {
             return ApiResponse.of(new Dump(database.read(SqlDump::tables)));
         }
@@ -83,6 +85,8 @@ public final class SqlRoutes implements Routes {
 
         private SqlDump() {}
 
+        /// Returns the SQL script that recreates a database.
+        ///
         /// @param rows whether to include the tables' rows, or only the schema
         static String of(Reader reader, boolean rows) {
             var dump = new StringBuilder("PRAGMA foreign_keys=OFF;\nBEGIN TRANSACTION;\n");

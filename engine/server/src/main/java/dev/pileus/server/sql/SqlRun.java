@@ -24,6 +24,8 @@ final class SqlRun {
         this.database = database;
     }
 
+    /// Runs the statements of an SQL script, and returns one result for each.
+    ///
     /// @throws ApiException 400 if a statement fails; the writes in the same batch are not applied
     static List<Result> of(Database database, String script) {
         var statements = SqlTokens.statements(script);
@@ -99,6 +101,8 @@ final class SqlRun {
         }
     }
 
+    /// The response to an SQL script.
+    ///
     /// @param results one for each statement
     record Results(@JsonProperty("Results") List<Result> results) {}
 }

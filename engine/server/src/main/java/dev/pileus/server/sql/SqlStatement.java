@@ -16,7 +16,8 @@ record SqlStatement(String text, List<Token> tokens) {
     private static final Set<String> READS = Set.of("SELECT", "VALUES", "EXPLAIN", "PRAGMA");
     private static final Set<String> WRITES = Set.of("INSERT", "UPDATE", "DELETE", "REPLACE");
 
-    /// The pragmas whose argument names what to report. For any other it is a new value.
+    /// The SQLite pragmas whose argument only selects what to report. For any other pragma, an
+    /// argument sets a new value.
     private static final Set<String> REPORTS =
             Set.of(
                     "FOREIGN_KEY_CHECK",
@@ -77,7 +78,8 @@ record SqlStatement(String text, List<Token> tokens) {
         return true;
     }
 
-    /// Also true after `EXPLAIN`, because many pragmas take effect when they are compiled.
+    /// Returns whether the statement is a `PRAGMA`, even behind `EXPLAIN`, because many pragmas
+    /// take effect when they are compiled.
     private boolean isPragma() {
         return tokens.stream()
                 .map(SqlStatement::word)

@@ -17,14 +17,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 
-/// Serves `/1.0/metrics`, the only route that a metrics certificate opens.
+/// Serves `/1.0/metrics`, the only route to which a metrics certificate gives access.
 public final class MetricsRoutes implements Routes {
     private final MetricsService metrics;
     private final TrustStore trust;
     private final BooleanSupplier needsAuthentication;
     private final TargetForwarding forwarding;
 
-    /// Puts the route together.
+    /// Creates the metrics route.
     ///
     /// @param needsAuthentication supplies `core.metrics_authentication`
     public MetricsRoutes(
@@ -49,7 +49,8 @@ public final class MetricsRoutes implements Routes {
             throw new ApiException(403, "not authorized");
         }
         if (!request.header("Upgrade").isEmpty()) {
-            // the granted trust holds for this request alone, so it must not open a tunnel
+            // Refuses a protocol upgrade: the trust granted for metrics holds for this request
+            // alone, so it must not open a tunnel.
             throw new ApiException(400, "Metrics are not served over an upgraded connection");
         }
         var caller = request.caller();

@@ -12,8 +12,8 @@ import dev.pileus.server.http.RouteTable.RouteHandler;
 import dev.pileus.server.http.Routes;
 import dev.pileus.server.http.TargetForwarding;
 
-/// `/1.0/networks/NAME/forwards`. Changes run on the member that forwards, and need an unrestricted
-/// client, since a forward takes traffic away from the host.
+/// Serves `/1.0/networks/NAME/forwards`. A change runs on the member that hosts the network
+/// forward, and needs an unrestricted client, since a forward takes traffic away from the host.
 public final class NetworkForwardRoutes implements Routes {
     private static final String FORWARDS = "/1.0/networks/{name}/forwards";
     private static final String FORWARD = FORWARDS + "/{address}";

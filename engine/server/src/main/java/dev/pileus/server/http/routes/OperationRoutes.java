@@ -48,7 +48,8 @@ public final class OperationRoutes implements Routes {
     }
 
     private ApiResponse list(Request request) {
-        // an empty name selects all projects that the caller may use
+        // Uses the empty project name for `?all-projects`, which selects all projects that the
+        // caller may use.
         var project = request.allProjects() ? "" : request.project();
         var all = new ArrayList<>(operations.list(project));
         all.addAll(elsewhere(project));
@@ -79,9 +80,9 @@ public final class OperationRoutes implements Routes {
                 (ask, stream) -> new ToldOperations(operations.list(ask.project())));
     }
 
-    /// Requests the list of a member's operations.
+    /// The message that asks a member for the list of its operations.
     ///
-    /// @param project empty: all that the caller may use
+    /// @param project empty for all projects that the caller may use
     record AskOperations(String project) implements Message<ToldOperations> {
         @Override
         public Class<ToldOperations> answer() {
@@ -110,7 +111,9 @@ public final class OperationRoutes implements Routes {
         return new ApiResponse.Later(() -> operations.await(id, timeout));
     }
 
-    /// Admits an untrusted caller, which may be another server, only to a copy and with its secret.
+    /// Connects a websocket to an operation, on whichever member it runs. An untrusted caller,
+    /// which may be another server, is admitted only to a copy between servers, and only with that
+    /// operation's secret.
     private ApiResponse connectAnywhere(Request request) {
         if (request.caller().isTrusted()) {
             return whereItRuns(this::connect).handle(request);

@@ -9,6 +9,8 @@ enum ProductIdentity {
     LXD,
     PILEUS;
 
+    /// Returns the product that this server reports itself as to a client with this `User-Agent`.
+    ///
     /// @param userAgent such as `LXD 5.0.2 (Linux; x86_64)`
     static ProductIdentity towards(String userAgent) {
         var client = userAgent.toLowerCase(Locale.ROOT);
@@ -35,8 +37,8 @@ enum ProductIdentity {
         };
     }
 
-    /// Returns the placeholder for a secret: a boolean as in LXD, or a string, since the Incus
-    /// client reads only strings.
+    /// Returns the value shown in place of a secret configuration value: the boolean `true` as in
+    /// LXD, or the string `"true"`, since the Incus client reads only strings.
     Object secret() {
         return this == LXD ? (Object) true : "true";
     }

@@ -14,7 +14,7 @@ import dev.pileus.server.http.RouteTable;
 import dev.pileus.server.http.Routes;
 import dev.pileus.server.http.UsedBy;
 
-/// `/1.0/profiles`.
+/// Serves `/1.0/profiles`: lists, creates, edits, renames and deletes profiles.
 public final class ProfileRoutes implements Routes {
     private static final String PROFILES = "/1.0/profiles";
     private static final String PROFILE = PROFILES + "/{name}";
@@ -83,8 +83,8 @@ public final class ProfileRoutes implements Routes {
         return ApiResponse.done();
     }
 
-    /// Requires access to the project that owns the profiles: a project without its own shows the
-    /// default project's, which its restricted clients must not change.
+    /// Requires access to the project that owns the profiles. A project without profiles of its own
+    /// shows those of the default project, which its restricted clients must not change.
     private void demandOwn(Request request) {
         if (!request.caller().mayUse(profiles.owner(request.project()))) {
             throw new ApiException(403, "not authorized");

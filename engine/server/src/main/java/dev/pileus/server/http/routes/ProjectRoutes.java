@@ -16,7 +16,8 @@ import dev.pileus.server.http.Request;
 import dev.pileus.server.http.RouteTable;
 import dev.pileus.server.http.Routes;
 
-/// `/1.0/projects`.
+/// Serves `/1.0/projects`: lists, creates, edits, renames and deletes projects, and reports their
+/// state.
 public final class ProjectRoutes implements Routes {
     private static final String PROJECTS = "/1.0/projects";
     private static final String PROJECT = PROJECTS + "/{name}";

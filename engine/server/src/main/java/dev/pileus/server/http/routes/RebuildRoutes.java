@@ -12,7 +12,8 @@ import dev.pileus.server.http.RouteTable;
 import dev.pileus.server.http.Routes;
 import org.jspecify.annotations.Nullable;
 
-/// `POST /1.0/instances/NAME/rebuild`.
+/// Serves `POST /1.0/instances/NAME/rebuild`, which rebuilds an instance on the member that hosts
+/// it.
 public final class RebuildRoutes implements Routes {
     private final RebuildService rebuilds;
     private final InstanceForwarding homes;

@@ -32,7 +32,8 @@ import tools.jackson.databind.util.RawValue;
 /// `/1.0` and `/1.0/resources`: the server's environment, API extensions, configuration and host
 /// resources.
 public final class ServerRoutes implements Routes {
-    /// The hundreds of names as JSON, encoded once: every client asks for them first.
+    /// The names of the API extensions as JSON. They are encoded only once, since there are
+    /// hundreds and every client requests them first.
     private static final RawValue EXTENSIONS =
             new RawValue(new SerializedString(JsonCodec.text(ApiExtensions.all())));
 
@@ -45,7 +46,7 @@ public final class ServerRoutes implements Routes {
     private final StoragePoolsService pools;
     private final TargetForwarding forwarding;
 
-    /// Puts the routes together.
+    /// Creates the routes of `/`, `/1.0` and `/1.0/resources`.
     ///
     /// @param eventMode how events come from other members: `full-mesh`, `hub-server`, `hub-client`
     public ServerRoutes(
@@ -163,7 +164,7 @@ public final class ServerRoutes implements Routes {
                         .toList());
     }
 
-    /// What `PUT` and `PATCH` send.
+    /// The request body of `PUT` and `PATCH /1.0`: the server configuration.
     record Body(@Nullable Map<String, JsonNode> config) {
         Map<String, String> texts() {
             var texts = new TreeMap<String, String>();
@@ -234,7 +235,8 @@ public final class ServerRoutes implements Routes {
                 String storageVersion,
                 List<StorageDriver> storageSupportedDrivers) {}
 
-        /// A driver that pools can have; the names begin with capitals on the wire.
+        /// An entry of `storage_supported_drivers`. Unlike elsewhere in the API, its JSON field
+        /// names begin with capitals.
         record StorageDriver(
                 @JsonProperty("Name") String name,
                 @JsonProperty("Version") String version,

@@ -13,7 +13,8 @@ import dev.pileus.server.http.Request;
 import dev.pileus.server.http.RouteTable;
 import dev.pileus.server.http.Routes;
 
-/// `/1.0/instances/NAME/snapshots`.
+/// Serves `/1.0/instances/NAME/snapshots`: lists, creates, edits, renames and deletes an instance's
+/// snapshots on the member that hosts it.
 public final class SnapshotRoutes implements Routes {
     private static final String SNAPSHOTS = InstanceRoutes.INSTANCE + "/snapshots";
     private static final String SNAPSHOT = SNAPSHOTS + "/{snapshot}";

@@ -82,7 +82,8 @@ public final class StoragePoolRoutes implements Routes {
 
     private static StoragePool shown(Request request, StoragePool pool) {
         var shown = pool.usedBy(UsedBy.shown(request, pool.usedBy()));
-        // the configuration reveals the pool's path on the host
+        // Hides the pool's configuration from restricted clients, since it reveals the pool's path
+        // on the host.
         return request.caller().isUnrestricted() ? shown : shown.withoutConfig();
     }
 

@@ -37,8 +37,8 @@ public final class VolumeForwarding {
         };
     }
 
-    /// Takes the source of a copy from its holder, if it is on a shared pool and that member is
-    /// down.
+    /// Prepares the copy of a volume on a shared pool: if the member that holds the source volume
+    /// is down, this member takes the volume over.
     void prepareCopy(Request request, NewVolume.Source source) {
         var project = source.project().isEmpty() ? request.project() : source.project();
         if (request.caller().mayUse(project)) {
@@ -47,7 +47,8 @@ public final class VolumeForwarding {
         }
     }
 
-    /// Passes on the refresh of a volume of a shared pool; empty unless another member holds it.
+    /// Passes a request to refresh a volume on a shared pool to the member that holds the volume.
+    /// Returns empty if the request is no refresh, or no other member holds the volume.
     Optional<ApiResponse> refreshAtHolder(Request request, NewVolume wanted) {
         if (!wanted.source().refresh()) {
             return Optional.empty();

@@ -111,7 +111,8 @@ public final class VolumeRoutes implements Routes {
         return switch (wanted.source().type()) {
             case "" -> {
                 creation.create(pool, request.project(), wanted);
-                // not 201: contract 1
+                // Answers a volume creation with 200 instead of 201, as section 1 of
+                // `engine/docs/contract.md` requires.
                 yield ApiResponse.done();
             }
             case "copy" -> {
@@ -133,7 +134,8 @@ public final class VolumeRoutes implements Routes {
         return ApiResponse.editable(shown, shown.writable());
     }
 
-    /// The volume of an instance, which is changed through the instance only.
+    /// Returns a volume that is not a custom volume, such as an instance's, which can be changed
+    /// only through its instance.
     private ApiResponse showOther(Request request) {
         var name = request.parameter("name");
         return ofType(request).stream()
@@ -178,22 +180,24 @@ public final class VolumeRoutes implements Routes {
         return ApiResponse.done();
     }
 
-    /// A new size needs the volume's member; without quotas, the database is enough.
+    /// Handles `PATCH` of a custom volume. On a pool with quotas it runs on the volume's member,
+    /// since it may resize the volume; otherwise any member can update the database.
     private ApiResponse patch(Request request, StoredVolume volume) {
         return volumes.hasQuota(volume)
                 ? homes.atHome(this::update).handle(request)
                 : update(request, volume);
     }
 
-    /// A pool without quotas reports no usage, so its member need not answer.
+    /// Returns a custom volume's disk usage from the member that stores it. A pool without quotas
+    /// reports no usage, so the request is then not forwarded.
     private ApiResponse state(Request request, StoredVolume volume) {
         return volumes.hasQuota(volume)
                 ? homes.atHome((_, found) -> ApiResponse.of(volumes.state(found))).handle(request)
                 : ApiResponse.of(volumes.state(volume));
     }
 
-    /// Requires access to the project that owns the volumes: a project without its own shows the
-    /// default project's, which its restricted clients must not change.
+    /// Requires access to the project that owns the volumes. A project without volumes of its own
+    /// shows those of the default project, which its restricted clients must not change.
     private void demandOwn(Request request) {
         VolumeSnapshotRoutes.demandOwn(request, volumes);
     }

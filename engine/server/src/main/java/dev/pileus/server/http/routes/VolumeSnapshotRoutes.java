@@ -14,7 +14,8 @@ import dev.pileus.server.http.RouteTable;
 import dev.pileus.server.http.Routes;
 import tools.jackson.databind.JsonNode;
 
-/// `/1.0/storage-pools/POOL/volumes/custom/NAME/snapshots`.
+/// Serves `/1.0/storage-pools/POOL/volumes/custom/NAME/snapshots`: lists, creates, edits, renames
+/// and deletes a custom volume's snapshots.
 public final class VolumeSnapshotRoutes implements Routes {
     private static final String SNAPSHOTS = VolumeRoutes.CUSTOM + "/snapshots";
     private static final String SNAPSHOT = SNAPSHOTS + "/{snapshot}";
@@ -96,8 +97,8 @@ public final class VolumeSnapshotRoutes implements Routes {
         return ApiResponse.accepted(snapshots.delete(volume, request.parameter("snapshot")));
     }
 
-    /// Requires access to the project that owns the volumes: a project without its own shows the
-    /// default project's, which its restricted clients must not change.
+    /// Requires access to the project that owns the volumes. A project without volumes of its own
+    /// shows those of the default project, which its restricted clients must not change.
     static void demandOwn(Request request, VolumesService volumes) {
         if (!request.caller().mayUse(volumes.owner(request.project()))) {
             throw new ApiException(403, "not authorized");

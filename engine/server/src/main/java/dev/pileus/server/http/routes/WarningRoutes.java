@@ -10,7 +10,7 @@ import dev.pileus.server.http.RouteTable;
 import dev.pileus.server.http.Routes;
 import org.jspecify.annotations.Nullable;
 
-/// `/1.0/warnings`.
+/// Serves `/1.0/warnings`: lists and deletes warnings, and changes their status.
 public final class WarningRoutes implements Routes {
     private static final String WARNINGS = "/1.0/warnings";
     private static final String WARNING = WARNINGS + "/{uuid}";
