@@ -5,13 +5,13 @@ import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 
-/// The cluster for which a plan was made. Only the certificate decides.
+/// The cluster for which a saved plan was made. Only the certificate fingerprint identifies it.
 ///
 /// @param name what the connection was called
 /// @param address where the connection led, as `--connect` takes it
 /// @param certificate the fingerprint of the certificate that all members present
 /// @param members some members' names and URLs, which tell a replaced certificate from another
-///   cluster
+///     cluster
 public record PlannedCluster(
         String name, String address, String certificate, List<String> members) {
     private static final int MEMBERS_KEPT = 5;
@@ -21,7 +21,7 @@ public record PlannedCluster(
         members = List.copyOf(members);
     }
 
-    /// Describes an open cluster.
+    /// Returns the identity of the connected cluster, for storing in a plan file.
     public static PlannedCluster of(String name, ClusterConnection connection, ClusterImage image) {
         return of(name, connection.connection().endpoints().getFirst().toString(), image);
     }
@@ -34,9 +34,9 @@ public record PlannedCluster(
                 members(image).stream().limit(MEMBERS_KEPT).toList());
     }
 
-    /// Checks that an image shows this cluster.
+    /// Checks that the connected cluster is the one for which the plan was made.
     ///
-    /// @throws PlanFileException if it shows another one, or does not tell
+    /// @throws PlanFileException if it reports another certificate, or none
     public void verify(ClusterImage image) throws PlanFileException {
         var presented = certificate(image);
         if (presented.isEmpty()) {

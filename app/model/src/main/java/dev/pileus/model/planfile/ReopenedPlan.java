@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The plan of a file's request for the cluster as it is now.
+/// The plan for a saved file's request, recomputed for the cluster's current state.
 ///
 /// @param objections why the file does not cover this plan; empty if it does
 public record ReopenedPlan(
@@ -23,7 +23,8 @@ public record ReopenedPlan(
         objections = List.copyOf(objections);
     }
 
-    /// Shows the objections first, or else when the plan was saved.
+    /// Returns the recomputed plan's sheet, headed by the reasons why the file cannot be applied,
+    /// or else by the time when it was saved.
     @Override
     public PlanSheet sheet(Messages messages) {
         var sheet = current.sheet(messages);
@@ -84,7 +85,7 @@ public record ReopenedPlan(
         return objections.isEmpty() && current.isEmpty();
     }
 
-    /// A file may come from another person, so its plan is always reviewed.
+    /// Always requires the user to review the plan, since the file may come from another person.
     @Override
     public boolean isNoticed() {
         return true;

@@ -49,7 +49,7 @@ final class RequestMapping {
 
     private RequestMapping() {}
 
-    /// Returns maps, lists and scalars for the YAML writer.
+    /// Converts a request or one of its values to maps, lists and scalars for the YAML writer.
     ///
     /// @throws IllegalArgumentException for a type that has no mapping
     static @Nullable Object write(@Nullable Object value, Type type) {
@@ -89,7 +89,8 @@ final class RequestMapping {
         };
     }
 
-    /// Builds a value. A component that the node lacks is empty, as in a file of an older release.
+    /// Converts a YAML node to a value of the given type. A record component that the node lacks is
+    /// read as empty, as in a file of an older release.
     ///
     /// @throws UnknownNameException for a name that this release lacks
     /// @throws RuntimeException of another kind if the node does not fit the type
@@ -178,8 +179,8 @@ final class RequestMapping {
                 : Stream.of(type);
     }
 
-    /// Returns `member.evacuate` for `MemberRequest.Evacuate`, and `instance` for
-    /// `Entity.Instance`.
+    /// Returns a type's name in plan files: `member.evacuate` for `MemberRequest.Evacuate`, and
+    /// `instance` for `Entity.Instance`.
     static String typeName(Class<?> root, Class<?> type) {
         var outer = type.getEnclosingClass();
         return outer == null

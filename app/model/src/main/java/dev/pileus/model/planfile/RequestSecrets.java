@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Finds passwords, tokens and private keys in a request. Plan files are passed around and
-/// committed, so they hold none.
+/// Finds passwords, tokens and private keys in a request. Plan files must not contain them, since
+/// they are shared and committed.
 final class RequestSecrets {
     private static final Pattern SECRET_COMPONENT =
             Pattern.compile("(.*_)?(secret|password|passphrase|token|private_key)");

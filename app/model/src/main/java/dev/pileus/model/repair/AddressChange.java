@@ -77,8 +77,8 @@ public record AddressChange(
                         new RepairSteps.Verify(addresses, Optional.empty())));
     }
 
-    /// Runs the steps. Starts no daemon after a failure, since some members may have the new
-    /// addresses and others the old ones; the outcome says so.
+    /// Runs the address change. After a failure no daemon is started, since some members may have
+    /// the new addresses and others the old ones; the outcome reports this.
     @Override
     public Outcome run(PlanRunner.Permit permit, Progress progress) {
         var outcome = StepPlan.super.run(permit, new RepairProgress(progress, edit()));

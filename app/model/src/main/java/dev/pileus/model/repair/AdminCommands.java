@@ -19,8 +19,9 @@ public record AdminCommands(
     private static final Set<Path> INCUS_RUN_DIRECTORIES =
             Set.of(Path.of("/run/incus"), Path.of("/var/run/incus"));
 
-    /// Also starts `incus-startup.service`, which systemd stops together with the socket. Only
-    /// while it is active does a shutdown of the host stop the instances in order.
+    /// The command that starts Incus, and also `incus-startup.service`, which systemd stops
+    /// together with the socket. A host shutdown stops the instances cleanly only while that
+    /// service is active.
     private static final String INCUS_START =
             "systemctl start --no-block incus.socket incus.service && "
                     + "if systemctl cat incus-startup.service > /dev/null 2>&1; "
@@ -149,7 +150,8 @@ public record AdminCommands(
     private String tool(String words) {
         var directory = quoted(stateDirectory);
         return switch (product) {
-            // with INCUS_DIR set, the tool does not look for the socket in /run/incus
+            // Unsets INCUS_DIR for the default directory: with it set, the tool does not look for
+            // the socket in /run/incus.
             case INCUS, UNKNOWN ->
                     stateDirectory.replaceFirst("/+$", "").equals(INCUS_DIRECTORY)
                             ? "env -u INCUS_DIR %s %s".formatted(admin, words)

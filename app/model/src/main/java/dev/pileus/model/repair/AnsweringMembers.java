@@ -33,7 +33,8 @@ public final class AnsweringMembers {
         return probe(members).certificates();
     }
 
-    /// Probes like [#of], and also reports why the other members did not answer.
+    /// Probes all members concurrently, and reports which answer, which refuse the connection and
+    /// which are silent.
     public static Probes probe(List<DatabaseMember> members) {
         return summarize(
                 members.stream()
@@ -44,8 +45,8 @@ public final class AnsweringMembers {
                         .toList());
     }
 
-    /// Leaves out the members about which the proxy leaves doubt. A proxy that has reached another
-    /// member does not hang, so its silence is the member's.
+    /// Combines the probe results, omitting members whose silence may be the proxy's fault. If the
+    /// proxy has reached another member, it works, and the silence counts as the member's.
     static Probes summarize(List<Map.Entry<String, PortProbe>> results) {
         boolean proxyWorks =
                 results.stream()
@@ -74,7 +75,7 @@ public final class AnsweringMembers {
     /// @param refusing the members whose host answers, but on whose port nothing listens
     public record Probes(
             Set<String> probed, Map<String, Fingerprint> certificates, Set<String> refusing) {
-        /// The value before the first probe has ended.
+        /// The empty result, used until the first probe has ended.
         public static final Probes NONE = new Probes(Set.of(), Map.of(), Set.of());
 
         public Probes {
@@ -103,8 +104,9 @@ public final class AnsweringMembers {
         return Quorum.counted((int) online, voters.size());
     }
 
-    /// Returns whether more reachable members present another certificate than this one, which
-    /// indicates a member that missed the replacement of the cluster certificate.
+    /// Returns whether a certificate is presented by fewer reachable members than some other
+    /// certificate, which indicates a member that missed the replacement of the cluster
+    /// certificate.
     ///
     /// @param present the result of [#of]
     public static boolean isOld(Fingerprint certificate, Map<String, Fingerprint> present) {
@@ -132,8 +134,8 @@ public final class AnsweringMembers {
             String name, String url, String role, Optional<Instant> silentSince) {
         private static final String VOTER = "voter";
 
-        /// Returns the members of the cluster image or, if it has none because the cluster never
-        /// responded, those of the Raft configuration read from one member's disk.
+        /// Returns the members that the cluster last reported or, if it never responded, those of
+        /// the Raft configuration read from one member's disk.
         public static List<DatabaseMember> of(ClusterImage image, RaftMembers raft) {
             return image.members().isEmpty()
                     ? raft.holders().stream().map(DatabaseMember::of).toList()

@@ -82,7 +82,7 @@ public record DatabaseRepair(
         return cautions;
     }
 
-    /// Says what the product's manual prescribes for the other surviving database members.
+    /// Returns the instruction from the product's manual for the other surviving database members.
     static Phrase otherSurvivors(AdminCommands commands) {
         return Phrase.of(
                 switch (commands.product()) {
@@ -101,7 +101,8 @@ public record DatabaseRepair(
                         : Phrase.of("repair.survivor.acknowledgement", String.join(", ", lost)));
     }
 
-    /// Says what to do with the lost members, which could otherwise elect a second leader.
+    /// Returns the instruction for dealing with the lost members, which could otherwise elect a
+    /// second leader.
     private Phrase aftermath() {
         var lost = diagnosis.othersWithCopy(false);
         return lost.isEmpty()
@@ -124,8 +125,8 @@ public record DatabaseRepair(
                         new RepairSteps.Verify(List.of(), diagnosis.latest())));
     }
 
-    /// Runs the steps. If they end between the stop and the start, by a failure or a cancellation,
-    /// starts the daemon again. The outcome says whether it runs.
+    /// Runs the recovery. If a failure or a cancellation ends it while the daemon is stopped,
+    /// starts the daemon again. The outcome says whether the daemon runs.
     @Override
     public Outcome run(PlanRunner.Permit permit, Progress progress) {
         var outcome = StepPlan.super.run(permit, new RepairProgress(progress, recover()));
@@ -191,8 +192,8 @@ public record DatabaseRepair(
         return survivor().commands();
     }
 
-    /// Fails if a majority answers or may answer, or if the cluster has a leader: members may have
-    /// been started since the plan was made.
+    /// Checks that the quorum is still lost, since members may have been started after planning.
+    /// Fails if a majority answers or may answer, or if the cluster has a leader.
     private record StillLost(
             List<DatabaseMember> members,
             List<List<DatabaseMember>> configurations,

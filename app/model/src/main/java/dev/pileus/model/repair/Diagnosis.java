@@ -27,22 +27,24 @@ public record Diagnosis(ClusterImage image, Probes probes, List<Inspection> insp
         inspections = List.copyOf(inspections);
     }
 
-    /// What the evidence shows.
+    /// The diagnosed state of the cluster's database.
     public enum Finding {
         STANDALONE,
         /// The cluster can be read and has a quorum.
         WORKS,
-        /// The last read has worked, but a majority of the voters is not known to answer.
+        /// The cluster could be read, but a majority of the voters is not known to answer.
         UNCONFIRMED,
         /// The cluster cannot be read, and the members are unknown or not all probed yet.
         UNKNOWN,
         /// No host responds at all, which a fault of this computer's network also explains.
         OUT_OF_REACH,
-        /// A majority answers, and the console cannot read the cluster for a reason of its own.
+        /// A majority of the voters answers, but the console cannot read the cluster for a reason
+        /// unrelated to the database.
         UNREAD,
-        /// A majority answers, but the database does not work.
+        /// A majority of the voters answers, but the database does not work or the members present
+        /// different certificates.
         DIVIDED,
-        /// No majority answers.
+        /// The quorum is lost: no majority of the voters answers.
         LOST
     }
 
@@ -54,8 +56,8 @@ public record Diagnosis(ClusterImage image, Probes probes, List<Inspection> insp
         return new Diagnosis(image, newer, inspections);
     }
 
-    /// Returns a copy in which this is the latest inspection, in place of an earlier one of the
-    /// same member.
+    /// Returns a copy with the given inspection as the latest, replacing an earlier one of the same
+    /// member.
     public Diagnosis with(Inspection latest) {
         var all = new ArrayList<>(inspections);
         all.removeIf(one -> one.member().equals(latest.member()));
@@ -84,7 +86,7 @@ public record Diagnosis(ClusterImage image, Probes probes, List<Inspection> insp
                 : Finding.OUT_OF_REACH;
     }
 
-    /// Describes the finding, and what to do about it.
+    /// Describes the diagnosed state of the database, and what to do about it.
     public Remark verdict() {
         return switch (finding()) {
             case STANDALONE ->
@@ -145,7 +147,7 @@ public record Diagnosis(ClusterImage image, Probes probes, List<Inspection> insp
         return recipes;
     }
 
-    /// Returns the recipe to preselect, which is never one that stops a daemon.
+    /// Returns the repair to preselect, which is never one that stops a daemon.
     public Recipe suggestion() {
         return recipes().stream()
                 .filter(Recipe.Forget.class::isInstance)
@@ -162,7 +164,8 @@ public record Diagnosis(ClusterImage image, Probes probes, List<Inspection> insp
         return inspections.stream().filter(one -> one.member().equals(member)).findFirst();
     }
 
-    /// Returns the members that the cluster has reported or, if it never has, those on the disk.
+    /// Returns the members that the cluster has reported or, if it never has, those in the
+    /// inspected member's Raft configuration.
     public List<DatabaseMember> members() {
         return DatabaseMember.of(image, raft());
     }
@@ -174,7 +177,8 @@ public record Diagnosis(ClusterImage image, Probes probes, List<Inspection> insp
                 .toList();
     }
 
-    /// Returns all that must be probed: the members, and the nodes on the disk.
+    /// Returns the servers to probe: the cluster members, and any further nodes in the inspected
+    /// member's Raft configuration.
     public List<DatabaseMember> counted() {
         var names = members().stream().map(DatabaseMember::name).collect(Collectors.toSet());
         return Stream.concat(
@@ -183,7 +187,8 @@ public record Diagnosis(ClusterImage image, Probes probes, List<Inspection> insp
                 .toList();
     }
 
-    /// Returns a member's role by the inspected disk, or else as the cluster last reported it.
+    /// Returns a member's database role from the inspected Raft configuration, or else as the
+    /// cluster last reported it.
     public String roleOf(DatabaseMember member) {
         return onDisk().stream()
                 .filter(node -> node.name().equals(member.name()))
@@ -192,13 +197,14 @@ public record Diagnosis(ClusterImage image, Probes probes, List<Inspection> insp
                 .role();
     }
 
-    /// Returns the role assignments that may be current. The cluster's last report and the disk can
-    /// differ, and either can be the older one.
+    /// Returns both assignments of database roles that may be current: the cluster's last report
+    /// and the inspected Raft configuration. Either can be the older one.
     List<List<DatabaseMember>> configurations() {
         return List.of(members(), onDisk());
     }
 
-    /// Returns the other members with a copy of the database that answer, or that do not.
+    /// Returns the members with a copy of the database, other than the inspected one, that are
+    /// reachable or unreachable as `answering` selects.
     List<String> othersWithCopy(boolean answering) {
         var own = latest().map(Inspection::member).orElse("");
         return configurations().stream()
@@ -235,7 +241,8 @@ public record Diagnosis(ClusterImage image, Probes probes, List<Inspection> insp
         return Set.copyOf(probes.certificates().values()).size() > 1;
     }
 
-    /// Returns the configuration in which a majority answers if there is one, else the disk's.
+    /// Returns the assignment of database roles in which a majority of the voters answers, if any;
+    /// else the inspected member's Raft configuration.
     private List<DatabaseMember> configuration() {
         return configurations().stream()
                 .filter(nodes -> AnsweringMembers.quorum(nodes, probes.certificates()).holds())

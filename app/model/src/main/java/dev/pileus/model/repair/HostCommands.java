@@ -29,7 +29,7 @@ public record HostCommands(
             "apt-get update && apt-get -y --download-only --with-new-pkgs upgrade";
     private static final String APT_UPDATE = APT + "--with-new-pkgs upgrade";
 
-    /// The commands for one way to install a product.
+    /// The default maintenance commands for one package format of a product.
     ///
     /// @param name of the package format, such as `apt`; the same in every language
     public record Preset(String name, HostCommands commands) {}

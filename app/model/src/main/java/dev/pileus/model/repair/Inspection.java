@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// What one member's disk holds, and how it was reached. Repairs run by the same shell and
-/// commands, so they work on the member that they name.
+/// The Raft configuration read from one member's disk, with the shell and commands used to read it.
+/// Repairs use the same shell and commands, so that they act on the member that they name.
 ///
 /// @param isVerified whether the name comes from the member's own database, not from the user
 public record Inspection(
@@ -28,7 +28,7 @@ public record Inspection(
         /// The database belongs to another member than the one that the user has chosen.
         record OtherMember(Inspection inspection) implements Attempt {}
 
-        /// The database does not tell whose it is, and the user has chosen no member.
+        /// The inspected database does not identify its member, and the user has chosen none.
         record Unidentified(RaftMembers raft) implements Attempt {}
 
         /// The member list could not be read.
@@ -80,8 +80,8 @@ public record Inspection(
         return new Attempt.Failed(Phrase.of(headline), output, Phrase.of("repair.refused.advice"));
     }
 
-    /// Looks the address up in the Raft configuration, then among the members, since a spare may be
-    /// missing from the former.
+    /// Returns the name of the member with the inspected host's cluster address. Searches the Raft
+    /// configuration, then the member list, since a spare may be missing from the former.
     private static Optional<String> identify(
             Set<HostAddress> own, RaftMembers raft, List<DatabaseMember> known) {
         if (own.size() != 1) {

@@ -26,11 +26,12 @@ record LxdReconfiguration(
     static final String ARCHIVE = "database/lxd_recovery_db.tar.gz";
     private static final String PATCH = "database/patch.global.sql";
 
-    /// Marks the lines of the archive, since `ssh` may print others.
+    /// The prefix of the output lines that carry the Base64 recovery archive, since `ssh` may print
+    /// other lines.
     private static final String DATA = "archive:";
 
-    /// Returns the command that prints [#PATCH] if an edit that is not ours is pending, with which
-    /// LXD refuses both an edit and an archive.
+    /// Returns the command that prints [#PATCH] if a cluster edit that this repair did not make is
+    /// pending. LXD then refuses both an edit and a recovery archive.
     static String pendingEdit(AdminCommands commands, String copy) {
         return "if [ ! -e %s ] && [ -e %s ]; then echo %s; fi"
                 .formatted(commands.file(copy), commands.file(PATCH), PATCH);
@@ -52,7 +53,8 @@ record LxdReconfiguration(
         }
     }
 
-    /// Edits the newest copy, and moves the archive out of the daemon's sight.
+    /// Runs the cluster edit on the member with the newest database copy, and moves the resulting
+    /// recovery archive to where the daemon does not find it.
     private MovingMember edit() {
         var source = newest();
         source.run(
@@ -61,7 +63,8 @@ record LxdReconfiguration(
         return source;
     }
 
-    /// Compares the copies only now, since a running daemon does not report its open log segment.
+    /// Returns the member with the newest copy of the database. Compares only after the daemons are
+    /// stopped, since a running daemon does not report its open log segment.
     private MovingMember newest() {
         return members.stream()
                 .filter(member -> DatabaseMember.of(member.before()).hasCopy())
@@ -87,7 +90,7 @@ record LxdReconfiguration(
                 .anyMatch(DATA::equals);
     }
 
-    /// Returns the archive in Base64.
+    /// Reads the recovery archive from the member that wrote it, and returns it in Base64.
     private String download(MovingMember source) {
         return source.run("base64 < %s | sed 's/^/%s/'".formatted(kept(), DATA))
                 .lines()

@@ -17,13 +17,13 @@ public record ManualCommands(AdminCommands commands, String copy) {
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
 
-    /// One repair.
+    /// The instructions for carrying out one database repair by hand.
     ///
     /// @param explanation when to use it
     public record Procedure(
             Phrase title, Phrase explanation, List<Remark> cautions, List<Instruction> steps) {}
 
-    /// What to do, and where.
+    /// One step of a manual repair: a text that says what to do on which member, and its commands.
     ///
     /// @param commands for a POSIX shell of root; empty if there is nothing to type
     public record Instruction(Phrase text, List<String> commands) {}
@@ -33,8 +33,8 @@ public record ManualCommands(AdminCommands commands, String copy) {
         return "database-before-repair-" + STAMP.format(moment) + ".tar.gz";
     }
 
-    /// Returns the procedures that the evidence allows. If the members are unknown, a member's own
-    /// report that there is no leader counts as evidence for a recovery.
+    /// Returns the manual repairs that suit the diagnosis. If the members are unknown, a member's
+    /// own report that there is no leader suffices to offer the recovery from quorum loss.
     public List<Procedure> offered(Diagnosis diagnosis) {
         var finding = diagnosis.finding();
         var move = addressChange(commands.edit());
@@ -77,7 +77,7 @@ public record ManualCommands(AdminCommands commands, String copy) {
                                 commands.removeRaftNode("ADDRESS"))));
     }
 
-    /// Returns the procedure that sets these addresses, without an editor.
+    /// Returns the manual procedure that sets the members' new addresses without opening an editor.
     public Procedure addressChange(NewAddresses wanted) {
         return addressChange(commands.edit(wanted.members()));
     }

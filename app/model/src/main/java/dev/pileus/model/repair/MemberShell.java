@@ -24,7 +24,7 @@ public record MemberShell(String host) implements CommandShell {
                     "ServerAliveInterval=5",
                     "ServerAliveCountMax=3");
 
-    /// How a command ended.
+    /// The exit code and output of a shell command.
     ///
     /// @param output standard output and standard error, combined
     public record Result(int exitCode, String output) {
@@ -80,7 +80,7 @@ public record MemberShell(String host) implements CommandShell {
         }
         try {
             Thread.startVirtualThread(() -> feed(process, input));
-            // reading a pipe ignores interrupts, so another thread does it
+            // Reads the output on another thread, since reading a pipe ignores interrupts.
             var reading = new FutureTask<>(process.getInputStream()::readAllBytes);
             Thread.ofPlatform().daemon().name("shell-output").start(reading);
             var output = new String(reading.get(), StandardCharsets.UTF_8);
@@ -96,7 +96,8 @@ public record MemberShell(String host) implements CommandShell {
         try (var stream = process.getOutputStream()) {
             stream.write(input.getBytes(StandardCharsets.UTF_8));
         } catch (IOException ended) {
-            // the command has ended without reading; its exit code reports why
+            // Ignores the error: the command has ended without reading its input, and its exit code
+            // reports why.
         }
     }
 }

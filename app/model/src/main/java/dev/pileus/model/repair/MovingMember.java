@@ -37,7 +37,8 @@ record MovingMember(Holder before, String address, CommandShell shell) {
                 new Phrase.Joined(": ", List.of(Phrase.verbatim(name()), words)));
     }
 
-    /// Works on all members concurrently, since the first member to start waits for the others.
+    /// Runs an action on all members concurrently, since the first daemon to start waits for the
+    /// others.
     ///
     /// @throws FailedException with the failures of all members, after all have ended
     static void onEach(List<MovingMember> members, Consumer<MovingMember> work) {

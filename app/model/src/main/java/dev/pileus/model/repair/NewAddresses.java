@@ -51,7 +51,7 @@ public record NewAddresses(RaftMembers raft, Map<String, String> typed) {
         return addresses;
     }
 
-    /// Returns the member list with these addresses, as YAML for the server's admin tool.
+    /// Returns the Raft member list with the new addresses, as YAML for the server's admin tool.
     String members() {
         return raft.moved(addresses());
     }

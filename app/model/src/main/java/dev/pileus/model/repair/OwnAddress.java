@@ -20,13 +20,14 @@ public final class OwnAddress {
 
     private OwnAddress() {}
 
-    /// Returns the command that prints the candidate rows of the database in a state directory.
+    /// Returns the command that searches the local database in a state directory for
+    /// `cluster.https_address` rows.
     public static String command(String stateDirectory) {
         return command(new AdminCommands(Product.UNKNOWN, "", stateDirectory, "", ""));
     }
 
-    /// Returns the command that prints the candidate rows, each after `=`. It succeeds even if
-    /// there is none.
+    /// Returns the command that prints the local database's `cluster.https_address` rows, each
+    /// prefixed with `=`. It succeeds even if there is none.
     static String command(AdminCommands commands) {
         return """
         cat %s %s 2> /dev/null | LC_ALL=C grep -ao '.cluster\\.https_address[!-~]*' |

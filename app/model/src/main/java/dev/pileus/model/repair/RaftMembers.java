@@ -37,7 +37,8 @@ public record RaftMembers(List<Holder> holders, String newest, String list) {
 
     private static final Pattern BEGIN = Pattern.compile("(?m)^members:");
 
-    /// Orders copies by their newest entry, oldest first; a copy without one comes before all.
+    /// Orders members' database copies by their newest Raft log entry, oldest first; a copy that
+    /// reports none sorts first.
     static final Comparator<RaftMembers> BY_NEWEST =
             Comparator.comparing(RaftMembers::position, Arrays::compare);
 
@@ -67,7 +68,7 @@ public record RaftMembers(List<Holder> holders, String newest, String list) {
     ///
     /// @throws IllegalArgumentException if the text contains no valid member list
     public static RaftMembers parse(String text) {
-        // ssh and the server may print other lines before the list
+        // Skips the lines that ssh and the server may print before the member list.
         var begin = BEGIN.matcher(text);
         var list = begin.find() ? text.substring(begin.start()) : text;
         try {
@@ -95,7 +96,8 @@ public record RaftMembers(List<Holder> holders, String newest, String list) {
         return position().length > 0;
     }
 
-    /// Returns the segment ID, or the term and the index.
+    /// Returns the position of the newest Raft log entry: the segment ID, or the term and the
+    /// index.
     private long[] position() {
         return NUMBER.matcher(newest)
                 .results()

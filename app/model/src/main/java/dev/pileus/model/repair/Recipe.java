@@ -30,7 +30,7 @@ public sealed interface Recipe {
         return Phrase.of("repair.recipe." + id(), subject());
     }
 
-    /// Says when to choose the recipe, and what it costs.
+    /// Returns the hint that says when to choose this repair, and what it costs.
     default Phrase hint() {
         return Phrase.of("repair.recipe." + id() + ".hint", subject());
     }

@@ -9,8 +9,8 @@ import dev.pileus.model.text.Remark;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Makes a new attempt start from the first step, unless the database was changed already: the
-/// daemons may have been started since the earlier attempt stopped them.
+/// Reports a repair's progress, and makes a retry start from the first step unless the database was
+/// already changed: the daemons may have been started since the earlier attempt stopped them.
 ///
 /// @param change the step that changes the database
 record RepairProgress(Progress progress, Step change) implements Progress {
@@ -38,7 +38,8 @@ record RepairProgress(Progress progress, Step change) implements Progress {
         return State.DONE.equals(outcome.states().get(step));
     }
 
-    /// Adds the state of the daemons to the first headline, since a notice shows no other remark.
+    /// Appends the state of the daemons to the outcome's first headline, since a notification shows
+    /// no other remark.
     static Outcome saying(Outcome outcome, List<Phrase> state) {
         var remarks = new ArrayList<>(outcome.remarks());
         var first = remarks.getFirst();

@@ -32,7 +32,8 @@ final class RepairSteps {
         return step(member.member(), action, command, new Command(member.shell(), command));
     }
 
-    /// Warns that stopping the daemons of these members stops their instances, where it does.
+    /// Returns a warning that stopping these members' daemons stops their instances; none if the
+    /// product keeps them running.
     static List<Remark> instancesStop(AdminCommands commands, Phrase members) {
         return commands.stopsInstances()
                 ? List.of(
@@ -43,7 +44,8 @@ final class RepairSteps {
                 : List.of();
     }
 
-    /// Warns that the member's name rests on the user's word, where it does.
+    /// Returns a warning if the inspected member's name was given by the user and not confirmed by
+    /// its database.
     static List<Remark> unverified(Inspection member) {
         return member.isVerified()
                 ? List.of()
@@ -84,9 +86,8 @@ final class RepairSteps {
         }
     }
 
-    /// Waits until the cluster can be read again, and has a leader that is seen to be online. If
-    /// the connection leads to no daemon, it is enough that the repaired member reports to be
-    /// ready.
+    /// Waits until the cluster can be read again and has an online leader. If the connection
+    /// reaches no daemon, it suffices that `waitready` succeeds on the repaired member.
     ///
     /// @param addresses new addresses of members, which the client does not know yet
     /// @param member the member on which the repair ran, if it was a single one

@@ -99,7 +99,7 @@ public final class SshClient {
         if (port > 0) {
             session.setPort(port);
         }
-        // a password prompt cannot be answered
+        // Allows only public key authentication, since a password prompt cannot be answered.
         session.setConfig("PreferredAuthentications", "publickey");
         session.setServerAliveInterval((int) TIMEOUT.toMillis() / 2);
         session.setServerAliveCountMax(3);
@@ -127,7 +127,7 @@ public final class SshClient {
         channel.connect((int) TIMEOUT.toMillis());
         input.transferTo(output);
         while (!channel.isClosed() && Pause.of(POLL_INTERVAL)) {
-            // the exit code arrives after the end of the output
+            // Waits for the channel to close: the exit code arrives after the end of the output.
         }
         channel.disconnect();
         return new MemberShell.Result(

@@ -31,23 +31,27 @@ public record SurvivorAdvice(
         newerButSilent = List.copyOf(newerButSilent);
     }
 
-    /// What a recommendation rests on.
+    /// How the recommended survivor was chosen.
     public enum Basis {
-        /// There is no other copy to compare with.
+        /// The member has the only inspected copy of the database that is considered, so nothing is
+        /// compared.
         ONLY_COPY,
         NEWEST_ENTRY,
-        /// A member has reported no entry, so the role decides.
+        /// A member has reported no Raft log position, so the database role decides: a voter is
+        /// preferred.
         ROLE
     }
 
-    /// Compares the inspected members that answer or, if none does, all inspected members.
+    /// Recommends a survivor among the inspected members that answer or, if none does, among all
+    /// inspected members.
     public static SurvivorAdvice of(Diagnosis diagnosis) {
         var probes = diagnosis.probes();
         var copies = diagnosis.inspections().stream().filter(Inspection::hasCopy).toList();
         var answering = copies.stream().filter(one -> probes.answers(one.member())).toList();
         var candidates = answering.isEmpty() ? copies : answering;
         boolean comparable = candidates.stream().allMatch(one -> one.raft().hasNewest());
-        // among equals, the member that was inspected last saves the user a step
+        // Among equal copies, prefers the member that was inspected last, which saves the user a
+        // step.
         var best =
                 candidates.reversed().stream()
                         .max(comparable ? BEST_LAST : Comparator.comparing(Inspection::isVoter));
@@ -77,7 +81,8 @@ public record SurvivorAdvice(
         return RaftMembers.BY_NEWEST.compare(one.raft(), other.raft()) > 0;
     }
 
-    /// Returns whether a copy other than this member's may be newer.
+    /// Returns whether another member's copy of the database may be newer than the given
+    /// survivor's.
     boolean hasDoubtsAbout(String survivor) {
         return !member.equals(Optional.of(survivor))
                 || !uninspected.isEmpty()
@@ -85,7 +90,7 @@ public record SurvivorAdvice(
                 || basis == Basis.ROLE;
     }
 
-    /// Words the advice for a user who has inspected the given member last.
+    /// Formats the recommendation for a user who has inspected the given member last.
     public Remark remark(String inspected) {
         var details = new ArrayList<Phrase>();
         member.ifPresent(best -> {

@@ -46,7 +46,8 @@ public sealed interface AccessRequest extends ChangeRequest {
         }
     }
 
-    /// Changes what a client may use, unless that is no longer `before`.
+    /// Changes the projects that a trusted client may use, unless its current scope differs from
+    /// `before`.
     record RestrictClient(String fingerprint, ClientScope before, ClientScope after)
             implements AccessRequest {
 

@@ -4,8 +4,8 @@ import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 
-/// What the user wants to change. A request holds only names and values, so it can be planned again
-/// for every new image of the cluster.
+/// A change that the user requests. It holds only names and values, so it can be planned again
+/// whenever the cluster's state changes.
 public sealed interface ChangeRequest
         permits AccessRequest,
                 ArchiveRequest,
@@ -20,7 +20,7 @@ public sealed interface ChangeRequest
                 SettingsRequest,
                 VolumeRequest,
                 WarningRequest {
-    /// Returns what the request changes or creates.
+    /// Returns the entity that the request changes or creates.
     Entity subject();
 
     /// Computes the plan to show and run, without asking a server. It has an obstacle if the
@@ -30,7 +30,7 @@ public sealed interface ChangeRequest
         return needsAdministrator() && image.isRestricted() ? new RestrictedPlan(draft) : draft;
     }
 
-    /// Computes the plan without the guards that all requests share. For previews only; run the
+    /// Computes the plan without the check for a restricted certificate. For previews only; run the
     /// result of [#plan].
     PlannedChange draft(ClusterImage image, PlanningContext context);
 

@@ -37,8 +37,10 @@ public sealed interface ClusterRequest extends ChangeRequest {
     ///
     /// @param before the fingerprint of the current cluster certificate
     record ReplaceCertificate(Fingerprint before, IdentityPem next) implements ClusterRequest {
+        /// Validates the new certificate and its key.
+        ///
         /// @throws IllegalArgumentException if the certificate or the key is malformed, or they do
-        ///   not match
+        ///     not match
         public ReplaceCertificate {
             var _ = next.identity();
         }

@@ -13,10 +13,11 @@ import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.List;
 
-/// Replaces the writable part of an object, as the YAML editor does. The server refuses it with 412
-/// if the object no longer has the ETag.
+/// Replaces the writable fields of a member, instance, pool, network, profile, project or image, as
+/// the YAML editor does. The server answers 412 if the ETag is outdated.
 public sealed interface ConfigChange extends ChangeRequest {
-    /// Has an obstacle if the text would restore a snapshot, which loses data without saying so.
+    /// Plans the update. The plan is blocked if an instance's YAML would restore a snapshot, which
+    /// silently loses data.
     @Override
     default ConfigSave draft(ClusterImage image, PlanningContext context) {
         var restores =
@@ -29,7 +30,8 @@ public sealed interface ConfigChange extends ChangeRequest {
                         : List.of());
     }
 
-    /// Fails if it would change roles, which takes a [MemberRequest.Edit].
+    /// Replaces a member's writable fields. Fails if that would change its roles, which needs a
+    /// [MemberRequest.Edit].
     record OfMember(Entity.Member subject, MemberUpdate update, String etag)
             implements ConfigChange {
         @Override

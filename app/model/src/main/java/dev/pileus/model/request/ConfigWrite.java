@@ -39,8 +39,9 @@ record ConfigWrite(ConfigChange change) implements StepPlan.Task {
         }
     }
 
-    /// Asks the server, since roles move by themselves and an image may be behind. An outdated ETag
-    /// is left for the server to refuse.
+    /// Fails if the update changes the member's roles or its Ceph key. Reads the member from the
+    /// server, since database roles move by themselves and the cached state may be behind. An
+    /// outdated ETag is left for the server to refuse.
     private static void requireSameRolesAndCeph(
             ServerApi server, String member, MemberUpdate update, String etag) {
         var present = server.members().get(member);

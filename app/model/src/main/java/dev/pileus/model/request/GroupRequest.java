@@ -35,7 +35,7 @@ public sealed interface GroupRequest extends ChangeRequest {
         }
     }
 
-    /// Changes a group, and keeps what it does not name.
+    /// Renames a cluster group or changes its description or members, and keeps everything else.
     ///
     /// @param newName equal to `name` to keep it
     /// @param description empty to keep it
@@ -106,8 +106,8 @@ public sealed interface GroupRequest extends ChangeRequest {
         }
     }
 
-    /// Returns the group; an empty one if the image lacks it, for which the server then answers
-    /// 404.
+    /// Returns the named cluster group; an empty one if it is unknown, for which the server then
+    /// answers 404.
     private static ClusterGroup current(ClusterImage image, String name) {
         return image.groups().stream()
                 .filter(group -> group.name().equals(name))

@@ -33,8 +33,8 @@ public sealed interface InstanceRequest extends ChangeRequest {
         }
     }
 
-    /// Starts, stops, restarts, freezes or unfreezes instances. Plans it for those that still need
-    /// it; for all if none does.
+    /// Starts, stops, restarts, freezes or unfreezes instances. The plan covers the instances that
+    /// still need the change, or all if none does.
     ///
     /// @param lastStart a restart skips the instances that run and were started after this time
     record ChangePower(Power power, List<InstanceKey> instances, boolean force, Instant lastStart)
@@ -67,7 +67,8 @@ public sealed interface InstanceRequest extends ChangeRequest {
             return true;
         }
 
-        /// Returns the request for instances as they are now.
+        /// Returns the state change request for the instances, with their latest start time so that
+        /// a retry does not restart them twice.
         public static ChangePower of(Power power, List<Instance> instances, boolean force) {
             return new ChangePower(
                     power,

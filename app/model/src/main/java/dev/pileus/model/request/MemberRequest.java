@@ -64,8 +64,8 @@ public sealed interface MemberRequest extends ChangeRequest {
         }
     }
 
-    /// Removes a member from the cluster. The plan warns unless the context has the volumes, and
-    /// has an obstacle if the member is part of Ceph and the context lacks the answer of Ceph.
+    /// Removes a member from the cluster. The plan warns if the planning context lacks the volumes,
+    /// and is blocked if the member is part of Ceph and the context lacks Ceph's removal check.
     record Remove(String member) implements MemberRequest {
         @Override
         public Entity subject() {
@@ -84,7 +84,7 @@ public sealed interface MemberRequest extends ChangeRequest {
         }
     }
 
-    /// Changes properties and settings; only the differences are applied.
+    /// Changes members' properties and settings; only the differences are applied.
     ///
     /// @param changes at least one
     record Edit(List<MemberEdit.Change> changes) implements MemberRequest {

@@ -13,15 +13,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// What a plan needs beyond its request and the cluster image.
+/// The inputs that planning needs besides the request and the cached cluster state.
 ///
 /// @param remote the cluster's name in the stock client; may be empty
-/// @param volumes the custom volumes and buckets by pool name, which the image lacks; empty if they
-///   are not known
+/// @param volumes the custom volumes and buckets by pool name, which the cached state lacks; empty
+///     if they are not known
 /// @param imageSources the other clusters from which images can be copied
 /// @param certificateListener receives the certificate of a newly formed cluster as PEM
 /// @param certificateClient follows a replacement of the cluster certificate
-/// @param ceph what Ceph has said about the member that is to be removed
+/// @param ceph the result of Ceph's check for the member that is to be removed
 public record PlanningContext(
         String remote,
         Optional<Map<String, List<StorageVolume>>> volumes,
@@ -33,7 +33,7 @@ public record PlanningContext(
         volumes = volumes.map(Map::copyOf);
     }
 
-    /// Creates a context in which Ceph has not been asked.
+    /// Creates a context without the result of a Ceph removal check.
     public PlanningContext(
             String remote,
             Optional<Map<String, List<StorageVolume>>> volumes,
@@ -55,7 +55,7 @@ public record PlanningContext(
                 remote, Optional.empty(), Optional.empty(), _ -> {}, Optional.empty());
     }
 
-    /// Saved connections, and the connector that opens them.
+    /// The saved connections from which images can be copied, and the connector that opens them.
     public record ImageSources(List<SavedConnection> clusters, Connector connector) {
         public ImageSources {
             clusters = List.copyOf(clusters);

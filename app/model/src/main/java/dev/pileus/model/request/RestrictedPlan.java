@@ -16,7 +16,8 @@ record RestrictedPlan(PlannedChange draft) implements PlannedChange {
             new Remark(
                     Tone.DANGER, Phrase.of("plan.forbidden"), Phrase.of("plan.forbidden.detail"));
 
-    /// Omits the draft's verdicts and remarks, which rest on a partial view of the cluster.
+    /// Returns the plan's sheet without its verdicts and remarks, which rest on the restricted
+    /// certificate's partial view of the cluster.
     @Override
     public PlanSheet sheet(Messages messages) {
         var sheet = draft.sheet(messages);

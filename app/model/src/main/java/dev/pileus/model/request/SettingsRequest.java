@@ -11,14 +11,15 @@ import java.util.List;
 /// value that the request names as its old one is not overwritten.
 public record SettingsRequest(List<SettingChange> changes) implements ChangeRequest {
 
-    /// The subject of all such requests, so that one runs at a time.
+    /// The subject shared by all settings requests, so that only one runs at a time.
     public static final Entity SUBJECT = new Entity.Cluster("config");
 
     public SettingsRequest {
         changes = List.copyOf(changes);
     }
 
-    /// Returns the request that changes one cluster-wide key from its value in the image.
+    /// Returns the request that changes one cluster-wide key, with its cached value as the expected
+    /// old value.
     ///
     /// @param value empty to unset the key
     public static SettingsRequest of(ClusterImage image, String key, String value) {
@@ -26,7 +27,7 @@ public record SettingsRequest(List<SettingChange> changes) implements ChangeRequ
                 List.of(new SettingChange("", key, ServerKeys.valueIn(image, key), value)));
     }
 
-    /// Returns whether the request holds a value that must not be saved.
+    /// Returns whether the request holds a secret value, which must not be saved.
     public boolean holdsSecret() {
         return changes.stream().anyMatch(SettingChange::isSecret);
     }

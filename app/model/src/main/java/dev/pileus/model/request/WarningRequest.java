@@ -9,6 +9,8 @@ import java.util.List;
 ///
 /// @param uuids at least one
 public record WarningRequest(WarningChange.Kind kind, List<String> uuids) implements ChangeRequest {
+    /// Creates the request for at least one warning.
+    ///
     /// @throws IllegalArgumentException if no warning is named
     public WarningRequest {
         uuids = List.copyOf(uuids);
