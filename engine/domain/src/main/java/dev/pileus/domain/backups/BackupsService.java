@@ -39,7 +39,7 @@ public final class BackupsService {
     private final InstantSource time;
     private final Supplier<UUID> ids;
 
-    /// The files that are being written.
+    /// The file names of the backup archives that this member is writing.
     private final Set<String> writing = ConcurrentHashMap.newKeySet();
 
     public BackupsService(
@@ -80,7 +80,8 @@ public final class BackupsService {
         return backup.member() == here.id();
     }
 
-    /// Returns the archive of a backup on this member, and publishes its retrieval.
+    /// Returns the path of a backup's archive on this member, and publishes the lifecycle event for
+    /// its retrieval.
     public Path retrieve(BackupOwner owner, StoredBackup backup) {
         events.publish(owner.event("retrieved", backup.name()));
         return archives.path(backup.file());
@@ -101,11 +102,13 @@ public final class BackupsService {
             var name = reserve(owner, file, wanted);
             return operations.start(
                     owner.task(Work.CREATE, progress -> write(owner, name, file, export, progress))
-                            // the one form from which the clients of all releases read the name
+                            // Lists the backup as `/1.0/backups/NAME`, the only URL form from which
+                            // the clients of all releases read its name.
                             .about("backups", Urls.of("backups", name))
                             .canBeCancelled());
         } catch (RuntimeException e) {
-            // the next clean-up removes the row
+            // Stops tracking the file, so that the next clean-up removes the unfinished backup's
+            // row.
             writing.remove(file);
             throw e;
         }
@@ -178,8 +181,8 @@ public final class BackupsService {
                         }));
     }
 
-    /// Starts an operation that deletes a backup. The file of one on another member is deleted by
-    /// that member's next clean-up.
+    /// Starts an operation that deletes a backup. If another member stores the archive, that
+    /// member's next clean-up deletes the file.
     public Operation deleting(BackupOwner owner, String name) {
         var backup = find(owner, name);
         return operations.start(

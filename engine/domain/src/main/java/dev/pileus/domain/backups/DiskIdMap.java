@@ -16,7 +16,8 @@ public record DiskIdMap(List<Range> ranges) {
 
     private static final long ID_COUNT = 1L << 32;
 
-    /// The kernel's limit for users and for groups, together.
+    /// The maximum number of ranges in an ID map: the kernel's limits for users and for groups,
+    /// together.
     private static final int MOST_RANGES = 680;
 
     public DiskIdMap {
@@ -31,7 +32,7 @@ public record DiskIdMap(List<Range> ranges) {
         }
     }
 
-    /// Reads the JSON value of a key; a missing key stands for [#NONE].
+    /// Parses the JSON ID map in a config key; a missing key stands for [#NONE].
     ///
     /// @throws ApiException 400 if the value is no ID map
     static DiskIdMap of(Map<String, String> config, String key) {
@@ -45,7 +46,7 @@ public record DiskIdMap(List<Range> ranges) {
                 return new DiskIdMap(ranges);
             }
         } catch (JacksonException e) {
-            // refused below
+            // Falls through to the 400 error for an invalid ID map.
         }
         throw new ApiException(400, "The backup has an invalid ID map in \"%s\"".formatted(key));
     }
@@ -59,13 +60,14 @@ public record DiskIdMap(List<Range> ranges) {
                 node.path("Maprange").longValue());
     }
 
-    /// Returns the container's ID for a user on disk; one outside the map is kept. IDs are
-    /// unsigned.
+    /// Returns the UID that the container sees for a UID on disk; a UID outside the map is returned
+    /// unchanged. IDs are unsigned.
     public int user(int id) {
         return inside(id, Range::users);
     }
 
-    /// Returns the container's ID for a group on disk, like [#user].
+    /// Returns the GID that the container sees for a GID on disk; a GID outside the map is returned
+    /// unchanged. IDs are unsigned.
     public int group(int id) {
         return inside(id, Range::groups);
     }

@@ -46,14 +46,18 @@ public final class ExportService {
         this.events = events;
     }
 
-    /// An export that has been allowed.
+    /// An export of an instance or volume that has passed validation, and can be written to a
+    /// stream.
     @FunctionalInterface
     interface Export {
         void writeTo(OutputStream output, Progress progress) throws InterruptedException;
     }
 
+    /// Validates a backup request and chooses its compression, and returns the export that writes
+    /// the archive.
+    ///
     /// @throws ApiException 400 for a request that this server cannot fulfil, 403 if the project
-    ///   forbids backups
+    ///     forbids backups
     Export prepare(BackupOwner owner, NewBackup wanted) {
         var project = database.read(reader -> Projects.known(reader, owner.project()));
         Restrictions.of(project).checkBackups();
@@ -73,8 +77,8 @@ public final class ExportService {
         };
     }
 
-    /// Writes an archive that is not stored. An operation does the writing, so that other clients
-    /// see the export and can cancel it.
+    /// Streams a backup archive to the client without storing it. An operation does the writing, so
+    /// that other clients see the export and can cancel it.
     ///
     /// @throws ApiException as [#prepare], or with the reason why the archive is incomplete
     public void stream(BackupOwner owner, NewBackup wanted, OutputStream output) {
@@ -108,9 +112,9 @@ public final class ExportService {
                 });
     }
 
-    /// Reports the number of bytes written.
+    /// An output stream that reports the number of bytes written as the export's progress.
     private static final class CountedOutput extends FilterOutputStream {
-        /// The bytes between two reports, each of which is an event.
+        /// The number of bytes between two progress reports, each of which publishes an event.
         private static final long STEP = 16 << 20;
 
         private final Progress progress;

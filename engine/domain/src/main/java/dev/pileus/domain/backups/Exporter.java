@@ -28,9 +28,10 @@ public final class Exporter {
         this.time = time;
     }
 
-    /// Adds all entries to an archive.
+    /// Writes an instance or volume, and optionally its snapshots, to an archive while holding its
+    /// lock.
     ///
-    /// @throws ApiException 404 if the owner has been deleted, or has left this member
+    /// @throws ApiException 404 if it has been deleted, or has left this member
     void export(BackupOwner owner, boolean withSnapshots, ArchiveWriter archive)
             throws InterruptedException {
         switch (owner.kind()) {
@@ -78,11 +79,13 @@ public final class Exporter {
                         volumes.service().show(volume), snapshots, files.pool(), driver(files)),
                 files,
                 archive);
-        // an instance can start to use it at any time
+        // Always treats a custom volume as in use, since an instance can start to use it at any
+        // time.
         addInUse(ArchiveKind.VOLUME.current(), files, id, archive);
     }
 
-    /// Adds the index, which readers expect first, and the snapshots.
+    /// Adds `index.yaml`, which importers expect as the archive's first entry, and then the files
+    /// of each snapshot.
     private void addSnapshots(
             ArchiveDescription description, PoolVolume files, ArchiveWriter archive)
             throws InterruptedException {
@@ -94,8 +97,8 @@ public final class Exporter {
         }
     }
 
-    /// Adds files that may be written to, from a temporary snapshot where that is atomic. Recovery
-    /// deletes the snapshot if the daemon dies meanwhile.
+    /// Archives a volume that may be written to meanwhile, from a temporary snapshot if the pool is
+    /// copy-on-write. Recovery deletes the snapshot if the daemon dies meanwhile.
     private static void addInUse(String directory, PoolVolume files, long id, ArchiveWriter archive)
             throws InterruptedException {
         if (!files.has(PoolFeature.COPY_ON_WRITE)) {
@@ -113,7 +116,8 @@ public final class Exporter {
         }
     }
 
-    /// Takes no snapshot, which a full pool would refuse.
+    /// Archives the files of a stopped instance directly, without a temporary snapshot, which a
+    /// full pool would refuse.
     private static void addIdle(String directory, PoolVolume files, ArchiveWriter archive)
             throws InterruptedException {
         var wasMounted = files.isMounted();

@@ -10,7 +10,8 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// What the import of an instance changes in the archived one. An empty value removes its key.
+/// The overrides of name, pool, config and devices with which an instance is imported from a
+/// backup. An empty value removes its key.
 ///
 /// @param name empty for the archived name
 /// @param pool empty for the archived pool, or that of the profiles if this server lacks it
@@ -85,7 +86,8 @@ public record ImportOptions(
         return own.withConfig(keys).withDevices(all);
     }
 
-    /// A device whose type changes keeps none of its keys.
+    /// Returns a device's config with the overrides applied. A device whose type changes keeps none
+    /// of its old keys.
     private static Map<String, String> changed(
             Map<String, String> before, Map<String, String> changes) {
         var type = before.getOrDefault("type", "");

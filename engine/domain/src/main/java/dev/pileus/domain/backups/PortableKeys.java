@@ -6,8 +6,8 @@ import java.util.regex.Pattern;
 
 /// Selects the configuration keys that keep their meaning on another server.
 public final class PortableKeys {
-    /// Matches the volatile keys that identify an instance or its origin. The others describe the
-    /// host that it ran on, and Incus refuses those that it does not know.
+    /// Matches the volatile keys that identify an instance or its origin. The other volatile keys
+    /// describe the host that it ran on, and Incus refuses those that it does not know.
     private static final Pattern IDENTITY =
             Pattern.compile(
                     "volatile\\.(apply_template|base_image|cloud-init\\.instance-id|uuid|.+\\.(hwaddr|name))");

@@ -1,5 +1,5 @@
-/// Exports and imports instances and custom volumes in the archive format of Incus, and manages
-/// then/// backups that members store.
+/// Exports and imports instances and custom volumes in the archive format of Incus, and manages the
+/// backups that members store.
 @NullMarked
 package dev.pileus.domain.backups;
 

@@ -73,8 +73,8 @@ public record Caller(
         return forwarded || trust instanceof Trust.Member;
     }
 
-    /// Returns whether both have the same username and protocol, whichever member they connected
-    /// to.
+    /// Returns whether another caller has the same username and protocol, whichever member each
+    /// connected to.
     public boolean isSameAs(Caller other) {
         return username.equals(other.username) && protocol.equals(other.protocol);
     }
@@ -108,13 +108,13 @@ public record Caller(
 
     /// The access level of a caller.
     public sealed interface Trust {
-        /// Untrusted.
+        /// The access level of an untrusted caller.
         record None() implements Trust {}
 
-        /// Unrestricted access.
+        /// The access level of a caller that may use all projects and the server itself.
         record Full() implements Trust {}
 
-        /// Access to these projects only.
+        /// The access level of a caller that may use only the listed projects.
         record Restricted(Set<String> projects) implements Trust {
             public Restricted {
                 projects = Set.copyOf(projects);

@@ -74,8 +74,9 @@ public final class Admission {
                 reader -> Batch.empty());
     }
 
-    /// Prefers the certificate in the body: `incus admin init` presents none in its handshake and
-    /// sends the server's there.
+    /// Returns the certificate to trust: the one in the request body, else that of the TLS
+    /// handshake. `incus admin init` presents none in its handshake, and sends the server's
+    /// certificate in the body.
     private static X509Certificate certificate(
             CertificateRequest request, Optional<X509Certificate> shown) {
         return request.certificate().isEmpty()

@@ -11,6 +11,6 @@ public interface AdvertisedAddresses {
     /// Returns the fingerprint of the certificate that the server presents.
     Fingerprint fingerprint();
 
-    /// Returns that certificate as PEM.
+    /// Returns the certificate that the server presents, in PEM format.
     String certificate();
 }

@@ -13,7 +13,7 @@ import java.util.List;
 final class CertificateParser {
     private CertificateParser() {}
 
-    /// Reads PEM, or base64 of the DER form.
+    /// Parses a certificate given as PEM, or as base64 of the DER form.
     ///
     /// @throws ApiException 400 if it is neither
     static X509Certificate read(String text) {

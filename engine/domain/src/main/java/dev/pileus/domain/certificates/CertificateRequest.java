@@ -43,7 +43,7 @@ public record CertificateRequest(
         return trustToken.isEmpty() ? password : trustToken;
     }
 
-    /// Omits the token and the password.
+    /// Returns the request's name and type, without the token and the password.
     @Override
     public String toString() {
         return "CertificateRequest[" + name + ", " + type + "]";

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The certificates' SQL.
+/// The SQL queries and updates of the trust store's tables.
 final class CertificatesRepository {
     private static final String COLUMNS =
             "SELECT id, fingerprint, type, name, certificate, restricted, description FROM certificates";
@@ -50,7 +50,7 @@ final class CertificatesRepository {
                 .map(row -> row.text("name"));
     }
 
-    /// Names of members, by fingerprint.
+    /// Returns the names of the cluster members in the trust store, by certificate fingerprint.
     static Map<String, String> memberNames(Reader reader) {
         var names = new HashMap<String, String>();
         reader.select(

@@ -86,7 +86,8 @@ public final class CertificatesService {
         return add(request, CertificateParser.read(request.certificate()), reader -> Batch.empty());
     }
 
-    /// Adds a certificate atomically with the batch from `price`, which consumes the token, if any.
+    /// Adds a certificate to the trust store in one transaction with the batch from `price`, which
+    /// consumes the token, if there is one.
     String add(
             CertificateRequest request, X509Certificate material, Function<Reader, Batch> price) {
         var entry =
@@ -137,8 +138,8 @@ public final class CertificatesService {
                 LifecycleEvent.of("certificate-updated", Urls.of("certificates", fingerprint)));
     }
 
-    /// Rejects the entry of a current member: without it the other members would not trust that
-    /// member, and it could not reconnect.
+    /// Refuses with 400 to change or delete a current member's trust store entry: without it the
+    /// other members would not trust that member, and it could not reconnect.
     private static void requireNotMemberEntry(Reader reader, Certificate entry) {
         if (type(entry.type()) == CertificateType.SERVER
                 && MembersReader.isMember(reader, entry.name())) {
@@ -191,7 +192,7 @@ public final class CertificatesService {
                 .orElseThrow(() -> new ApiException(404, "Certificate not found"));
     }
 
-    /// The writable part of an entry.
+    /// The writable fields of a trust store entry.
     ///
     /// @param type cannot be changed; empty to keep it
     /// @param certificate PEM, or base64 of the DER form; empty to keep the current one

@@ -95,7 +95,8 @@ final class ClientTokens {
                 : open(reader).stream().filter(open -> request(open).name().equals(name)).toList();
     }
 
-    /// Finds the token's operation; ends it when it has expired.
+    /// Finds the pending token operation whose secret matches a presented token, and ends it if the
+    /// token has expired.
     ///
     /// @throws ApiException 403 if there is none, or it has expired
     Token find(TrustToken shown) {
@@ -142,7 +143,8 @@ final class ClientTokens {
         return open;
     }
 
-    /// Compares in constant time, so that timing does not reveal how much of a guess was right.
+    /// Compares two token secrets in constant time, so that timing does not reveal how much of a
+    /// guess was right.
     private static boolean same(String one, String other) {
         return MessageDigest.isEqual(
                 one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));

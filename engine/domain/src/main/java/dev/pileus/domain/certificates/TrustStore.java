@@ -31,16 +31,16 @@ public final class TrustStore {
     private final TableCache<Entries> entries;
     private final Supplier<CertificateAuthority> authority;
 
-    /// The certificates of the authority that clients have shown, by fingerprint.
+    /// The CA-issued certificates that clients have presented, by fingerprint.
     private final Map<String, X509Certificate> issued = new ConcurrentHashMap<>();
 
-    /// Creates a store that trusts no authority.
+    /// Creates a trust store that trusts no certificate authority.
     public TrustStore(Database database, InstantSource time) {
         this(database, time, () -> CertificateAuthority.NONE);
     }
 
-    /// Creates a store that also trusts the clients of an authority fully, unless they have an
-    /// entry of their own. A revocation overrides every entry but a member's.
+    /// Creates a trust store that also fully trusts certificates issued by a certificate authority,
+    /// unless they have an entry of their own. A revocation overrides every entry but a member's.
     public TrustStore(
             Database database, InstantSource time, Supplier<CertificateAuthority> authority) {
         this.authority = authority;
@@ -67,8 +67,9 @@ public final class TrustStore {
             case REVOKED -> new Trust.None();
             case ISSUED -> {
                 if (entry == null && known.contents().contains(content(certificate))) {
-                    // a client can rewrite an ECDSA signature, and so its fingerprint, without the
-                    // authority's key; that must not free it of its entry
+                    // Rejects a certificate whose signed content matches an entry with another
+                    // fingerprint: a client can rewrite an ECDSA signature without the CA's key,
+                    // and must not escape its entry's restrictions that way.
                     yield new Trust.None();
                 }
                 issued.put(fingerprint, certificate);
@@ -110,7 +111,7 @@ public final class TrustStore {
         var entry = entries.get().byFingerprint().get(caller.username());
         return entry != null
                 && (trust(entry).equals(caller.trust())
-                        // the member may have been renamed
+                        // Accepts a member under any name, since it may have been renamed.
                         || (trust(entry) instanceof Trust.Member
                                 && caller.trust() instanceof Trust.Member));
     }
@@ -153,6 +154,7 @@ public final class TrustStore {
         }
     }
 
-    /// The entries, and the signed parts of their certificates.
+    /// The cached trust store entries by fingerprint, and the signed (TBS) parts of their
+    /// certificates.
     private record Entries(Map<String, Certificate> byFingerprint, Set<String> contents) {}
 }

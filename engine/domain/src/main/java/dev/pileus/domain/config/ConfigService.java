@@ -109,7 +109,7 @@ public final class ConfigService {
 
     private void change(
             Consumer<Map<String, String>> condition, UnaryOperator<Map<String, String>> plan) {
-        // checked before the lock, since checking a scriptlet runs it
+        // Validates the changes before taking the lock, since validating a scriptlet runs it.
         var checked = changes(stored(), condition, plan);
         check(checked);
         changing.lock();
@@ -141,7 +141,8 @@ public final class ConfigService {
     }
 
     private static boolean isSame(Map<String, String> stored, Map.Entry<String, String> change) {
-        // an earlier release may have stored another spelling of an address
+        // Normalizes the stored value before comparing: an earlier release may have stored another
+        // spelling of an address.
         var current =
                 ServerConfigKeys.normal(change.getKey(), stored.getOrDefault(change.getKey(), ""));
         var kept =
@@ -187,7 +188,8 @@ public final class ConfigService {
             listener.moveTo(address);
         }
         try {
-            // only this member writes its local table, so that write needs no second check
+            // Checks the precondition again only for the cluster-wide write, since no other member
+            // writes this member's local table.
             write(
                     cluster,
                     Scope.CLUSTER,

@@ -47,13 +47,14 @@ public final class ConfigValues {
         return own.getOrDefault(key, value(key));
     }
 
-    /// Returns the effective value for a project as an integer, clamped to the `int` range.
+    /// Returns a config key's effective value for a project as an integer, clamped to the `int`
+    /// range.
     public int number(Map<String, String> own, String key) {
         return number(Long.parseLong(value(own, key)));
     }
 
-    /// Returns the value as an integer, clamped to the `int` range: stock servers accept larger
-    /// ones.
+    /// Returns a config key's value as an integer, clamped to the `int` range, since Incus and LXD
+    /// accept larger values.
     public int number(String key) {
         return number(Long.parseLong(value(key)));
     }

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 public final class Expiry {
     private static final Pattern FORM = Pattern.compile("(\\d{1,6}[SMHdwmy])( \\d{1,6}[SMHdwmy])*");
 
-    /// Clients cannot read times after the year 9999.
+    /// The limit on an expiry, in years, since clients cannot read times after the year 9999.
     private static final int LONGEST_YEARS = 1_000;
 
     private Expiry() {}
@@ -29,7 +29,8 @@ public final class Expiry {
         return after(begin.atZone(ZoneOffset.UTC), text);
     }
 
-    /// Works like [#after(Instant, String)], and counts days and longer units in a time zone.
+    /// Returns the expiry time counted from `begin`, with days and longer units in its time zone;
+    /// empty for an empty or invalid expression.
     public static Optional<Instant> after(ZonedDateTime begin, String text) {
         if (text.isEmpty() || !isValid(text)) {
             return Optional.empty();
@@ -58,7 +59,8 @@ public final class Expiry {
         };
     }
 
-    /// Validates the value of a key such as `snapshots.expiry`.
+    /// Returns the error message for an invalid expiry expression, as in `snapshots.expiry`; empty
+    /// if it is valid.
     public static Optional<String> complaint(String text) {
         if (isValid(text)) {
             return Optional.empty();

@@ -21,7 +21,8 @@ public record ListenAddress(String host, String port) {
         host = spelling(host);
     }
 
-    /// Keeps a host that has no normal form, such as `127.1`, since earlier releases stored those.
+    /// Normalizes a host, but keeps one that has no normal form, such as `127.1`, since earlier
+    /// releases stored those.
     private static String spelling(String host) {
         try {
             return Hosts.normalize(host);
@@ -30,8 +31,8 @@ public record ListenAddress(String host, String port) {
         }
     }
 
-    /// Returns the one spelling of an address, or the text itself if it is empty or malformed. Use
-    /// it to compare addresses: earlier releases stored them as they were typed.
+    /// Returns the canonical `host:port` form of an address, or the text itself if it is empty or
+    /// malformed. Use it to compare addresses: earlier releases stored them as they were typed.
     public static String normalize(String text) {
         return text.isEmpty() ? text : parse(text).map(ListenAddress::text).orElse(text);
     }
@@ -82,7 +83,7 @@ public record ListenAddress(String host, String port) {
         return WILDCARDS.contains(host);
     }
 
-    /// `host:port`, with brackets around an IPv6 address.
+    /// Returns the address as `host:port`, with brackets around an IPv6 address.
     public String text() {
         return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
     }

@@ -14,7 +14,8 @@ import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.regex.Pattern;
 
-/// Every key that can be set (contract 12.1, 12.2).
+/// The server configuration keys that can be set, with their scope, default and validation rule
+/// (contract 12.1, 12.2).
 final class ServerConfigKeys {
     static final String HTTPS_ADDRESS = "core.https_address";
     static final String CLUSTER_ADDRESS = "cluster.https_address";
@@ -98,7 +99,7 @@ final class ServerConfigKeys {
         return Optional.ofNullable(KEYS.get(name));
     }
 
-    /// Returns all keys but the free-form ones.
+    /// Returns all server configuration keys except the free-form `user.*` ones.
     static List<ConfigKey> all() {
         return List.copyOf(KEYS.values());
     }
@@ -145,7 +146,7 @@ final class ServerConfigKeys {
                 count -> count >= 1 || count == -1, "Invalid value for image replica count");
     }
 
-    /// A key of the configuration.
+    /// The definition of a server configuration key.
     ///
     /// @param initial the default value
     /// @param rule not applied to the empty value, which unsets the key
@@ -186,8 +187,8 @@ final class ServerConfigKeys {
             return Expiry::complaint;
         }
 
-        /// Accepts `host`, `host:port`, `[::]:port` and `:port`. The listener checks the port's
-        /// range.
+        /// Returns the rule for a listen address, which accepts `host`, `host:port`, `[::]:port`
+        /// and `:port`. The listener checks the port's range.
         static ValueRule address() {
             return value ->
                     unless(
@@ -207,7 +208,8 @@ final class ServerConfigKeys {
                                                     "Cluster address cannot be a wildcard address"));
         }
 
-        /// Compiles a scriptlet and runs its top level, which may take seconds.
+        /// Returns the rule that validates a placement scriptlet by compiling it and running its
+        /// top level, which may take seconds.
         static ValueRule placementScriptlet() {
             return value -> {
                 try {

@@ -19,7 +19,7 @@ final class AcceptedSocket implements CopySocket {
         this.channel = channel;
     }
 
-    /// Keeps the channel open until [#close].
+    /// Blocks the operation's channel handler until [#close], which keeps the websocket open.
     ///
     /// @throws InterruptedException always, which drops the connection without a closing handshake
     void hold() throws InterruptedException {

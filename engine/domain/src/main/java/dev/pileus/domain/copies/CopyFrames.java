@@ -18,7 +18,7 @@ import java.util.concurrent.locks.ReentrantLock;
 /// Exchanges frames with an untrusted server: a type, a length and that many bytes. A thread reads
 /// ahead, so that a failure of the other server ends a blocked send; another sends heartbeats.
 final class CopyFrames implements AutoCloseable {
-    /// The limit on a frame, in bytes.
+    /// The maximum size of a frame's content, in bytes.
     static final int LARGEST = 4 << 20;
 
     static final byte DOCUMENT = 'j';
@@ -42,7 +42,7 @@ final class CopyFrames implements AutoCloseable {
     private final Thread reader = Thread.ofVirtual().unstarted(this::read);
     private final Thread pulse = Thread.ofVirtual().unstarted(this::beat);
 
-    /// Why nothing more arrives.
+    /// Completes when the connection ends, with the error that later receives throw.
     private final CompletableFuture<ApiException> ended = new CompletableFuture<>();
 
     private volatile boolean leaving;
@@ -53,13 +53,15 @@ final class CopyFrames implements AutoCloseable {
         this.socket = socket;
     }
 
-    /// Greets the other server. The result owns the socket.
+    /// Sends the protocol greeting to the other server, and starts the reader and heartbeat
+    /// threads. The result owns the socket.
     static CopyFrames open(CopySocket socket) throws InterruptedException {
         var frames = new CopyFrames(socket);
         try {
             socket.send(CopyGreeting.of(CopyGreeting.VERSION));
         } catch (IOException e) {
-            // the reader reports it, after what has arrived already
+            // Ignores the error: the reader thread reports the lost connection after the frames
+            // that have already arrived.
         } catch (InterruptedException e) {
             socket.close();
             throw e;
@@ -69,6 +71,8 @@ final class CopyFrames implements AutoCloseable {
         return frames;
     }
 
+    /// Sends one frame to the other server.
+    ///
     /// @throws ApiException if the connection has ended, with the other server's reason if any
     void send(byte type, byte[] content, int length) throws InterruptedException {
         var frame = ByteBuffer.allocate(1 + Integer.BYTES + length);
@@ -85,7 +89,9 @@ final class CopyFrames implements AutoCloseable {
         }
     }
 
-    /// @throws ApiException as [#send]
+    /// Waits for the next frame from the other server.
+    ///
+    /// @throws ApiException if the connection has ended, with the other server's reason if any
     Frame receive() throws InterruptedException {
         while (true) {
             var last = ended.isDone();
@@ -132,7 +138,7 @@ final class CopyFrames implements AutoCloseable {
                 open = offer(HEARTBEAT, new byte[0]);
             }
         } catch (InterruptedException closed) {
-            // the copy is over
+            // Stops sending heartbeats: the copy has ended.
         }
     }
 
@@ -174,7 +180,8 @@ final class CopyFrames implements AutoCloseable {
         if (frame.type() == FAILURE) {
             var length = Math.min(frame.content().remaining(), LONGEST_REASON);
             var reason = StandardCharsets.UTF_8.decode(frame.content().limit(length)).toString();
-            // it is shown on terminals
+            // Replaces control characters in the other server's error message, which is shown on
+            // terminals.
             throw new ApiException(500, reason.replaceAll("\\p{Cc}", " "));
         }
         var done = frame.type() == HEARTBEAT;
@@ -198,7 +205,8 @@ final class CopyFrames implements AutoCloseable {
         socket.close();
     }
 
-    /// Joins the socket's messages, and fails after [#LONGEST_SILENCE].
+    /// Reads the websocket's messages as one stream, which fails if nothing arrives for
+    /// [#LONGEST_SILENCE].
     private final class SocketInput extends ChunkedInput {
         @Override
         Optional<ByteBuffer> next() throws IOException, InterruptedException {

@@ -6,22 +6,27 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/// The first message in both directions, which names the version of the protocol.
+/// The first message in both directions of a copy between servers, which names the version of the
+/// protocol.
 ///
-/// It is also a protocol buffer. As Incus' `MigrationControl` it reports a failure with [#REFUSAL].
-/// As a `MigrationHeader` it is malformed, since Incus 6 and LXD would otherwise take it for an
-/// offer without snapshots, and a refresh would delete theirs.
+/// It is also a protocol buffer. Parsed as Incus' `MigrationControl`, it reports a failure with
+/// [#REFUSAL]. Parsed as a `MigrationHeader`, it is malformed, since Incus 6 and LXD would
+/// otherwise take it for an offer without snapshots, and a refresh would delete their snapshots.
 final class CopyGreeting {
-    /// Shorter than 128 bytes, so that its length is encoded in one.
+    /// The error message for a peer that is not a Pileus engine. Shorter than 128 bytes, so that
+    /// protobuf encodes its length in one byte.
     static final String REFUSAL =
             "A Pileus engine copies only to and from other Pileus engines. With Incus or LXD, use export and import";
 
     static final int VERSION = 1;
 
-    /// Field 3 with eight bytes, the last of which is the version. The first begins no valid tag.
+    /// The start of the greeting: protobuf field 3 with eight bytes, the last of which is the
+    /// protocol version. The first of them begins no valid tag, so the field cannot be parsed as a
+    /// nested message.
     private static final byte[] MARK = {0x1a, 8, 0x07, 'p', 'i', 'l', 'e', 'u', 's'};
 
-    /// Field 1, `success`, as false, and the tag of field 2, `message`.
+    /// The protobuf bytes that report a failure in Incus' `MigrationControl`: field 1, `success`,
+    /// as false, and the tag of field 2, `message`.
     private static final byte[] FAILURE = {0x08, 0, 0x12};
 
     private CopyGreeting() {}

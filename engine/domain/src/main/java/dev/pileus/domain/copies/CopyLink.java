@@ -17,14 +17,14 @@ import tools.jackson.core.JacksonException;
 final class CopyLink {
     private static final int CHUNK = 1 << 17;
 
-    /// The bytes between two reports of progress, each of which is an event.
+    /// The number of bytes between two progress reports, each of which publishes an event.
     private static final long STEP = 16 << 20;
 
     private final CopyFrames frames;
     private final Progress progress;
     private long transferred;
 
-    /// What the target asks for.
+    /// The message in which the target of a copy requests snapshots from the source.
     ///
     /// @param snapshots their names, oldest first
     /// @param described whether a description of the target's files follows
@@ -70,9 +70,9 @@ final class CopyLink {
         frames.send(CopyFrames.END, buffer, 0);
     }
 
-    /// Opens the next stream, which must be read to its end.
+    /// Opens the next data stream from the other server, which must be read to its end.
     ///
-    /// @param limit in bytes
+    /// @param limit the maximum size of the stream, in bytes
     InputStream receiveStream(long limit) {
         var before = transferred;
         return new ChunkedInput() {

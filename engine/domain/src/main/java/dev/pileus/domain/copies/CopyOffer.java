@@ -9,10 +9,11 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// What the source of a copy has. The target does not trust it.
+/// The message in which the source of a copy describes its instance or volume and the snapshots.
+/// The target does not trust it.
 ///
 /// @param withSnapshots false if the source leaves its snapshots out, so that a refresh keeps the
-///   target's
+///     target's
 /// @param instance null for a custom volume
 /// @param volumeSnapshots those of a custom volume, oldest first
 record CopyOffer(
@@ -23,6 +24,8 @@ record CopyOffer(
         volumeSnapshots = List.copyOf(volumeSnapshots);
     }
 
+    /// The instance that the source of a copy offers, with its snapshots.
+    ///
     /// @param own its local configuration
     /// @param running whether its files may change during and after the copy
     /// @param snapshots the oldest first
@@ -39,9 +42,10 @@ record CopyOffer(
                 : instance.snapshots().stream().map(InstanceSnapshot::name).toList();
     }
 
-    /// Receives an offer.
+    /// Receives and validates the source server's offer.
     ///
-    /// @throws ApiException 400 if it is of the other kind, or lists a snapshot twice
+    /// @throws ApiException 400 if it offers a volume where an instance is expected or the reverse,
+    ///     or lists a snapshot twice
     static CopyOffer receive(CopyLink link, boolean ofInstance) throws InterruptedException {
         var offer = link.receive(CopyOffer.class);
         if (ofInstance != (offer.instance() != null)) {

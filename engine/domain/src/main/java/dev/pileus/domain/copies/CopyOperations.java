@@ -21,12 +21,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
-/// Starts the operations of copies. Each either waits for a connection or makes one, as the client
-/// has chosen. Thread-safe.
+/// Starts the operations that copy instances and volumes between servers. Each either waits for a
+/// connection or makes one, as the client has chosen. Thread-safe.
 public final class CopyOperations {
     private static final String CONTROL = "control";
 
-    /// Carries nothing, but stock servers and relaying clients expect it.
+    /// The name of the file system websocket, which carries nothing, but which Incus, LXD and
+    /// relaying clients expect.
     private static final String FILES = "fs";
 
     private final Database database;
@@ -52,13 +53,13 @@ public final class CopyOperations {
         this.expiry = expiry;
     }
 
-    /// One side of a copy.
+    /// The work of the sending or receiving server in a copy, run once both are connected.
     @FunctionalInterface
     interface CopyJob {
         void run(CopyLink link) throws InterruptedException;
     }
 
-    /// What an operation shows of itself.
+    /// The description, project and resource that a copy operation shows to clients.
     ///
     /// @param project the request's, whose restrictions apply
     /// @param resource the type of the URL, such as `instances`
@@ -71,9 +72,12 @@ public final class CopyOperations {
         }
     }
 
+    /// Starts an operation that runs one side of a copy, by connecting to the other server's
+    /// operation or waiting for it to connect.
+    ///
     /// @param remote empty to wait for a connection
     /// @throws ApiException 400 if the remote operation is incomplete, 403 if the project does not
-    ///   allow its server
+    ///     allow its server
     Operation start(CopySubject subject, Optional<RemoteOperation> remote, CopyJob job) {
         var project = database.readLatest(reader -> Projects.known(reader, subject.project()));
         if (remote.isEmpty()) {
@@ -125,7 +129,8 @@ public final class CopyOperations {
                     try (var _ = dialer.dial(remote, files, toThisHost)) {
                         run(dialer.dial(remote, control, toThisHost), progress, job);
                     } catch (IOException e) {
-                        // with these words, stock clients try the server's next address
+                        // Words the error as "Unable to connect to", on which stock clients try the
+                        // server's next address.
                         throw new ApiException(
                                 500,
                                 "Unable to connect to %s: %s"
@@ -146,7 +151,7 @@ public final class CopyOperations {
         }
     }
 
-    /// Returns what the other server is told, without details of this host.
+    /// Returns the error message to send to the other server, without details of this host.
     private static String reason(Exception failure) {
         return switch (failure) {
             case ApiException refusal -> refusal.text();

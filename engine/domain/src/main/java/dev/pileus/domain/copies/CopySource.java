@@ -24,8 +24,9 @@ import org.jspecify.annotations.Nullable;
 /// operation succeeds only once the target has confirmed, since a client that moves then deletes
 /// the source. Thread-safe.
 public final class CopySource {
-    /// The limit on the description of the target's files, which is stored here meanwhile. It
-    /// suffices for ten million files or five terabytes.
+    /// The maximum size, in bytes, of the description of existing files that the target sends for a
+    /// refresh, and that this member stores during the copy. It suffices for ten million files or
+    /// five terabytes.
     private static final long LARGEST_DESCRIPTION = 1L << 30;
 
     private final CopyOperations operations;
@@ -59,9 +60,9 @@ public final class CopySource {
         }
     }
 
-    /// Starts an operation that sends an instance.
+    /// Starts an operation that sends an instance, or one of its snapshots, to another server.
     ///
-    /// @param snapshot the one to send in its place, or [VolumeDriver#CURRENT]
+    /// @param snapshot the snapshot to send instead of the instance, or [VolumeDriver#CURRENT]
     /// @throws ApiException 400 for a live migration, 404 if the snapshot is missing
     public Operation sendInstance(StoredInstance instance, String snapshot, SendRequest wanted) {
         if (!snapshot.isEmpty()) {
@@ -81,9 +82,9 @@ public final class CopySource {
                                         held -> instance(held.row(), snapshot, wanted, link)));
     }
 
-    /// Starts an operation that sends a custom volume, like [#sendInstance].
+    /// Starts an operation that sends a custom volume, or one of its snapshots, to another server.
     ///
-    /// @param project the request's, which may share the volumes of another
+    /// @param project the request's project, which may share the volumes of another
     public Operation sendVolume(
             String project, StoredVolume volume, String snapshot, SendRequest wanted) {
         if (!snapshot.isEmpty()) {
@@ -145,12 +146,15 @@ public final class CopySource {
         var files = volumes.files(volume);
         var all = snapshot.isEmpty() && wanted.withSnapshots();
         var snapshots = all ? volumes.snapshots(volume) : List.<VolumeSnapshot>of();
-        // an instance can start to use it at any time
+        // Always treats a custom volume's current files as in use, since an instance can start to
+        // use it at any time.
         var offered = new OfferedFiles(files, id, snapshot, snapshot.isEmpty());
         send(new CopyOffer(all, null, snapshots), offered, link);
     }
 
-    /// @param last the snapshot that becomes the target's own files, or [VolumeDriver#CURRENT]
+    /// The volume whose files a copy sends, and whether they may change meanwhile.
+    ///
+    /// @param last the snapshot that becomes the target's current files, or [VolumeDriver#CURRENT]
     private record OfferedFiles(PoolVolume volume, long row, String last, boolean inUse) {}
 
     private void send(CopyOffer offer, OfferedFiles files, CopyLink link)

@@ -8,7 +8,8 @@ import java.util.List;
 
 /// Fetches the files of one copy from the source, into a volume with a temporary name.
 record IncomingFiles(VolumeDifferences differences, CopyLink link, boolean ofInstance) {
-    /// Fills an empty volume.
+    /// Requests the given snapshots and the current files from the source server, and writes them
+    /// to an empty volume.
     ///
     /// @param snapshots the oldest first
     void fill(PoolVolume staged, List<String> snapshots) throws InterruptedException {
@@ -16,7 +17,8 @@ record IncomingFiles(VolumeDifferences differences, CopyLink link, boolean ofIns
         receive(staged, snapshots);
     }
 
-    /// Brings a volume up to date, for which only the differences are sent.
+    /// Refreshes a clone of the existing volume from the source server, which sends only the
+    /// differences.
     ///
     /// @param snapshots the new ones, oldest first
     void update(PoolVolume clone, List<String> snapshots) throws InterruptedException {

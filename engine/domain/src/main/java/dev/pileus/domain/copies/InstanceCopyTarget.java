@@ -26,7 +26,8 @@ import java.util.TreeMap;
 /// Creates or refreshes instances with what another server sends. The configuration is the
 /// request's and the snapshots are the source's; both pass the checks of an import. Thread-safe.
 public final class InstanceCopyTarget {
-    /// Clients keep this key in a move or refresh, and drop it from a copy.
+    /// The config key that tells a move or refresh from a plain copy: clients keep it for the
+    /// former, and drop it from a copy.
     private static final String IDENTITY = "volatile.uuid";
 
     private final CopyOperations operations;
@@ -45,11 +46,12 @@ public final class InstanceCopyTarget {
         this.refresh = refresh;
     }
 
-    /// Starts an operation that receives an instance.
+    /// Starts an operation that receives an instance from another server.
     ///
     /// @param target a member, `@GROUP`, or empty
     /// @param existing the instance of this member to refresh, if any
-    /// @throws ApiException 400 for anything but the files of a container
+    /// @throws ApiException 400 for a virtual machine, a live or stateful migration, or a request
+    ///     to start the copy at once
     public Operation receive(
             String project,
             NewInstance wanted,

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 /// @param mode `pull` to connect to the source, or `push` to wait for it or for a relaying client
 public record ReceiveRequest(
         @Nullable String mode, String operation, String certificate, Map<String, String> secrets) {
-    /// The `type` of such a source.
+    /// The value of `source.type` in a request that receives an instance or volume from another
+    /// server.
     public static final String TYPE = "migration";
 
     /// Returns the operation to connect to; empty for a push.
@@ -26,7 +27,7 @@ public record ReceiveRequest(
         };
     }
 
-    /// Omits the secrets.
+    /// Returns a text with the request's mode, without the websocket secrets.
     @Override
     public String toString() {
         return "ReceiveRequest[" + mode + "]";

@@ -33,12 +33,14 @@ public record RemoteOperation(String operation, String certificate, Map<String, 
                 return url;
             }
         } catch (URISyntaxException e) {
-            // refused below
+            // Falls through to the 400 error for a malformed operation URL.
         }
         throw new ApiException(
                 400, "The operation of the other server must be https://HOST/1.0/operations/ID");
     }
 
+    /// Returns the secret of one of the operation's websockets.
+    ///
     /// @throws ApiException 400 if the request lacks it
     String secret(String socket) {
         var secret = secrets.getOrDefault(socket, "");
@@ -49,7 +51,7 @@ public record RemoteOperation(String operation, String certificate, Map<String, 
         return secret;
     }
 
-    /// Omits the secrets.
+    /// Returns a text with the operation's URL, without the websocket secrets.
     @Override
     public String toString() {
         return "RemoteOperation[" + operation + "]";

@@ -16,7 +16,8 @@ import java.util.TreeMap;
 ///
 /// @param type driver of a pool, type of a network
 /// @param config the global keys, which are the same on all members
-/// @param parts one for each member on which it is defined, ordered by member id
+/// @param parts its state and member-specific keys on each member where it is defined, ordered by
+///     member id
 /// @param revision grows with every change
 public record Definition(
         long id,
@@ -32,12 +33,14 @@ public record Definition(
         parts = List.copyOf(parts);
     }
 
-    /// Returns the part on the member with this id; empty if it is not defined there.
+    /// Returns the pool's or network's state and keys on the member with this id; empty if it is
+    /// not defined there.
     public Optional<DefinitionPart> on(long member) {
         return parts.stream().filter(part -> part.location().id() == member).findFirst();
     }
 
-    /// Returns the part on the member with this name; empty if it is not defined there.
+    /// Returns the pool's or network's state and keys on the member with this name; empty if it is
+    /// not defined there.
     public Optional<DefinitionPart> on(String member) {
         return parts.stream().filter(part -> part.location().name().equals(member)).findFirst();
     }
@@ -46,14 +49,15 @@ public record Definition(
         return parts.stream().map(part -> part.location().name()).toList();
     }
 
-    /// Returns the global keys merged with the member-specific keys of a part.
+    /// Returns the global config keys merged with one member's member-specific keys.
     public Map<String, String> config(DefinitionPart part) {
         var all = new TreeMap<>(config);
         all.putAll(part.config());
         return all;
     }
 
-    /// The namespace in which the name of a definition is unique: a project, or the whole server.
+    /// The namespace in which the name of a storage pool or network is unique: a project, or the
+    /// whole server.
     ///
     /// @param project the project's id; empty for server-wide definitions
     /// @param projectName the project's name; empty for server-wide definitions
@@ -65,7 +69,7 @@ public record Definition(
         }
     }
 
-    /// The state and configuration of a definition on one member.
+    /// The state and configuration of a storage pool or network on one member.
     ///
     /// @param config the member-specific keys
     public record DefinitionPart(
@@ -75,12 +79,13 @@ public record Definition(
         }
     }
 
-    /// The creation state of a definition, or of its part on one member.
+    /// The creation state of a storage pool or network, in the whole cluster or on one member.
     public enum DefinitionStage {
-        /// Recorded in the database, but not created on the host.
+        /// The pool or network is recorded in the database, but not created on the host.
         PENDING(0, "Pending"),
         CREATED(1, "Created"),
-        /// Its creation or deletion began and did not succeed everywhere; both can be repeated.
+        /// The creation or deletion of the pool or network began and did not succeed on every
+        /// member; both can be repeated.
         ERRORED(2, "Errored");
 
         private final int number;
@@ -120,13 +125,13 @@ public record Definition(
         }
     }
 
-    /// The member that a part belongs to.
+    /// A cluster member on which a storage pool or network is defined.
     ///
     /// @param id its row in `nodes`
     /// @param address `host:port` where other members reach it
     public record Location(long id, String name, String address) implements RemoteMember {}
 
-    /// Asks a member to create or delete its part of a definition on its host.
+    /// The message that asks a member to create or delete a storage pool or network on its host.
     ///
     /// @param entity `storage-pool` or `network`
     /// @param project of a network; empty for what belongs to no project
@@ -137,7 +142,8 @@ public record Definition(
             return Done.class;
         }
 
-        /// The work to do. Both actions are idempotent.
+        /// Whether to create or delete the pool or network on the member's host. Both actions are
+        /// idempotent.
         public enum Action {
             CREATE,
             DELETE

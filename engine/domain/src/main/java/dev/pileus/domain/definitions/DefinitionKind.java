@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// The behaviour in which storage pools and networks differ. Failed checks throw
 /// [dev.pileus.api.ApiException].
 public interface DefinitionKind {
-    /// `storage-pool` or `network`.
+    /// Returns the entity type as `member_config` names it: `storage-pool` or `network`.
     String entity();
 
     DefinitionTables tables();
@@ -28,10 +28,11 @@ public interface DefinitionKind {
     /// Validates the name, keys and values. Both global and member-specific keys are accepted.
     void check(NewDefinition wanted);
 
-    /// Rejects a change of member-specific keys that the part's state no longer allows.
+    /// Rejects a change of member-specific keys that the pool's or network's state on that member
+    /// no longer allows.
     void checkChange(DefinitionPart part, Map<String, String> wanted);
 
-    /// Rejects a new definition that would exceed a limit of the scope.
+    /// Rejects a new pool or network that would exceed a limit of its scope, such as its project.
     ///
     /// @return a batch to write together with the insertion
     default Batch demandRoom(Reader reader, Scope scope) {
@@ -47,7 +48,7 @@ public interface DefinitionKind {
         return wanted;
     }
 
-    /// Returns the URLs of the objects that use the definition.
+    /// Returns the API URLs of the objects that use the pool or network, for its `used_by` list.
     List<String> usedBy(Reader reader, Scope scope, Definition definition);
 
     /// Creates the pool or network on this host. Idempotent.
@@ -59,10 +60,10 @@ public interface DefinitionKind {
     /// Removes the pool or network from this host. Idempotent.
     void delete(Definition definition, Map<String, String> config);
 
-    /// The tables of one kind of definition.
+    /// The names of the database tables and columns of either storage pools or networks.
     ///
-    /// @param table such as `storage_pools`; the suffixes `_nodes` (the parts on members) and
-    ///   `_config` give its child tables
+    /// @param table such as `storage_pools`; the suffixes `_nodes` (the state on each member) and
+    ///     `_config` give its child tables
     /// @param reference the foreign key column of the child tables
     /// @param type the column that holds the driver or type
     public record DefinitionTables(String table, String reference, String type) {
@@ -93,7 +94,8 @@ public interface DefinitionKind {
     final class MemberValues {
         private MemberValues() {}
 
-        /// Returns the keys and values for one entity type, by definition name.
+        /// Returns the `member_config` keys and values of either storage pools or networks, by pool
+        /// or network name.
         ///
         /// @param entity `storage-pool` or `network`
         public static Map<String, Map<String, String>> of(

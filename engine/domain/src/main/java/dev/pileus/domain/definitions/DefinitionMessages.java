@@ -4,8 +4,9 @@ import dev.pileus.api.ApiException;
 import java.util.List;
 import java.util.Locale;
 
-/// Builds the errors for one kind of definition. Messages match the stock servers'; so do status
-/// codes, except where those answer 500 to a faulty request (contract 13.2, 14, 21).
+/// Builds the API errors for either storage pools or networks. Messages match those of Incus and
+/// LXD; so do status codes, except where those servers answer 500 to a faulty request (contract
+/// 13.2, 14, 21).
 public interface DefinitionMessages {
     /// Returns the full noun for messages: `Storage pool` or `Network`.
     String title();
@@ -19,7 +20,8 @@ public interface DefinitionMessages {
 
     ApiException typeDiffers(String wanted, String present);
 
-    /// Returns the error for a global key in a definition for one member.
+    /// Returns the error for a cluster-wide key in a request that defines a pool or network on one
+    /// member.
     default ApiException notMemberSpecific(String key) {
         return refusal("Config key \"%s\" may not be used as member-specific key".formatted(key));
     }
@@ -62,7 +64,8 @@ public interface DefinitionMessages {
                         .formatted(title()));
     }
 
-    /// Returns the error for a member that cannot create its part, with the ways to go on.
+    /// Returns the error for a member that cannot create the pool or network, with advice on how to
+    /// retry or start over.
     default ApiException failedOn(String member, ApiException cause) {
         return new ApiException(
                 cause.status(),

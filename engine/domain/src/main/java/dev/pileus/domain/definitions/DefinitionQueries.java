@@ -15,7 +15,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Reads definitions of one kind.
+/// Reads either storage pools or networks from the database, with their config and per-member
+/// state.
 final class DefinitionQueries {
     private static final long EVERYWHERE = 0;
 
@@ -25,7 +26,7 @@ final class DefinitionQueries {
         this.tables = tables;
     }
 
-    /// Returns the definitions of a scope, sorted by name.
+    /// Returns the storage pools or networks of a project or of the whole server, sorted by name.
     List<Definition> all(Reader reader, Scope scope) {
         return load(
                 reader,
@@ -51,7 +52,8 @@ final class DefinitionQueries {
                         + " WHERE "
                         + where
                         + ")";
-        // read first, so that the revision detects any change during the later selects
+        // Reads the main rows first, so that their revision detects any change during the later
+        // selects.
         var definitions =
                 reader.select(
                         "SELECT * FROM " + tables.table() + " WHERE " + where + " ORDER BY name",

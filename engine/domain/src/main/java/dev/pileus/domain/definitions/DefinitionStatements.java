@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Writes definitions of one kind.
+/// Builds the SQL statements that write either storage pools or networks.
 final class DefinitionStatements {
     private final DefinitionTables tables;
 
@@ -39,7 +39,7 @@ final class DefinitionStatements {
                 scope.project().getAsLong());
     }
 
-    /// Inserts the part for one member, with its member-specific keys.
+    /// Inserts a pool's or network's state and member-specific keys for one member.
     Batch insertPart(
             Scope scope,
             String name,
@@ -73,7 +73,7 @@ final class DefinitionStatements {
         return batch.build();
     }
 
-    /// Inserts the global keys of a definition that is inserted in the same batch.
+    /// Inserts the global keys of a pool or network that is inserted in the same batch.
     Batch insertConfig(Scope scope, String name, Map<String, String> config) {
         var batch = Batch.builder();
         new TreeMap<>(config)
@@ -157,7 +157,8 @@ final class DefinitionStatements {
                 config);
     }
 
-    /// Sets the state of a part; conflicts if that state has changed since it was read.
+    /// Sets a pool's or network's state on one member; conflicts if that state has changed since it
+    /// was read.
     Statement stage(Definition definition, DefinitionPart part, DefinitionStage next) {
         return Statement.of(
                         "UPDATE "

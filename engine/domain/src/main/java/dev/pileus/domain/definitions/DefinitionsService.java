@@ -21,8 +21,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 
-/// Manages the definitions of one kind. Refusals are [dev.pileus.api.ApiException]s. Safe for use
-/// by many threads.
+/// Defines, creates, updates and deletes either storage pools or networks. Refusals are
+/// [dev.pileus.api.ApiException]s. Safe for use by many threads.
 public final class DefinitionsService {
     private static final String VOLATILE = "volatile.";
 
@@ -43,7 +43,7 @@ public final class DefinitionsService {
         this.hostWork = new HostWork(database, kind, self, peers);
     }
 
-    /// Returns the definitions of a scope, sorted by name.
+    /// Returns the storage pools or networks of a project or of the whole server, sorted by name.
     public List<Definition> all(Reader reader, Scope scope) {
         return queries.all(reader, scope);
     }
@@ -52,28 +52,31 @@ public final class DefinitionsService {
         return queries.find(reader, scope, name);
     }
 
-    /// Looks a definition up without a service, for the checks of other features.
+    /// Finds a storage pool or network by name without a service instance, for the checks of other
+    /// features.
     public static Optional<Definition> find(
             Reader reader, DefinitionKind.DefinitionTables tables, Scope scope, String name) {
         return new DefinitionQueries(tables).find(reader, scope, name);
     }
 
-    /// Returns the definition with this name.
+    /// Returns the storage pool or network with this name.
     ///
     /// @throws dev.pileus.api.ApiException 404 if there is none
     public Definition known(Reader reader, Scope scope, String name) {
         return find(reader, scope, name).orElseThrow(() -> kind.words().notFound());
     }
 
-    /// Returns the part on the named member.
+    /// Returns a pool's or network's state and keys on the named member.
     ///
-    /// @throws dev.pileus.api.ApiException 404 if the member is unknown or has no part
+    /// @throws dev.pileus.api.ApiException 404 if the member is unknown, or the pool or network is
+    ///     not defined on it
     public DefinitionPart part(Reader reader, Definition definition, String member) {
         var known = MembersReader.known(reader, member);
         return definition.on(known.id()).orElseThrow(() -> kind.words().notFound());
     }
 
-    /// Records a pending part with its member-specific keys: the first phase of a creation.
+    /// Records a pool or network as pending on one member, with its member-specific keys: the first
+    /// phase of a creation.
     public void define(Scope scope, String member, NewDefinition wanted) {
         kind.check(wanted);
         wanted.config().keySet().stream()
@@ -117,8 +120,8 @@ public final class DefinitionsService {
                 .build();
     }
 
-    /// Creates the definition on every member where that has not yet succeeded: the second phase of
-    /// a creation. A server without other members needs no first phase.
+    /// Creates the pool or network on every member where that has not yet succeeded: the second
+    /// phase of a creation. A server without other members needs no first phase.
     public void create(Scope scope, NewDefinition wanted) {
         kind.check(wanted);
         new TwoPhaseCreation(database, kind, hostWork).run(scope, wanted);
@@ -216,13 +219,13 @@ public final class DefinitionsService {
         });
     }
 
-    /// Removes the definition from every member's host, then from the database. Members whose part
-    /// is only pending are not contacted.
+    /// Removes the pool or network from every member's host, then from the database. Members on
+    /// which it is only pending are not contacted.
     public void delete(Scope scope, String name) {
         new TwoPhaseDeletion(database, kind, hostWork).run(scope, name);
     }
 
-    /// Runs a task from another member on this host.
+    /// Creates or deletes a pool or network on this host, at another member's request.
     public void perform(Scope scope, HostTask task) {
         hostWork.perform(scope, task);
     }
@@ -254,11 +257,11 @@ public final class DefinitionsService {
                 .toList();
     }
 
-    /// Returns a batch that records the parts which a joining member created on its host before
-    /// requesting the join. Its row in `nodes` must exist or be inserted earlier in the same batch.
-    /// Pending definitions get no part.
+    /// Returns a batch that records the pools or networks which a joining member created on its
+    /// host before requesting the join. Its row in `nodes` must exist or be inserted earlier in the
+    /// same batch. Pending pools and networks are skipped.
     ///
-    /// @param config the joining member's keys, by definition name
+    /// @param config the joining member's keys, by pool or network name
     public Batch join(
             Reader reader, Scope scope, long newcomer, Map<String, Map<String, String>> config) {
         var batch = Batch.builder();
@@ -280,8 +283,8 @@ public final class DefinitionsService {
         return batch.build();
     }
 
-    /// A joining member does not create a definition that is [DefinitionStage#ERRORED], so its part
-    /// stays pending until the second phase is repeated.
+    /// Returns the state of a pool or network on a joining member. The member does not create one
+    /// that is [DefinitionStage#ERRORED], so it stays pending there until the creation is repeated.
     private static DefinitionStage stageOfNewcomer(Definition definition) {
         return definition.stage() == DefinitionStage.CREATED
                 ? DefinitionStage.CREATED

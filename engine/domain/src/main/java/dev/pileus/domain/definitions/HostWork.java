@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Creates and deletes the parts of definitions on the members' hosts, and records the outcome.
+/// Creates and deletes storage pools or networks on the members' hosts, and records the outcome.
 final class HostWork {
     private final Database database;
     private final DefinitionKind kind;
@@ -33,7 +33,7 @@ final class HostWork {
         this.statements = new DefinitionStatements(kind.tables());
     }
 
-    /// Fails with 500 unless the members of all parts respond.
+    /// Fails with 500 unless all the given members of a pool or network respond.
     void demandAlive(List<DefinitionPart> parts) {
         var others =
                 parts.stream()
@@ -46,10 +46,11 @@ final class HostWork {
         }
     }
 
-    /// A member's failure to create its part.
+    /// A member's failure to create a pool or network on its host.
     record Refusal(String member, ApiException cause) {}
 
-    /// Creates the local part, then the others in parallel. After a failure some parts may exist.
+    /// Creates a pool or network on this member, then on the other members in parallel. After a
+    /// failure it may exist on some of them.
     ///
     /// @return the first failure
     Optional<Refusal> createEverywhere(
@@ -85,7 +86,7 @@ final class HostWork {
         return new HostTask(action, kind.entity(), scope.projectName(), definition.name());
     }
 
-    /// Deletes the parts one member at a time, stopping at the first failure.
+    /// Deletes a pool or network from one member's host at a time, stopping at the first failure.
     void deleteEverywhere(Scope scope, Definition definition, List<DefinitionPart> parts) {
         var task = task(HostTask.Action.DELETE, scope, definition);
         for (var part : parts) {
@@ -139,7 +140,8 @@ final class HostWork {
         return member.id() == self.id();
     }
 
-    /// Builds the update of a part from its latest state.
+    /// Builds the batch that updates a pool's or network's record for this member from its latest
+    /// state.
     private interface Note {
         Batch write(Definition definition, DefinitionPart part);
     }

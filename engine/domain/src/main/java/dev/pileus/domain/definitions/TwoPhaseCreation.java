@@ -12,10 +12,10 @@ import dev.pileus.domain.members.Member;
 import dev.pileus.domain.members.MembersReader;
 import java.util.List;
 
-/// Runs the second phase of a creation. The definition is [DefinitionStage#ERRORED] until every
-/// member has succeeded, so its state is accurate if a member crashes half-way. Created parts are
-/// kept, and the phase can be repeated. Without a first phase the definition stays pending instead,
-/// and is deleted on failure.
+/// Runs the second phase of creating a storage pool or network, on all members. It is
+/// [DefinitionStage#ERRORED] until every member has succeeded, so its state is accurate if a member
+/// crashes half-way. Members that succeeded keep it, and the phase can be repeated. Without a first
+/// phase it stays pending instead, and is deleted on failure.
 final class TwoPhaseCreation {
     private final Database database;
     private final DefinitionKind kind;
@@ -59,7 +59,8 @@ final class TwoPhaseCreation {
         });
     }
 
-    /// Starts the creation. The result is true if there was no first phase.
+    /// Returns the database change that begins the creation. Its result is true if the pool or
+    /// network was not defined on the members beforehand.
     private Decision<Boolean> begin(Reader reader, Scope scope, NewDefinition wanted) {
         var members = MembersReader.accepted(reader);
         var present = queries.find(reader, scope, wanted.name());

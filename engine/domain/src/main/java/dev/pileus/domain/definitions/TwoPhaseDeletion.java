@@ -7,9 +7,9 @@ import dev.pileus.database.Reader;
 import dev.pileus.domain.definitions.Definition.DefinitionStage;
 import dev.pileus.domain.definitions.Definition.Scope;
 
-/// Removes a definition: from the hosts of its members first, from the database last. While that
-/// goes on, and when it fails, it is [DefinitionStage#ERRORED]: it can be deleted again, or created
-/// again.
+/// Deletes a storage pool or network: from the hosts of its members first, from the database last.
+/// While that goes on, and when it fails, it is [DefinitionStage#ERRORED]: it can be deleted again,
+/// or created again.
 final class TwoPhaseDeletion {
     private final Database database;
     private final DefinitionKind kind;
@@ -32,7 +32,7 @@ final class TwoPhaseDeletion {
                         .filter(part -> part.stage() != DefinitionStage.PENDING)
                         .toList();
         if (!made.isEmpty()) {
-            // reports a member that is down before anything changes
+            // Fails before anything changes if a member is down.
             hostWork.demandAlive(made);
             database.change(reader -> {
                 var present = unused(reader, scope, name);
@@ -49,7 +49,8 @@ final class TwoPhaseDeletion {
         database.change(reader -> Batch.of(statements.delete(unused(reader, scope, name))));
     }
 
-    /// Restores the state CREATED after a failure if no part has been deleted.
+    /// Restores the state CREATED after a failed deletion if no member has deleted the pool or
+    /// network.
     private void restoreCreatedState(Scope scope, String name) {
         database.change(reader -> {
             var present =

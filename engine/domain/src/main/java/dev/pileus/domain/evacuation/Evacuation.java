@@ -87,6 +87,8 @@ public final class Evacuation {
         this.pending = new PendingStarts(database, here, receiver, peers);
     }
 
+    /// Evacuates this member by migrating or stopping each of its instances.
+    ///
     /// @param asked the mode requested for the whole evacuation
     void run(InstanceEvacuationMode asked, Progress progress) throws InterruptedException {
         run(effectiveMode(asked), progress, _ -> {});
@@ -113,7 +115,11 @@ public final class Evacuation {
         }
     }
 
-    /// @param check sees each plan before it is carried out, and may throw to refuse it
+    /// Marks this member as evacuating, migrates or stops its instances, and marks it as evacuated.
+    /// On failure it becomes available again.
+    ///
+    /// @param check sees each planned step before the plan is carried out, and may throw to refuse
+    ///     it
     private void run(InstanceEvacuationMode mode, Progress progress, Consumer<EvacuationStep> check)
             throws InterruptedException {
         maintenance.beginEvacuation(here.name());
@@ -145,7 +151,8 @@ public final class Evacuation {
         pending.addMigrated();
     }
 
-    /// Resets an EVACUATING or RESTORING phase. Must not be called during an evacuation or restore.
+    /// Resets the EVACUATING or RESTORING state that an interrupted run has left on this member.
+    /// Must not be called during an evacuation or restore.
     void settle() {
         maintenance.settle(here.name());
     }
@@ -170,7 +177,8 @@ public final class Evacuation {
         return asked == InstanceEvacuationMode.AUTO ? InstanceEvacuationMode.STOP : asked;
     }
 
-    /// Plans again until no instance is left, since one may arrive during the evacuation.
+    /// Migrates or stops this member's instances, and plans again until none is left, since one may
+    /// arrive during the evacuation.
     private void empty(
             InstanceEvacuationMode mode, EvacuationReport report, Consumer<EvacuationStep> check)
             throws InterruptedException {
@@ -193,8 +201,8 @@ public final class Evacuation {
         report.demandSuccess("Failed to evacuate instances");
     }
 
-    /// Takes the steps one at a time, so that the scriptlet sees the earlier moves. Its refusal
-    /// ends the evacuation before that instance is stopped.
+    /// Evacuates the instances one at a time, so that the placement scriptlet sees the earlier
+    /// moves. A refusal by the scriptlet ends the evacuation before that instance is stopped.
     private void takeScripted(List<EvacuationStep> plan, EvacuationReport report)
             throws InterruptedException {
         for (var step : plan) {
@@ -259,7 +267,8 @@ public final class Evacuation {
                         report.failed(now.get(), describeLocation(now.get()), e);
                     }
                 });
-        // outside the instance lock: the target may be migrating it back and need that lock
+        // Starts the instance on its target only after releasing its lock: the target may be
+        // migrating it back and need that lock.
         if (carried.get() && step.decision() instanceof EvacuationDecision.Moved(var target)) {
             startThere(instance, target, report);
         }
@@ -284,6 +293,8 @@ public final class Evacuation {
         return Instances.find(reader, instance.id()).filter(now -> now.member() == here.id());
     }
 
+    /// Stops or migrates one instance, as the evacuation plan has decided.
+    ///
     /// @return whether the instance was migrated and must be started on its target
     private boolean take(
             Held held,
@@ -292,7 +303,7 @@ public final class Evacuation {
             EvacuationReport report)
             throws InterruptedException {
         switch (decision) {
-            // it may have been started since the plan was made
+            // Stops an instance that the plan found stopped, in case it has been started since.
             case EvacuationDecision.LeftAlone() -> stop(held, instance, false, report);
             case EvacuationDecision.Stopped(var forced) -> stop(held, instance, forced, report);
             case EvacuationDecision.Stranded() -> {
@@ -326,13 +337,15 @@ public final class Evacuation {
     private boolean move(
             Held held, StoredInstance instance, PlacementCandidate target, EvacuationReport report)
             throws InterruptedException {
-        // also true if an earlier, aborted evacuation stopped it
+        // Records whether the instance should run, which is also true if an earlier, aborted
+        // evacuation stopped it.
         var shallBeUp = power.shallBeUp(instance);
         try {
             carry(held, instance, target.id(), report);
         } catch (RuntimeException | InterruptedException e) {
             if (shallBeUp) {
-                // the migration may have been committed despite the error
+                // Queues the instance for starting, since the migration may have been committed
+                // despite the error.
                 pending.add(instance.id());
             }
             resume(held, shallBeUp, e);
@@ -344,7 +357,8 @@ public final class Evacuation {
     private void startThere(
             StoredInstance instance, PlacementCandidate target, EvacuationReport report) {
         report.starting(instance);
-        // a failed start is reported to the user, not retried
+        // Removes the instance from the pending starts: a failed start is reported to the user, not
+        // retried.
         pending.remove(instance.id());
         try {
             peers.ask(member(target.id()), new InstanceStart(instance.id()));

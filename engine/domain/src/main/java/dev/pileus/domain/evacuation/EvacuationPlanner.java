@@ -30,7 +30,8 @@ import java.util.stream.Collectors;
 final class EvacuationPlanner {
     private EvacuationPlanner() {}
 
-    /// Returns one step per instance.
+    /// Plans the evacuation: returns, for each instance, whether it is migrated and to which
+    /// member, stopped, or left alone.
     ///
     /// @param candidates all members, in tie-breaking order
     /// @param asked the mode requested for the whole evacuation
@@ -152,6 +153,8 @@ final class EvacuationPlanner {
 
     /// Loads this member's instances with their power state, mobility and placement constraints.
     record EvacuatedInstances(ThisMember here, InstanceRunner power) {
+        /// Returns this member's instances with what the evacuation plan needs to know about each.
+        ///
         /// @param handled the ids of instances to skip
         List<EvacuatedInstance> of(Reader reader, Set<Long> handled) {
             var networks = ProjectNetworks.names(reader);
@@ -214,6 +217,8 @@ final class EvacuationPlanner {
         static final class DeviceMobility {
             private DeviceMobility() {}
 
+            /// Returns whether every device of an instance is also available on other members.
+            ///
             /// @param devices the configuration of each device, by device name
             /// @param networks the names of the networks that exist on all members
             static boolean of(Map<String, Map<String, String>> devices, Set<String> networks) {
@@ -223,8 +228,8 @@ final class EvacuationPlanner {
             private static boolean isEverywhere(Map<String, String> device, Set<String> networks) {
                 return switch (device.getOrDefault("type", "")) {
                     case "none", "tpm" -> true;
-                    // the root disk migrates with the instance; a disk with a source is a local
-                    // volume or host path
+                    // Accepts only a disk without a source: the root disk migrates with the
+                    // instance, but a disk with a source is a local volume or host path.
                     case "disk" -> device.getOrDefault("source", "").isEmpty();
                     case "nic" -> isEverywhereNic(device, networks);
                     default -> false;

@@ -10,7 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /// Reports the progress of an evacuation or restore with the same texts as LXD and Incus, and
 /// collects its failures. Safe for use by many threads.
 final class EvacuationReport {
-    /// The key in the operation's metadata, also used for restores.
+    /// The key of the progress text in the operation's metadata, for both evacuations and restores.
     private static final String STEP = "evacuation_progress";
 
     private final Progress progress;
@@ -66,7 +66,9 @@ final class EvacuationReport {
         progress.put("evacuation_notes", List.copyOf(notes));
     }
 
-    /// @param where such as `is still on "m1"`
+    /// Records that the evacuation or restore of an instance has failed.
+    ///
+    /// @param where the instance's location as a phrase, such as `is still on "m1"`
     void failed(StoredInstance instance, String where, RuntimeException why) {
         failures.add(line(instance, where, why));
     }
@@ -81,11 +83,15 @@ final class EvacuationReport {
         return "%s %s: %s".formatted(words(instance), where, reason);
     }
 
+    /// Checks that no instance has failed to be evacuated or restored.
+    ///
     /// @throws ApiException 500 listing each failed instance and its location, if there are any
     void demandSuccess(String what) {
         demandNone(failures, what);
     }
 
+    /// Checks that no instance has failed to start.
+    ///
     /// @throws ApiException 500 listing the instances that failed to start, if there are any
     void demandStarted(String what) {
         demandNone(notStarted, what);

@@ -67,8 +67,8 @@ record HealingPlanner(Database database, PlacementService placement) {
         return together.isEmpty() ? eligible : together;
     }
 
-    /// Returns the members that have or take another running instance with which this one shares a
-    /// volume that only one member can mount.
+    /// Returns the members that host or are taking over another running instance with which the
+    /// given instance shares a volume that only one member can mount.
     private static Set<Long> companions(Reader reader, StoredInstance instance) {
         var members = new HashSet<Long>();
         for (var volume : Volumes.sharedOf(reader, instance)) {
@@ -84,7 +84,8 @@ record HealingPlanner(Database database, PlacementService placement) {
         return members;
     }
 
-    /// Chooses a target and assigns the takeover to it, or records why there is none.
+    /// Chooses the member that takes over an offline member's instance and records it in the
+    /// takeover, or records why there is none.
     ///
     /// @return the target's ID; empty if there is none, or if the takeover has changed meanwhile
     Optional<Long> assign(Takeover takeover, StoredInstance instance) {

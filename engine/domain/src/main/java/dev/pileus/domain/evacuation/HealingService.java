@@ -34,7 +34,7 @@ public final class HealingService {
     private final MemberHealing healing;
     private final InstantSource time;
 
-    /// The IDs of the members whose operation is running.
+    /// The IDs of the offline members for which a healing operation is running.
     private final Set<Long> underWay = ConcurrentHashMap.newKeySet();
 
     private Instant looked;

@@ -42,7 +42,8 @@ import org.slf4j.LoggerFactory;
 public final class LoadShedding implements RebalanceService.Shedder {
     private static final Logger LOG = LoggerFactory.getLogger(LoadShedding.class);
 
-    /// The time of an instance's last move, in seconds since the epoch.
+    /// The instance config key that holds the time of its last rebalancing move, in seconds since
+    /// the epoch.
     static final String LAST_MOVE = "volatile.rebalance.last_move";
 
     /// How long the processor time of the instances is measured.
@@ -80,8 +81,9 @@ public final class LoadShedding implements RebalanceService.Shedder {
         this.time = time;
     }
 
-    /// Returns whether the administrator has allowed moves with a restart. The default `auto` is no
-    /// such consent, and `live-migrate` asks for a move without downtime.
+    /// Returns whether rebalancing may restart an instance to move it, which needs
+    /// `cluster.evacuate=migrate`. The default `auto` is no such consent, and `live-migrate` asks
+    /// for a move without downtime.
     static boolean allowsRestart(StoredInstance instance) {
         return instance.setting(Instance.EVACUATE).equals("migrate")
                 && instance.whole()
@@ -152,7 +154,8 @@ public final class LoadShedding implements RebalanceService.Shedder {
                 .isPresent();
     }
 
-    /// Measures the instances, and sorts them so that the fewest restarts even out the load.
+    /// Measures each instance's CPU and memory use, and sorts the heaviest first, so that the
+    /// fewest restarts even out the load.
     private List<Measured> heaviestFirst(List<EvacuatedInstance> residents, MemberLoad own)
             throws InterruptedException {
         if (residents.isEmpty()) {
@@ -177,8 +180,8 @@ public final class LoadShedding implements RebalanceService.Shedder {
         return measured;
     }
 
-    /// Returns the target among the members that may have the instance and are worth the move: the
-    /// choice of the placement scriptlet, or else the least busy one.
+    /// Returns the member to move an instance to, among the eligible ones to which a move evens out
+    /// the load: the choice of the placement scriptlet, or else the least busy one.
     private Optional<PlacementCandidate> target(
             Measured measured, MemberLoad own, Map<Long, MemberLoad> loads, int threshold) {
         var online = placement.online();
@@ -195,7 +198,8 @@ public final class LoadShedding implements RebalanceService.Shedder {
                 : choose(measured.resident().instance(), candidates);
     }
 
-    /// A refusal by the scriptlet leaves only this instance where it is.
+    /// Returns the placement scriptlet's choice of target, or else the first candidate. If the
+    /// scriptlet refuses, returns empty, which skips only this instance.
     private Optional<PlacementCandidate> choose(
             StoredInstance instance, List<PlacementCandidate> candidates) {
         try {

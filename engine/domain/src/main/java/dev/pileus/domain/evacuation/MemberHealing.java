@@ -73,7 +73,8 @@ public final class MemberHealing {
                                                 .isEmpty()));
     }
 
-    /// Heals a member as far as is possible now.
+    /// Marks an offline member as evacuated, and has other members take over those of its instances
+    /// that can currently be moved.
     ///
     /// @throws ApiException if an instance on shared pools could not be moved
     void heal(Member member) throws InterruptedException {

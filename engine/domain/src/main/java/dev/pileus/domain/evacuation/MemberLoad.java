@@ -7,11 +7,13 @@ import dev.pileus.api.HostResources;
 /// @param memoryUsed in bytes
 /// @param busyCpus the load average of the last minute
 public record MemberLoad(long memoryUsed, long memoryTotal, double busyCpus, int cpus) {
-    /// The smallest difference of scores that is worth a restart. Without it, 3 % against 2 % would
-    /// exceed the default threshold.
+    /// The smallest difference between two members' load scores, in percentage points, that
+    /// justifies restarting an instance. Without it, 3 % against 2 % would exceed the default
+    /// threshold.
     private static final double LEAST_GAP = 10;
 
-    /// The least by which a move must lower the score of its source.
+    /// The minimum, in percentage points, by which moving an instance must lower the load score of
+    /// its source member.
     private static final double LEAST_RELIEF = 1;
 
     public static MemberLoad of(HostResources host) {
@@ -38,8 +40,9 @@ public record MemberLoad(long memoryUsed, long memoryTotal, double busyCpus, int
         return gap >= LEAST_GAP && gap * 100 >= score() * threshold;
     }
 
-    /// Returns whether moving an instance to the target is worth it: the instance matters here, its
-    /// memory is free there, and the target does not become the busier of the two.
+    /// Returns whether moving an instance to the target evens out the load: the scores differ by
+    /// the threshold, the move noticeably lowers this member's score, the instance's memory fits on
+    /// the target, and the target does not become the busier of the two.
     boolean gainsByMoving(Usage instance, MemberLoad target, int threshold) {
         var relieved = minus(instance);
         var burdened = target.plus(instance);
@@ -62,7 +65,7 @@ public record MemberLoad(long memoryUsed, long memoryTotal, double busyCpus, int
                 cpus);
     }
 
-    /// What one instance uses.
+    /// The memory and CPU use of one instance.
     ///
     /// @param memory in bytes
     /// @param cpus the number of processors that it keeps busy

@@ -103,7 +103,8 @@ final class PendingStarts {
             peers.ask(member, new InstanceStart(instance.id()));
             return true;
         } catch (ApiException e) {
-            // debug level, as this is retried every few seconds while that member is down
+            // Logs at debug level only, since the start is retried every few seconds while that
+            // member is down.
             LOG.debug("Has {} started later: {}", instance.url(), e.text());
             return false;
         }
