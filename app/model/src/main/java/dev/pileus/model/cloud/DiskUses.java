@@ -16,7 +16,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// What the disks of one server are used for. Each edit returns the changed choices.
+/// Assigns the disks of one server to the local pool or to Ceph. Each edit returns the changed
+/// `CloudChoices`.
 public record DiskUses(CloudChoices choices, String server) {
     private static final long GIB = 1L << 30;
 
@@ -37,10 +38,10 @@ public record DiskUses(CloudChoices choices, String server) {
         }
     }
 
-    /// A disk with its use.
+    /// A disk and its assignment: unused, local pool or Ceph.
     ///
     /// @param wipe whether the user has agreed to erase its data
-    /// @param offered the uses that may be chosen; none for an unusable disk
+    /// @param offered the assignments that may be chosen; none for an unusable disk
     public record Row(Disk disk, Use use, boolean wipe, Set<Use> offered) {
         public Row {
             offered = Set.copyOf(offered);
@@ -56,7 +57,8 @@ public record DiskUses(CloudChoices choices, String server) {
             return disk.reason().map(why -> new Remark(tone, NoticeTexts.of(why)));
         }
 
-        /// Returns whether the use of this disk destroys data.
+        /// Returns whether the disk holds data and is assigned to a pool, so that the user must
+        /// agree to erase it.
         public boolean needsConsent() {
             return use != Use.NONE && disk.state() == Disk.State.HOLDS_DATA;
         }
@@ -69,17 +71,18 @@ public record DiskUses(CloudChoices choices, String server) {
                 .toList();
     }
 
-    /// Returns the loop files for Ceph.
+    /// Returns the loop files that back Ceph OSDs on this server.
     public List<DiskChoice> loopFiles() {
         return member().osds().stream().filter(DiskChoice::isLoopFile).toList();
     }
 
-    /// Returns whether a disk with data has a use, but no consent to erase it.
+    /// Returns whether a disk that holds data is assigned to a pool without the user's consent to
+    /// erase it.
     public boolean lacksConsent() {
         return rows().stream().anyMatch(row -> row.needsConsent() && !row.wipe());
     }
 
-    /// Returns the uses in one line.
+    /// Describes the server's storage for the local pool and for Ceph in one line.
     public Phrase summary() {
         var parts = new ArrayList<Phrase>();
         if (!choices.spec().localDriver().isEmpty()) {
@@ -110,8 +113,9 @@ public record DiskUses(CloudChoices choices, String server) {
         return new Phrase.Joined(" · ", parts);
     }
 
-    /// Gives a disk a use, if that is offered. The local pool has one disk, so its former one
-    /// becomes unused. Never gives the consent to erase data, and drops it for an unused disk.
+    /// Assigns a disk to the local pool, to Ceph or to nothing, if that is offered for it. The
+    /// local pool has one disk, so its previous disk becomes unused. Never sets the consent to
+    /// erase data, and clears it for a disk that becomes unused.
     public CloudChoices use(String path, Use use) {
         var found =
                 rows().stream()
@@ -123,7 +127,7 @@ public record DiskUses(CloudChoices choices, String server) {
         return found.map(row -> place(row.disk(), use, row.wipe())).orElse(choices);
     }
 
-    /// Gives or withdraws the consent to erase a disk that has a use.
+    /// Gives or withdraws the consent to erase a disk that holds data and is assigned to a pool.
     public CloudChoices wipe(String path, boolean wipe) {
         var found =
                 rows().stream()
@@ -132,7 +136,8 @@ public record DiskUses(CloudChoices choices, String server) {
         return found.map(row -> place(row.disk(), row.use(), wipe)).orElse(choices);
     }
 
-    /// Adds a loop file for Ceph that takes at most half of the space that is left, if one does.
+    /// Adds a loop file for Ceph: the largest offered size up to 32 GiB that takes at most half of
+    /// the remaining free space, or else the smallest size.
     public CloudChoices addLoopFile() {
         var taken =
                 Stream.concat(member().local().stream(), loopFiles().stream())
@@ -169,13 +174,14 @@ public record DiskUses(CloudChoices choices, String server) {
         return withOsds(member().osds().stream().filter(one -> !one.identity().equals(loopFile)));
     }
 
-    /// Returns whether Ceph is chosen and a server has nothing for it.
+    /// Returns whether Ceph is enabled and some server has neither a disk nor a loop file for an
+    /// OSD.
     public static boolean lacksCephDisks(CloudChoices choices) {
         return choices.spec().ceph().isPresent()
                 && choices.spec().members().stream().anyMatch(one -> one.osds().isEmpty());
     }
 
-    /// Adds a loop file on each server that has nothing for Ceph.
+    /// Adds a loop file for Ceph on each server that has neither a disk nor a loop file for an OSD.
     public static CloudChoices addMissingLoopFiles(CloudChoices choices) {
         var changed = choices;
         for (var member : choices.spec().members()) {
@@ -203,7 +209,8 @@ public record DiskUses(CloudChoices choices, String server) {
         if (disk.state() == Disk.State.UNUSABLE) {
             return present == Use.NONE ? Set.of() : Set.of(Use.NONE, present);
         }
-        // a claimed disk may already carry the pool or the OSD of the unfinished set-up
+        // Keeps a claimed disk's assignment fixed: it may already hold the pool or the OSD of the
+        // unfinished build.
         if (disk.state() == Disk.State.CLAIMED && present != Use.NONE) {
             return Set.of(present);
         }
@@ -236,7 +243,8 @@ public record DiskUses(CloudChoices choices, String server) {
         return choices.with(server, one -> one.withDisks(one.local(), list));
     }
 
-    /// Returns whether a choice means a disk. A claimed one may have another path since a reboot.
+    /// Returns whether a `DiskChoice` refers to this disk. A disk claimed by an unfinished build is
+    /// matched by identity, since its path may have changed with a reboot.
     static boolean names(DiskChoice choice, Disk disk) {
         return disk.state() == Disk.State.CLAIMED
                 ? choice.identity().equals(disk.identity())

@@ -21,16 +21,17 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The servers that were found, with their checks and which of them are chosen. A server that
-/// passes the checks is chosen until the user says otherwise. Immutable.
+/// The servers that the network search has found, with the results of their checks and which of
+/// them are selected for the cluster. A server that passes the checks is selected unless the user
+/// unticks it. Immutable.
 public final class NearbyServers {
-    /// Stands for the id of a set-up in a proposal that is only judged.
+    /// The placeholder build ID of a proposal that is only evaluated and never built.
     private static final String PREVIEW = "preview";
 
     private final List<Lookup.Candidate> candidates;
     private final Optional<Survey> survey;
 
-    /// What the user has ticked or unticked, by address.
+    /// The user's explicit selection (true) or deselection (false) of servers, by address.
     private final Map<String, Boolean> ticks;
 
     /// The names of the chosen servers.
@@ -69,7 +70,8 @@ public final class NearbyServers {
         return new NearbyServers(candidates, Optional.of(now), ticks);
     }
 
-    /// Returns a copy without results, for when the checks could not be repeated.
+    /// Returns a copy without the results of the servers' checks, for when the checks could not be
+    /// repeated.
     public NearbyServers withoutSurvey() {
         return new NearbyServers(candidates, Optional.empty(), ticks);
     }
@@ -80,7 +82,7 @@ public final class NearbyServers {
         return new NearbyServers(candidates, survey, changed);
     }
 
-    /// Returns the servers by name.
+    /// Returns a table row for each server, sorted by name.
     public List<ServerRow> rows() {
         return rows;
     }
@@ -90,7 +92,8 @@ public final class NearbyServers {
         return chosen.filter(some -> some.servers().stream().allMatch(SurveyedServer::isReady));
     }
 
-    /// Returns the chosen servers on which a set-up has begun and has not ended.
+    /// Returns the names of the chosen servers on which an earlier cluster build was started but
+    /// not finished.
     public List<String> unfinished() {
         return reports()
                 .filter(report -> report.unfinished().isPresent())
@@ -98,7 +101,8 @@ public final class NearbyServers {
                 .toList();
     }
 
-    /// Returns the verdict on the chosen servers, and why disks of theirs are not offered.
+    /// Returns the messages about the chosen servers: failed checks, unfinished builds, the fault
+    /// tolerance of a cluster of them, and why some of their disks are not offered.
     public List<Remark> remarks() {
         var remarks = new ArrayList<Remark>();
         if (chosen.isPresent() && ready().isEmpty()) {
@@ -122,8 +126,9 @@ public final class NearbyServers {
         return remarks;
     }
 
-    /// Begins with all servers, and drops the worst one until none has a problem, or the worst is
-    /// one that the user has ticked.
+    /// Selects the servers for the cluster: starts with all that the user has not unticked, and
+    /// drops one at a time until all pass their checks or the next to drop is one that the user has
+    /// ticked.
     private Set<String> chooseFrom(Survey all) {
         var connected = all.servers().stream().filter(this::isConnected).toList();
         var left =
@@ -141,8 +146,9 @@ public final class NearbyServers {
         return Set.copyOf(left);
     }
 
-    /// Returns a server to drop. A lone server without a problem is the one if all others are ready
-    /// without it: one that reaches no other makes all of them unreachable.
+    /// Returns the next server to drop from the selection, normally one that fails its checks. If
+    /// only one server passes and the others pass without it, returns that one: a server that
+    /// reaches no other makes all others appear unreachable.
     private Optional<SurveyedServer> worst(Survey among) {
         var ready = among.servers().stream().filter(SurveyedServer::isReady).toList();
         var failing = among.servers().stream().filter(one -> !one.isReady()).toList();
@@ -181,7 +187,8 @@ public final class NearbyServers {
                 .orElseGet(() -> ServerRow.of(candidate));
     }
 
-    /// Adds the problems that a server would cause the chosen ones, if it has none of its own.
+    /// Adds to an unselected server's checks the first error that it would cause on the selected
+    /// servers, if it has no error of its own.
     private SurveyedServer withHarm(SurveyedServer server, Survey among) {
         if (!server.isReady() || ready().isEmpty()) {
             return server;
@@ -217,8 +224,9 @@ public final class NearbyServers {
                 .flatMap(one -> one.report().stream());
     }
 
-    /// Names the disks with data, and the unusable ones of servers that have no free disk. Every
-    /// server has an unusable one, with its operating system.
+    /// Returns a caution that lists the disks that hold data, and the unusable disks of servers
+    /// that have no free disk. Other unusable disks are omitted, since every server has one for its
+    /// operating system.
     private Optional<Remark> withheldDisks() {
         var lines = new ArrayList<Phrase>();
         for (var report : reports().toList()) {

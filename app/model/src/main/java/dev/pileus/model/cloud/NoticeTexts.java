@@ -11,9 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/// Turns the notices of a set-up into the console's texts.
+/// Converts the notices of a cluster build (information, warnings and errors) into localised texts.
 public final class NoticeTexts {
-    /// The most lines of one box; the rest is counted.
+    /// The maximum number of lines in one message box; further lines are only counted.
     private static final int MOST_LINES = 6;
 
     private NoticeTexts() {}
@@ -52,7 +52,7 @@ public final class NoticeTexts {
         return new Phrase.Joined("\n", shown);
     }
 
-    /// A record, so that the phrases of equal notices are equal.
+    /// Localises a notice. It is a record so that the phrases of equal notices are equal.
     private record Words(Notice notice) implements Function<Messages, String> {
         @Override
         public String apply(Messages messages) {

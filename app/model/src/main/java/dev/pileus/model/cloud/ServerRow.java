@@ -10,9 +10,9 @@ import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.List;
 
-/// A line of the table of servers.
+/// A row of the table of servers that were found for a cluster build.
 ///
-/// @param checks their result in a word or two
+/// @param checks the result of the server's checks in a word or two
 /// @param reasons the problems and warnings in full
 public record ServerRow(
         String name,

@@ -16,10 +16,10 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/// The search for servers behind one wizard, which may be started again with a new passphrase.
-/// Thread-safe.
+/// The network search for new servers that one wizard uses; it can be restarted with a new
+/// passphrase. Thread-safe.
 public final class ServerSearch implements AutoCloseable {
-    /// What is run on each new server.
+    /// The command that the user runs on each new server so that the search finds it.
     public static final String JOIN_COMMAND = "sudo pileus-engine cloud join";
 
     private final LookupSource source;
@@ -90,7 +90,8 @@ public final class ServerSearch implements AutoCloseable {
         Optional.ofNullable(lookup.getAndSet(null)).ifPresent(Lookup::close);
     }
 
-    /// A search at one moment; see [Lookup].
+    /// A snapshot of the search for servers: passphrase, expiry, interfaces and the servers found;
+    /// see [Lookup].
     public record Status(
             String passphrase,
             Instant expires,
@@ -111,7 +112,7 @@ public final class ServerSearch implements AutoCloseable {
                     lookup.candidates());
         }
 
-        /// Returns the servers that have proved the passphrase.
+        /// Returns the servers that have proved that they know the passphrase.
         public List<FoundServer> connected() {
             return candidates.stream()
                     .flatMap(one ->
@@ -139,7 +140,7 @@ public final class ServerSearch implements AutoCloseable {
                     : Phrase.of("cloud.find.listening", String.join(", ", interfaces));
         }
 
-        /// Returns why no more servers are found, if so.
+        /// Returns a caution that says why the search has ended; empty while it runs.
         public Optional<Remark> endRemark() {
             return ended.map(why ->
                     new Remark(

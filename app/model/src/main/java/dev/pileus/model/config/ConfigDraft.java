@@ -16,6 +16,8 @@ public final class ConfigDraft {
     private static final int CHANGED_MEANWHILE = 412;
     private static final int ATTEMPTS = 3;
 
+    /// The server's version of the document, against which the edits are compared.
+    ///
     /// @param shown the part of the version that the editor shows
     private record Base(
             Versioned<String> version, boolean showsVolatile, VolatileKeys keys, String shown) {
@@ -44,7 +46,8 @@ public final class ConfigDraft {
         return text;
     }
 
-    /// Returns the server's version, with or without the volatile keys like [#text()].
+    /// Returns the server's version of the YAML; like [#text()], it includes the `volatile.*` keys
+    /// only if they are shown.
     public String serverText() {
         return base.shown();
     }
@@ -53,7 +56,7 @@ public final class ConfigDraft {
         return !text.equals(base.shown());
     }
 
-    /// Returns whether the object was changed on the server after editing began.
+    /// Returns whether the configuration was changed on the server after editing began.
     public boolean isConflict() {
         return conflict;
     }
@@ -85,13 +88,15 @@ public final class ConfigDraft {
         return new ConfigDraft(read(document));
     }
 
-    /// Sends the text, unless the part that the editor shows has changed on the server. Blocks.
+    /// Sends the edited YAML, unless the part that the editor shows has changed on the server.
+    /// Blocks.
     ///
-    /// @return the new version; or this text as a conflict, which overwrites the other change if it
-    ///   is applied again
+    /// @return a draft of the saved version; or, on a conflict, a draft with this text, which
+    ///     overwrites the other change if it is applied again
     public <T extends Record> ConfigDraft apply(YamlDocument<T> document)
             throws MalformedException {
-        // fails with the lines of the text as the editor shows it
+        // Parses the text before volatile keys are added, so that an error has the line numbers
+        // that the editor shows.
         document.parse(text);
         for (int attempt = 1; ; attempt++) {
             var newest = read(document);

@@ -5,7 +5,8 @@ import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.List;
 
-/// The plan that replaces the writable part of an object with what was typed as YAML.
+/// The plan that replaces the writable configuration of an API object, such as an instance or a
+/// profile, with the edited YAML.
 ///
 /// @param name the name of the object
 public record ConfigSave(String name, Task write, List<Remark> obstacles) implements StepPlan {

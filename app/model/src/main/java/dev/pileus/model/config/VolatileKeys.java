@@ -13,6 +13,8 @@ final class VolatileKeys {
     private final String whole;
     private final Map<String, YamlNode> keys;
 
+    /// Extracts the `volatile.*` keys from a YAML document.
+    ///
     /// @param whole the document as the server has it
     VolatileKeys(String whole) {
         this.whole = whole;
@@ -24,7 +26,7 @@ final class VolatileKeys {
         return keys.size();
     }
 
-    /// Returns the document without these keys.
+    /// Returns the YAML document without its `volatile.*` keys.
     String hidden() {
         if (keys.isEmpty()) {
             return whole;
@@ -35,7 +37,8 @@ final class VolatileKeys {
         return write(document, config);
     }
 
-    /// Adds these keys to a valid document, except those that it sets itself.
+    /// Adds the server's `volatile.*` keys to an edited, valid YAML document, except those that the
+    /// document sets itself.
     String addTo(String edited) {
         if (keys.isEmpty()) {
             return edited;

@@ -60,7 +60,7 @@ public record YamlDocument<T extends Record>(
         }
     }
 
-    /// Explains a fault in the user's language.
+    /// Returns the localised message for a YAML error at the given key path.
     public static Phrase words(YamlException.Fault fault, String path) {
         var name = fault.name().toLowerCase(Locale.ROOT).replace('_', '-');
         return Phrase.of("config.fault." + name, path, YamlReader.LIMIT_MIB);

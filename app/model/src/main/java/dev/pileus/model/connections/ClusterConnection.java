@@ -33,11 +33,14 @@ public final class ClusterConnection implements AutoCloseable {
     private final CephServices cephServices;
     private volatile ConnectionMark mark;
 
-    /// The settings with the pin and the authority that apply now.
+    /// The connection settings with the pinned fingerprint and certificate authority that currently
+    /// apply; both may change when the cluster certificate is replaced.
     private volatile SavedConnection current;
 
+    /// Wraps an open client, and applies the connection's read-only flag to it.
+    ///
     /// @param trust the server certificates that the client accepts
-    /// @param identity the client's; null on a unix socket
+    /// @param identity the client certificate and key; null on a unix socket
     ClusterConnection(
             SavedConnection connection,
             ServerClient client,
@@ -61,12 +64,13 @@ public final class ClusterConnection implements AutoCloseable {
                 : new TlsCephServices(Objects.requireNonNull(identity));
     }
 
-    /// Returns the purpose and the read-only flag of this connection.
+    /// Returns this connection's purpose (test, staging or production) and read-only flag.
     public ConnectionMark mark() {
         return mark;
     }
 
-    /// Sets the purpose and the read-only flag, which applies at once. Does not save them.
+    /// Sets the purpose (test, staging or production) and the read-only flag, which applies at
+    /// once. Does not save them.
     public void mark(ConnectionMark other) {
         mark = other;
         client.protect(other.readOnly());
@@ -92,23 +96,23 @@ public final class ClusterConnection implements AutoCloseable {
         return client;
     }
 
-    /// Returns the way to the Ceph that Pileus has set up on the members. It knows no read-only
-    /// flag, so change Ceph only from a plan.
+    /// Returns the client for the Ceph services that Pileus has set up on the members. It ignores
+    /// the connection's read-only flag, so change Ceph only from a plan.
     public CephServices cephServices() {
         return cephServices;
     }
 
-    /// Replaces the set of accepted server certificates. Those that the connection's authority
-    /// vouches for stay accepted too.
+    /// Replaces the set of accepted server certificates. Certificates issued by the connection's
+    /// certificate authority stay accepted too.
     public void expect(Set<Fingerprint> certificates) {
         trust.expect(certificates);
     }
 
-    /// Stops trusting the authority, unless it vouches for the cluster's new certificate. Call it
-    /// after [#expect]. Reads files.
+    /// Stops trusting the connection's certificate authority, unless it has issued the cluster's
+    /// new certificate. Call it after [#expect]. Reads files.
     ///
     /// @param chain the new certificate, followed by those of its issuers
-    /// @return whether the authority vouches for it
+    /// @return whether the authority validates the new certificate
     public boolean replacedBy(List<X509Certificate> chain) {
         if (current.authority().vouchesFor(chain)) {
             return true;
@@ -118,14 +122,15 @@ public final class ClusterConnection implements AutoCloseable {
         return false;
     }
 
-    /// Starts reading the cluster. Close the result before this connection.
+    /// Starts keeping a live copy of the cluster's state. Close the result before this connection.
     public LiveCluster live(Intervals intervals, InstantSource time) {
         return LiveCluster.open(new ClientSource(client), intervals, time);
     }
 
     /// Returns the settings extended by the member addresses learned since opening. Saving them
-    /// lets the next start succeed even if the first address is unreachable. If an authority
-    /// vouches for the certificate, they also hold its name, by which a renewed one is recognised.
+    /// lets the next start succeed even if the first address is unreachable. If a certificate
+    /// authority has issued the server's certificate, they also hold the server name in it, by
+    /// which a renewed certificate is recognised.
     public SavedConnection withLearnedAddresses() {
         var endpoints = new LinkedHashSet<Endpoint>(connection.endpoints());
         endpoints.addAll(client.endpoints());
@@ -137,8 +142,9 @@ public final class ClusterConnection implements AutoCloseable {
         return now.at(List.copyOf(endpoints)).marked(mark).trusting(now.pin(), authority);
     }
 
-    /// Returns the authority with the name for which it vouches, if it has issued the certificate
-    /// that the server presented last. Reads files, unless that is self-signed.
+    /// Returns the certificate authority together with the server name to verify, if it has issued
+    /// the certificate that the server presented last. Reads files, unless that certificate is
+    /// self-signed.
     static Optional<Authority> vouching(
             Authority authority, ServerApi api, ServerTrust.Renewable trust) {
         var chain = trust.accepted();

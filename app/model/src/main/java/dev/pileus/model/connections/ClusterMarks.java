@@ -20,8 +20,9 @@ public final class ClusterMarks {
         this.connector = connector;
     }
 
-    /// Returns the strictest marks of all saved connections that lead to an open cluster. Blocks,
-    /// and asks the marked connections without a pin for their certificate.
+    /// Returns the strictest production and read-only marks of all saved connections to an open
+    /// cluster. Blocks: marked connections that no pinned fingerprint identifies are opened to
+    /// compare their certificates.
     public ConnectionMark of(ClusterConnection cluster) {
         var mark = cluster.mark();
         var others =
@@ -76,7 +77,8 @@ public final class ClusterMarks {
             try {
                 cluster.api().members().list().forEach(one -> all.add(Endpoint.parse(one.url())));
             } catch (ClientException | IllegalArgumentException unknown) {
-                // without quorum the certificate alone identifies the cluster
+                // Ignores the failure: without quorum the members cannot be listed, and the
+                // certificate alone identifies the cluster.
             }
         }
         return all;

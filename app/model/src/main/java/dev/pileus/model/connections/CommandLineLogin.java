@@ -18,7 +18,8 @@ public final class CommandLineLogin {
         this.book = book;
     }
 
-    /// Decrypts the key and becomes trusted, as far as asked, and opens the connection.
+    /// Opens the connection. First decrypts the client key if a passphrase file is given, and adds
+    /// the client to the trust store if a token is given.
     ///
     /// @throws LoginException if the key cannot be decrypted, or the connection cannot be saved
     public Opening open(
@@ -77,7 +78,7 @@ public final class CommandLineLogin {
             this.words = words;
         }
 
-        /// Returns the reason for the user.
+        /// Returns the localisable message that tells the user why the login failed.
         public Phrase words() {
             return words;
         }

@@ -46,14 +46,14 @@ public final class ConnectionBook {
         return file.file.resolveSibling("");
     }
 
-    /// Returns where a damaged file was moved, if one was found since loading. The user must be
-    /// warned that its connections are missing.
+    /// Returns the path to which a damaged `connections.json` was moved, if one was found since
+    /// loading. The user must be warned that its connections are missing.
     public synchronized Optional<Path> setAside() {
         return setAside;
     }
 
-    /// Returns what the user must be told about the file: that it was damaged, the entries that
-    /// cannot be used, and the safety marks that count as set because they cannot be understood.
+    /// Returns the warnings about `connections.json`: that it was damaged, which entries cannot be
+    /// used, and which production or read-only marks count as set because they cannot be parsed.
     public synchronized List<Phrase> notices() {
         var damaged = setAside.map(copy -> Phrase.of("connect.damaged", copy.toString()));
         var ofEntries =
@@ -98,10 +98,10 @@ public final class ConnectionBook {
         save(cluster.withLearnedAddresses().renamed(new ConnectionNames(this).proposed(cluster)));
     }
 
-    /// Saves what an open connection has learned: the addresses of the present members, and the
-    /// name for which an authority vouches. Leaves the pin and the marks as they are in the file,
-    /// where they may have changed since. Does nothing if the name is gone or means another
-    /// cluster.
+    /// Saves what an open connection has learned: the addresses of the current members, and the
+    /// server name that a certificate authority has certified. Leaves the pinned fingerprint and
+    /// the marks as they are in the file, where they may have changed since. Does nothing if no
+    /// connection has that name, or it belongs to another cluster.
     public void update(String name, ClusterConnection cluster) throws IOException {
         update(
                 name,
@@ -138,8 +138,8 @@ public final class ConnectionBook {
     }
 
     /// Pins a new cluster certificate in all saved connections that pinned the old one. Also pins
-    /// it for the open connection, unless its authority has issued the new certificate. An
-    /// authority that has not is trusted no longer.
+    /// it for the open connection, unless that connection's certificate authority has issued it. An
+    /// authority that has not issued it stops being trusted.
     ///
     /// @param now the new certificate, followed by those of its issuers
     /// @param open the connection to the cluster that presents it
@@ -158,7 +158,7 @@ public final class ConnectionBook {
         }
     }
 
-    /// Changes only the marks of a connection.
+    /// Changes only the purpose (such as production) and the read-only flag of a saved connection.
     ///
     /// @return false if there is no such connection
     public synchronized boolean mark(String name, ConnectionMark mark) throws IOException {
@@ -236,6 +236,8 @@ public final class ConnectionBook {
             this.file = file;
         }
 
+        /// The result of reading `connections.json`.
+        ///
         /// @param document the file's content; an empty object if the file is missing or damaged
         /// @param setAside where a damaged file was moved
         record Content(ObjectNode document, Optional<Path> setAside) {}
@@ -245,14 +247,15 @@ public final class ConnectionBook {
                 return new Content(JSON.createObjectNode(), Optional.empty());
             }
             try {
-                // from bytes, Jackson detects a byte order mark and UTF-16
+                // Parses bytes, not a string, so that Jackson detects a byte order mark and UTF-16.
                 if (JSON.readTree(Files.readAllBytes(file)) instanceof ObjectNode document
                         && (!document.hasNonNull(CONNECTIONS)
                                 || document.path(CONNECTIONS).isArray())) {
                     return new Content(document, Optional.empty());
                 }
             } catch (JacksonException damaged) {
-                // moved aside below, like valid JSON of another shape
+                // Ignores the syntax error: the file is moved aside below, as is valid JSON with
+                // the wrong structure.
             }
             return new Content(JSON.createObjectNode(), Optional.of(DamagedFiles.setAside(file)));
         }

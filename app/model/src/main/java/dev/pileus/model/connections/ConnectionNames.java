@@ -59,7 +59,7 @@ public final class ConnectionNames {
         };
     }
 
-    /// The first address.
+    /// Formats the first endpoint of a connection for display.
     public static String addressOf(SavedConnection connection) {
         return addressOf(connection.endpoints().getFirst());
     }

@@ -124,7 +124,8 @@ public final class Connector {
             return new Opening.TokenExpired(connection, read.content().expiresAt());
         }
         var pin = connection.pin().orElse(read.issuer());
-        // a pin that an authority has issued may have been renewed since
+        // Accepts a token for a certificate other than the pinned one only if a certificate
+        // authority issued the pinned one, since it may have been renewed.
         if (!pin.equals(read.issuer()) && connection.authority().serverName().isEmpty()) {
             return new Opening.TokenOfAnotherServer(connection, read.issuer(), pin);
         }
@@ -163,7 +164,11 @@ public final class Connector {
         return List.copyOf(endpoints);
     }
 
-    /// @param candidate replaces the pin if it vouches for the certificate
+    /// Runs `introduction` to add the console's certificate to the server's trust store, then opens
+    /// the connection.
+    ///
+    /// @param candidate the certificate authority that replaces the pinned fingerprint if it has
+    ///     issued the server's certificate
     private Opening addToTrustStore(
             SavedConnection connection,
             Authority candidate,
@@ -179,7 +184,8 @@ public final class Connector {
                     case Trouble.NotTrusted(var words) -> {
                         return new Opening.SecretRefused(connection, words);
                     }
-                    // Incus refuses a client that it trusts already with 400, LXD with 409 or 403
+                    // Keeps the refusal and still tries to connect: Incus refuses a client that it
+                    // already trusts with 400, LXD with 409 or 403.
                     case Trouble.Refused(var _, var words) -> refusal = Optional.of(words);
                     default -> {
                         return explained(connection, failed);

@@ -13,7 +13,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Resolves a target: to a saved connection first, then to a remote of the stock clients.
+/// Resolves a name or address to connection settings: looks among the saved connections first, then
+/// among the remotes of `incus` and `lxc`.
 final class Directory {
     private final ConnectionBook book;
     private final Supplier<FoundRemotes> remotes;
@@ -29,7 +30,8 @@ final class Directory {
             case Target.Name(var name) ->
                     book.named(name)
                             .map(Directory::saved)
-                            // a remote of that name would lack the marks of the saved connection
+                            // Reports a faulty saved entry instead of using a remote of the same
+                            // name, which would lack its production and read-only marks.
                             .or(() -> book.fault(name).map(Resolution.Unusable::new))
                             .or(() -> remotes.get().named(name).map(Directory::stock))
                             .orElseGet(() -> unknown(name, name));
@@ -56,8 +58,8 @@ final class Directory {
                 authority(remote));
     }
 
-    /// Returns the remote's authority if it has a `client.ca`, or if the system's authorities vouch
-    /// for the stored certificate.
+    /// Returns the remote's certificate authority if it has a `client.ca`, or if the system's
+    /// authorities have issued its stored server certificate; otherwise `Authority.SYSTEM`.
     private static Authority authority(Remote remote) {
         var authority = remote.authority();
         boolean counts =
@@ -84,7 +86,8 @@ final class Directory {
                 .findFirst();
     }
 
-    /// Creates settings for new addresses: nothing pinned, and the console's own certificate.
+    /// Creates connection settings for addresses that are not saved: no pinned fingerprint, and the
+    /// console's own client certificate.
     static SavedConnection fresh(Endpoint named, List<Endpoint> endpoints) {
         var name =
                 switch (named) {
@@ -104,8 +107,8 @@ final class Directory {
                 : new Resolution.Found(connection(remote), Origin.STOCK_REMOTE);
     }
 
-    /// Blames the remote's own entry if that is faulty; else lists the names that exist, and the
-    /// files that could have held this one.
+    /// Explains why a name was not found: reports the remote's entry if that is faulty, or else
+    /// lists the existing names and the unreadable configuration files that might define it.
     private Resolution unknown(String typed, String name) {
         var found = remotes.get();
         for (var problem : found.problems()) {

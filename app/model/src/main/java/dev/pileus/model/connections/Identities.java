@@ -20,7 +20,8 @@ final class Identities {
         this.own = own;
     }
 
-    /// Returns null for a unix socket, where file permissions are the only authentication.
+    /// Loads a connection's client certificate and key. Returns null for a unix socket, where file
+    /// permissions are the only authentication.
     @Nullable ClientIdentity of(SavedConnection connection) throws IOException {
         if (connection.endpoints().stream().noneMatch(Endpoint.Https.class::isInstance)) {
             return null;

@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Converts the safety marks of a saved connection to and from JSON. A mark that cannot be
-/// understood counts as set, since the file may have been edited by hand.
+/// Converts the safety marks of a saved connection (production, read-only) to and from JSON. A mark
+/// that cannot be parsed counts as set, since the file may have been edited by hand.
 final class MarkEntry {
     private static final String PURPOSE = "purpose";
     private static final String READ_ONLY = "read_only";
@@ -28,7 +28,8 @@ final class MarkEntry {
         return new ConnectionMark(purpose, readOnly);
     }
 
-    /// Returns a notice for each mark that counts as set because it cannot be understood.
+    /// Returns a notice for each production or read-only mark that counts as set because its value
+    /// cannot be parsed.
     static Stream<Phrase> notices(JsonNode entry) {
         var name = ConnectionEntry.name(entry);
         return Stream.concat(

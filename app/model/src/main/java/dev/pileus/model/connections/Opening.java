@@ -58,7 +58,8 @@ public sealed interface Opening {
     /// The client key pair cannot be read or created. An [dev.pileus.trust.IdentityException] gives
     /// details.
     record IdentityUnusable(SavedConnection connection, IOException problem) implements Opening {
-        /// Returns whether [Connector#unlock] would help.
+        /// Returns whether the private key is protected by a passphrase, so that [Connector#unlock]
+        /// would help.
         public boolean needsPassphrase() {
             return problem instanceof IdentityException.PassphraseProtected;
         }

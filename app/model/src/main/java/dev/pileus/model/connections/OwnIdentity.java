@@ -50,7 +50,7 @@ public final class OwnIdentity {
         return System.getProperty("user.name") + "@" + hostName();
     }
 
-    /// The name of this machine, without asking the network, which may take seconds.
+    /// Returns this machine's host name without a network lookup, which could take seconds.
     private static String hostName() {
         return Stream.of("COMPUTERNAME", "HOSTNAME")
                 .map(System.getenv()::get)

@@ -36,7 +36,7 @@ public record SavedConnection(
         }
     }
 
-    /// Creates a connection that relies on the authorities of this machine.
+    /// Creates connection settings that use this machine's default certificate authorities.
     public SavedConnection(
             String name,
             List<Endpoint> endpoints,
@@ -47,7 +47,8 @@ public record SavedConnection(
         this(name, endpoints, pin, identity, project, mark, Authority.SYSTEM);
     }
 
-    /// Creates a writable connection without a purpose.
+    /// Creates connection settings without marks: not read-only, and not marked as test, staging or
+    /// production.
     public SavedConnection(
             String name,
             List<Endpoint> endpoints,
@@ -70,8 +71,8 @@ public record SavedConnection(
         return trusting(Optional.of(fingerprint), Authority.SYSTEM);
     }
 
-    /// Returns a copy that pins a new certificate, and keeps the authority only if it vouches for
-    /// that one. Reads files.
+    /// Returns a copy that pins a new server certificate, and keeps the certificate authority only
+    /// if it has issued that certificate. Reads files.
     ///
     /// @param chain the certificate, followed by those of its issuers
     public SavedConnection expecting(List<X509Certificate> chain) {
@@ -81,7 +82,8 @@ public record SavedConnection(
                 : pinned(fingerprint);
     }
 
-    /// Returns a new policy for the server's certificate.
+    /// Returns a new TLS trust policy that verifies the server's certificate by this connection's
+    /// pinned fingerprint and certificate authority.
     ServerTrust.Renewable trust() {
         return authority.equals(Authority.SYSTEM)
                 ? ServerTrust.renewable(pin)
@@ -101,7 +103,8 @@ public record SavedConnection(
         return new SavedConnection(name, endpoints, pinned, identity, project, mark, other);
     }
 
-    /// The purpose of a cluster, and whether the console may change it.
+    /// The purpose of a cluster (test, staging or production), and whether the console may change
+    /// it.
     ///
     /// @param readOnly whether changes over this connection are refused
     public record ConnectionMark(Purpose purpose, boolean readOnly) {
@@ -112,7 +115,7 @@ public record SavedConnection(
             UNKNOWN,
             TEST,
             STAGING,
-            /// Changes need an additional confirmation.
+            /// A production cluster, on which changes need an additional confirmation.
             PRODUCTION
         }
 

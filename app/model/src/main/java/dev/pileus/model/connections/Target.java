@@ -5,7 +5,7 @@ import dev.pileus.client.remotes.StockClient;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// What a user asks to connect to, as typed.
+/// The address or name of the server that a user asks to connect to, as typed.
 public sealed interface Target {
     /// A server's address.
     record Address(Endpoint endpoint) implements Target {
@@ -31,7 +31,8 @@ public sealed interface Target {
         }
     }
 
-    /// Tells an address from a name by its port or its brackets.
+    /// Matches text that is an address rather than a name: it has a port, or begins with the
+    /// bracket of an IPv6 address.
     Pattern HOST_AND_PORT = Pattern.compile("(\\[.*|[^:/\\s]+:\\d+(/.*)?)");
 
     /// Parses `unix:PATH`, `https://HOST[:PORT][/PATH]`, `HOST:PORT`, a name, `incus:NAME` or

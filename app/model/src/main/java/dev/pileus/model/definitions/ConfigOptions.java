@@ -32,7 +32,8 @@ public final class ConfigOptions {
                     "bgp.ipv4.nexthop",
                     "bgp.ipv6.nexthop");
 
-    /// The group that only the types of networks have in LXD's metadata.
+    /// The name of the key group that, in LXD's configuration metadata, only network types have; it
+    /// tells them from other entities.
     private static final String LXD_NETWORK_GROUP = "network-conf";
 
     /// Fallback keys for servers without configuration metadata (Incus 6.0, LXD 5.0, older Pileus
@@ -114,7 +115,8 @@ public final class ConfigOptions {
     public static List<ConfigOption> of(ConfigKeys told, String kind, String type) {
         var known = known(kind + "-" + type);
         var options = told(told, kind, type);
-        // not every server's metadata marks the member-specific keys
+        // Also marks the keys that are known to be member-specific, since not every server's
+        // metadata does.
         var own = known.stream().filter(ConfigOption::perMember).map(ConfigOption::key).toList();
         return options.isEmpty()
                 ? known
@@ -127,7 +129,8 @@ public final class ConfigOptions {
                         .toList();
     }
 
-    /// Returns the groups of keys of an entity, which Incus and LXD spell differently.
+    /// Returns the metadata's key groups for a storage driver or network type. Tries both
+    /// `kind_type` and `kind-type`, since Incus and LXD spell the name differently.
     private static Stream<Map<String, ConfigKeys.Group>> groups(
             ConfigKeys told, String kind, String type) {
         return Stream.of(kind + "_" + type, kind + "-" + type)
@@ -135,7 +138,8 @@ public final class ConfigOptions {
                 .filter(Objects::nonNull);
     }
 
-    /// Extracts the settable keys from all groups but those of volumes and buckets.
+    /// Extracts the settable keys of a storage driver or network type from the server's metadata,
+    /// except those of volumes and buckets.
     private static List<ConfigOption> told(ConfigKeys told, String kind, String type) {
         return groups(told, kind, type)
                 .flatMap(groups -> groups.entrySet().stream())

@@ -49,7 +49,8 @@ public record DefinitionDeletion(Map<Entity, Integer> users, StockCommands comma
     private static int users(Entity entity, ClusterDefinitions now) {
         return switch (entity) {
             case Entity.StoragePool(var name) ->
-                    // cached images are deleted with the pool and do not count
+                    // Does not count cached images as users of the pool, since they are deleted
+                    // with it.
                     now.pool(name)
                             .map(pool ->
                                     (int)
@@ -61,7 +62,7 @@ public record DefinitionDeletion(Map<Entity, Integer> users, StockCommands comma
                     now.network(project, name).map(network -> network.usedBy().size()).orElse(0);
             case Entity.Profile(var project, var name) ->
                     now.profile(project, name).map(profile -> profile.usedBy().size()).orElse(0);
-            // its own default profile does not count
+            // Does not count the project's own default profile as a user of the project.
             case Entity.Project(var name) ->
                     now.project(name)
                             .map(project ->

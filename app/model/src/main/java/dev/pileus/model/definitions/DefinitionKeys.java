@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 ///
 /// @param told the server's configuration metadata; may be empty
 public record DefinitionKeys(Kind kind, ConfigKeys told, ClusterImage image) {
-    /// The member-specific keys that users fill in most, in that order.
+    /// The member-specific keys that users set most often, in the order in which they are offered.
     private static final List<String> IMPORTANT =
             List.of(
                     "source",
@@ -30,7 +30,7 @@ public record DefinitionKeys(Kind kind, ConfigKeys told, ClusterImage image) {
                     "lvm.thinpool_name",
                     "source.wipe");
 
-    /// Returns the network types or storage drivers, the one to preselect first.
+    /// Returns the network types or storage drivers to offer; the first is the one to preselect.
     public List<String> types() {
         if (kind == Kind.NETWORK) {
             return image.capabilities().hasOnlyBridges()
@@ -58,8 +58,8 @@ public record DefinitionKeys(Kind kind, ConfigKeys told, ClusterImage image) {
                 .toList();
     }
 
-    /// Returns the worst fault of the settings for all members; the server would refuse those with
-    /// the tone `DANGER`.
+    /// Validates the cluster-wide settings of a new pool or network and returns the most serious
+    /// fault, if any. A fault with the tone `DANGER` means that the server would refuse them.
     public Optional<Remark> check(String type, Map<String, String> settings) {
         var misplaced =
                 all(type)
@@ -90,8 +90,8 @@ public record DefinitionKeys(Kind kind, ConfigKeys told, ClusterImage image) {
                 .map(text -> new Remark(Tone.CAUTION, text));
     }
 
-    /// Returns whether a key belongs to a family whose names users choose, or to the defaults for
-    /// volumes.
+    /// Returns whether a key is in a namespace with user-chosen names (`user.`, `tunnel.`,
+    /// `bgp.peers.`) or sets a default for volumes (`volume.`).
     private static boolean isOpenEnded(String key) {
         return Stream.of("user.", "volume.", "tunnel.", "bgp.peers.").anyMatch(key::startsWith);
     }

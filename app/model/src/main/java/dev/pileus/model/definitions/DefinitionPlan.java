@@ -138,9 +138,9 @@ public record DefinitionPlan(
                                         .toList()));
     }
 
-    /// Returns the configuration for the final request. On a standalone server it includes the
-    /// member-specific keys. It is empty in the `Errored` state, since servers refuse the settings
-    /// a second time.
+    /// Returns the configuration for the final request that creates the pool or network
+    /// cluster-wide. On a standalone server it includes the member-specific keys. It is empty in
+    /// the `Errored` state, since servers refuse the settings a second time.
     private Map<String, String> common() {
         if (presence.isErrored()) {
             return Map.of();
@@ -166,7 +166,8 @@ public record DefinitionPlan(
     private record Define(DefinitionRequest wanted, String member) implements Task {
         private static final String THERE_ALREADY = "already defined";
 
-        /// Ignores an "already defined" error, since the cluster image may be stale.
+        /// Defines the pool or network on one member. Ignores an "already defined" error, since the
+        /// console's copy of the cluster state may be stale.
         @Override
         public void run(ServerApi server) {
             try {

@@ -48,10 +48,10 @@ public record DefinitionRequest(
         POOL("pool", "storage"),
         NETWORK("network", "network");
 
-        /// The segment used in message keys.
+        /// The word for this kind in message keys: `pool` or `network`.
         public final String word;
 
-        /// The stock client's subcommand.
+        /// The subcommand of `incus` or `lxc` for this kind: `storage` or `network`.
         public final String command;
 
         Kind(String word, String command) {
@@ -74,8 +74,8 @@ public record DefinitionRequest(
             return status.equals(PENDING) || status.equals(ERRORED);
         }
 
-        /// Returns whether the final step failed on some members; the common settings are then
-        /// fixed.
+        /// Returns whether the cluster-wide creation failed on some members (status `Errored`); the
+        /// common settings can then not be changed.
         public boolean isErrored() {
             return status.equals(ERRORED);
         }
@@ -125,7 +125,8 @@ public record DefinitionRequest(
         };
     }
 
-    /// Defines it on one member with the member-specific configuration, as the first step.
+    /// Defines the pool or network on one member with its member-specific configuration; the first
+    /// step of creating it.
     void define(ServerApi server, String member) {
         var own = members.getOrDefault(member, Map.of());
         if (kind == Kind.POOL) {
@@ -145,7 +146,8 @@ public record DefinitionRequest(
         }
     }
 
-    /// Creates it on all members, as the final step.
+    /// Creates the pool or network cluster-wide; the final step, after it has been defined on each
+    /// member.
     void create(ServerApi server, Map<String, String> common) {
         if (kind == Kind.POOL) {
             server.storagePools().create(new NewStoragePool(name, type, description, common));

@@ -13,10 +13,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
-/// What is read from the server before the wizard for a pool or network opens.
+/// The data that is read from the server before the wizard for a storage pool or network opens.
 ///
 /// @param shares the state of an unfinished pool or network on each member that answered
-/// @param devices the members' disks and interfaces, if the wizard opens on the page of the members
+/// @param devices the members' disks and interfaces, if the wizard opens on the page of the
+///     member-specific settings
 public record DefinitionSurvey(
         DefinitionKeys keys,
         Map<String, Share> shares,
@@ -28,8 +29,9 @@ public record DefinitionSurvey(
         shares = Map.copyOf(shares);
     }
 
-    /// Queries the server; blocks. After a failed creation the common settings are fixed, so the
-    /// wizard opens on the page of the members, if there is one.
+    /// Reads the configuration metadata and the state of an unfinished pool or network; blocks.
+    /// After a failed creation also reads the members' devices: the common settings are then fixed,
+    /// so the wizard opens on the page of the member-specific settings, if there is one.
     ///
     /// @param begun the unfinished pool or network; empty for a new one
     public static DefinitionSurvey read(

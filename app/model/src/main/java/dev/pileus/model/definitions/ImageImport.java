@@ -44,14 +44,15 @@ public record ImageImport(
         implements StepPlan {
     private static final Duration TIMEOUT = Duration.ofHours(6);
 
-    /// As many digits as the stock clients show.
+    /// The number of fingerprint digits shown, as in `incus` and `lxc`.
     private static final int SHORT = 12;
 
     public ImageImport(Source source, String project, String alias, StockCommands commands) {
         this(source, project, alias, commands, new AtomicReference<>(""));
     }
 
-    /// Ignores `uploaded`, so that the same request gives an equal plan.
+    /// Compares all components except `uploaded`, so that the same import request gives an equal
+    /// plan.
     @Override
     public boolean equals(Object other) {
         return other instanceof ImageImport that
@@ -119,7 +120,8 @@ public record ImageImport(
                                                     Stream.of(aliases()),
                                                     machine ? Stream.of("--vm") : Stream.of())
                                             .toArray(String[]::new));
-                    // the stock client may not know the other cluster
+                    // Offers no equivalent command, since `incus` or `lxc` may have no remote for
+                    // the other cluster.
                     case Source.Elsewhere _ -> "";
                 };
         return List.of(

@@ -46,7 +46,7 @@ public record MemberDevices(HostDevices devices, Set<String> poolSources) {
                             .collect(Collectors.toSet());
             return Optional.of(Map.entry(member, new MemberDevices(devices, sources)));
         } catch (ClientException untold) {
-            // no devices are suggested for this member
+            // Omits the member whose request failed, so that no devices are suggested for it.
             return Optional.empty();
         }
     }

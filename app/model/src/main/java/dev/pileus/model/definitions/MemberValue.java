@@ -25,7 +25,8 @@ public record MemberValue(Verdict verdict, String kind, long about) {
         return verdict == Verdict.REFUSED;
     }
 
-    /// Returns whether a required value has not been entered yet, which is no mistake to mark.
+    /// Returns whether a required value has not been entered yet, which the form should not
+    /// highlight as an error.
     public boolean isMissing() {
         return kind.equals("parent") || kind.equals("fileSystem");
     }
@@ -91,7 +92,8 @@ public record MemberValue(Verdict verdict, String kind, long about) {
         if (disk.mounted() || disk.readOnly()) {
             return new MemberValue(Verdict.REFUSED, disk.mounted() ? "mounted" : "readOnly", 0);
         }
-        // Incus 6.0 and LXD 5.0 report neither mounts nor a file system on a whole disk
+        // Treats any other disk as doubtful: Incus 6.0 and LXD 5.0 report neither mounts nor a file
+        // system on a whole disk.
         var kind = wipes ? "wiped" : disk.partitions().isEmpty() ? "empty" : "partitions";
         return new MemberValue(Verdict.DOUBTFUL, kind, disk.size());
     }

@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 /// Lists the custom volumes and buckets of a storage pool across all projects. Queries each project
 /// where the server cannot list them in one request.
 ///
-/// @param image the cluster image of the server's cluster
+/// @param image the snapshot of the cluster's state, which supplies the projects and the server's
+///     capabilities
 public record PoolVolumes(ServerApi server, ClusterImage image) {
     /// Returns the custom volumes of a pool; blocks.
     ///

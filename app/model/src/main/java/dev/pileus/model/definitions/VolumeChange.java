@@ -45,9 +45,9 @@ public record VolumeChange(
         DETACH,
         RESIZE,
         SNAPSHOT,
-        /// Restores a snapshot.
+        /// Restores the volume from one of its snapshots.
         REVERT,
-        /// Deletes a snapshot.
+        /// Deletes a snapshot of the volume.
         FORGET,
         COPY,
         MOVE,
@@ -57,8 +57,9 @@ public record VolumeChange(
             return name().toLowerCase(Locale.ROOT);
         }
 
-        /// Returns whether the operation applies to a volume of any pool. A move requires an unused
-        /// volume that is local to one of several members; LXD 5.0 cannot move volumes.
+        /// Returns whether the operation is possible for a volume, regardless of its pool. A move
+        /// requires an unused volume that is local to one of several members; LXD 5.0 cannot move
+        /// volumes.
         public boolean isPossible(StorageVolume volume, ClusterImage image) {
             return switch (this) {
                 case MOVE ->
@@ -72,8 +73,8 @@ public record VolumeChange(
             };
         }
 
-        /// Returns whether the operation applies to a volume of a pool, whose driver decides on
-        /// sizes.
+        /// Returns whether the operation is possible for a volume in the given pool. The pool
+        /// matters for resizing, which depends on its storage driver.
         public boolean isPossible(String pool, StorageVolume volume, ClusterImage image) {
             return isPossible(volume, image)
                     || (this == RESIZE
@@ -160,7 +161,7 @@ public record VolumeChange(
                         new Change(kind, pool, volume, target, path)));
     }
 
-    /// Parses `PROJECT/NAME`.
+    /// Parses an instance reference of the form `PROJECT/NAME`.
     public static InstanceKey instance(String target) {
         int slash = target.indexOf('/');
         return new InstanceKey(target.substring(0, slash), target.substring(slash + 1));
@@ -248,7 +249,8 @@ public record VolumeChange(
             var devices = new LinkedHashMap<>(present.value().devices());
             var device =
                     new HashMap<>(Map.of("type", "disk", "pool", pool, "source", volume.name()));
-            // block volumes are attached to virtual machines as whole disks, without a path
+            // Sets a path only for a filesystem volume: block volumes are attached to virtual
+            // machines as whole disks.
             if (volume.hasFiles()) {
                 device.put("path", path);
             }

@@ -3,7 +3,7 @@ package dev.pileus.model.definitions;
 import dev.pileus.model.definitions.VolumeChange.Kind;
 import dev.pileus.model.plan.StockCommand;
 
-/// The stock command that is equivalent to a change of a volume.
+/// Builds the `incus` or `lxc` command that is equivalent to an operation on a custom volume.
 record VolumeCommand(VolumeChange change) {
     String line() {
         var name = change.volume().name();
@@ -47,8 +47,9 @@ record VolumeCommand(VolumeChange change) {
                 .line();
     }
 
-    /// Names the instance's project, which may use the default project's volumes. Names the device
-    /// before the path, since the client of Incus 7.0 takes a lone argument for the device.
+    /// Returns the command that attaches or detaches the volume. It uses the instance's project,
+    /// which may use the default project's volumes. It gives the device name before the path, since
+    /// the Incus 7.0 client reads a single argument as the device name.
     private String device() {
         var volume = change.volume();
         var instance = VolumeChange.instance(change.target());

@@ -21,7 +21,8 @@ import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
 
-/// What exports and imports share: their progress, and the words for a full disk.
+/// Helpers shared by exports and imports: progress reporting, cancellable uploads, and the error
+/// messages for a full disk.
 final class ArchiveTransfer {
     private static final Pattern FULL =
             Pattern.compile("(?i)no space left|quota exceeded|free space");
@@ -30,11 +31,11 @@ final class ArchiveTransfer {
 
     private ArchiveTransfer() {}
 
-    /// Returns a listener for a byte count, which reports once per percent and throws a
+    /// Returns a listener for a byte count, which reports progress once per percent and throws a
     /// [FailedException] as soon as the user has cancelled.
     ///
-    /// @param from the share at which this part of the work begins
-    /// @param to the share at which it ends
+    /// @param from the overall progress (0 to 1) at which this transfer begins
+    /// @param to the overall progress at which it ends
     static LongConsumer progress(long total, double from, double to, DoubleConsumer share) {
         var told = new AtomicLong(-1);
         return done -> {
@@ -81,7 +82,8 @@ final class ArchiveTransfer {
         }
     }
 
-    /// Runs requests, and says so if they fail because the server has no space.
+    /// Runs requests, and replaces a "no space left" or quota error with a message that the
+    /// server's storage is full.
     static void onServer(Runnable requests) {
         try {
             requests.run();

@@ -18,8 +18,9 @@ import java.util.function.LongConsumer;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 
-/// What a local file says of the instance or volume that it holds. Reads plain and gzip tarballs;
-/// of the other compressions it checks only the signatures, and leaves the rest to the server.
+/// The name and type of the instance or volume in a local backup archive. Plain and gzip tarballs
+/// are read; for other compressions only the signature is checked, and the rest is left to the
+/// server.
 ///
 /// @param name empty if unknown
 /// @param type as in `backup/index.yaml`, such as `container` or `custom`; empty if unknown
@@ -30,21 +31,22 @@ public record BackupArchive(String name, String type) {
     private static final String XZ = "fd377a585a00";
     private static final int TAIL = 1 << 14;
 
-    /// The index is the first entry, except in archives that were packed by hand.
+    /// The number of tar entries that a quick read searches for `backup/index.yaml`. It is the
+    /// first entry, except in archives that were packed by hand.
     private static final int FIRST_ENTRIES = 3;
 
     /// The first bytes of xz, bzip2, zstd, lzma, lz4 and squashfs files.
     private static final List<String> OTHER_SIGNATURES =
             List.of(XZ, "425a68", "28b52ffd", "5d0000", "04224d18", "68737173");
 
-    /// Reads the beginning of a file; blocks briefly.
+    /// Reads the name and type from the first entries of a backup archive; blocks briefly.
     ///
     /// @throws FailedException if it is unreadable, or no archive of the wanted kind
     public static BackupArchive peek(Path file, boolean ofVolume) {
         return read(file, ofVolume, FIRST_ENTRIES, _ -> {});
     }
 
-    /// Reads a file to its end, so that no server unpacks one that is cut off.
+    /// Reads a backup archive to its end, so that a truncated one is never sent to a server.
     ///
     /// @param progress receives the number of bytes read so far
     /// @throws FailedException if it is unreadable, incomplete, or no archive of the wanted kind
@@ -89,7 +91,8 @@ public record BackupArchive(String name, String type) {
         }
     }
 
-    /// Returns whether a file ends with `YZ`, apart from padding.
+    /// Returns whether a file ends with `YZ`, the magic bytes of the xz footer, ignoring zero
+    /// padding.
     private static boolean hasXzFooter(SeekableByteChannel file) throws IOException {
         var tail =
                 Channels.newInputStream(file.position(Math.max(0, file.size() - TAIL)))
@@ -106,7 +109,8 @@ public record BackupArchive(String name, String type) {
             var document = YamlReader.read(index);
             return new BackupArchive(document.get("name").text(), document.get("type").text());
         } catch (RuntimeException unusual) {
-            // the server decides whether it can read the index
+            // Treats an unparsable `index.yaml` as unknown, and leaves it to the server to accept
+            // or reject the archive.
             return UNKNOWN;
         }
     }

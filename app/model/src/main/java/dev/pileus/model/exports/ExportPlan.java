@@ -39,10 +39,11 @@ public record ExportPlan(
                     "tar", "none", "gz", "gzip", "tgz", "gzip", "xz", "xz", "zst", "zstd", "bz2",
                     "bzip2");
 
-    /// The share of the work that is done when the server has written the archive.
+    /// The overall progress (0 to 1) once the server has written the archive and the download
+    /// begins.
     private static final double PACKED = 0.5;
 
-    /// Returns why a path cannot take an export; empty if it can. Reads the file system.
+    /// Returns why an export cannot be written to a path; empty if it can. Reads the file system.
     public static Optional<Phrase> fault(Path file) {
         var folder = file.toAbsolutePath().getParent();
         if (folder == null
@@ -100,7 +101,8 @@ public record ExportPlan(
                         new Export(this)));
     }
 
-    /// Returns the compression that the file's name promises; empty for the server's default.
+    /// Returns the compression algorithm that matches the file's extension; empty for the server's
+    /// default.
     private String compression() {
         var name = file.toString().toLowerCase(Locale.ROOT);
         return COMPRESSIONS.getOrDefault(name.substring(name.lastIndexOf('.') + 1), "");
@@ -131,7 +133,8 @@ public record ExportPlan(
         if (!replaces && Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             throw new FileAlreadyExistsException(file.toString());
         }
-        // the client overwrites its target, and a file of the final name may appear meanwhile
+        // Downloads to a temporary name: the API client overwrites its target, and a file with the
+        // final name may appear meanwhile.
         var complete = file.resolveSibling(".export-" + UUID.randomUUID());
         try {
             ArchiveTransfer.onServer(() -> download(server, complete, new Reporter(file, share)));
@@ -190,7 +193,9 @@ public record ExportPlan(
             this.share = share;
         }
 
-        /// Lets an operation end that cannot be cancelled: its backup can be deleted only then.
+        /// Reports the progress of the server's backup operation. If the user cancels but the
+        /// operation cannot be cancelled, keeps waiting, since the backup can be deleted only after
+        /// it ends.
         @Override
         public void packing(Operation operation) {
             try {
@@ -214,7 +219,8 @@ public record ExportPlan(
         private void requireSpace(long total, long done) {
             var folder = file.toAbsolutePath().resolveSibling("").toFile();
             long free = folder.getUsableSpace() + done;
-            // some network file systems report no sizes
+            // Skips the free-space check if the total size is 0: some network file systems report
+            // no sizes.
             if (folder.getTotalSpace() > 0 && total > free) {
                 throw new FailedException(
                         Phrase.of(

@@ -40,7 +40,8 @@ public record ImportPlan(
     private static final Duration TIMEOUT = Duration.ofHours(6);
     private static final Duration PROBE = Duration.ofSeconds(15);
 
-    /// The shares of the work that are done when the file is checked, and when it is sent.
+    /// The overall progress (0 to 1) once the local archive has been verified and the upload
+    /// begins.
     private static final double CHECKED = 0.2;
 
     private static final double SENT = 0.8;
@@ -67,7 +68,8 @@ public record ImportPlan(
         return new ImportPlan(subject, file, pool, member, obstacles, commands);
     }
 
-    /// Returns the members that can take an import.
+    /// Returns the names of the members that can receive an import: those that are online and
+    /// answer.
     public static List<String> members(ClusterImage image) {
         return image.members().stream()
                 .filter(one -> !one.isSilent() && one.condition() == MemberStatus.ONLINE)
@@ -75,7 +77,8 @@ public record ImportPlan(
                 .toList();
     }
 
-    /// Returns the pools that can take an import.
+    /// Returns the names of the storage pools that can hold an imported instance or, if `ofVolume`
+    /// is set, a custom volume.
     public static List<String> pools(ClusterImage image, boolean ofVolume) {
         return image.definitions().pools().stream()
                 .filter(one -> one.status().equals("Created") && !one.driver().equals("cephobject"))
@@ -206,7 +209,8 @@ public record ImportPlan(
             }
         }
 
-        /// Fails before the upload, since servers look at the name only after it.
+        /// Fails if the pool already has a volume of that name. Runs before the upload, since
+        /// servers check the name only after it.
         private void requireFreeName(ServerApi server) {
             if (server.volumes().list(subject.project(), pool).stream()
                     .filter(volume ->
@@ -218,8 +222,8 @@ public record ImportPlan(
             }
         }
 
-        /// Returns the chosen member if this computer reaches it, since Incus and LXD create the
-        /// instance wherever the archive arrives.
+        /// Returns a client for the chosen member if this computer can reach it, or else `server`.
+        /// Incus and LXD create the instance on the member that receives the archive.
         private ServerApi receiver(ServerApi server) {
             if (member.isEmpty() || !(server.firstEndpoint() instanceof Endpoint.Https)) {
                 return server;
@@ -234,7 +238,7 @@ public record ImportPlan(
         }
     }
 
-    /// Moves the new instance, unless it was created on the member.
+    /// Moves the imported instance to the chosen member, unless it was created there.
     private record Move(InstanceKey instance, String member) implements Task {
         @Override
         public void run(ServerApi server) {

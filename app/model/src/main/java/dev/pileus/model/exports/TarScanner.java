@@ -13,8 +13,8 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// Walks the headers of a tar stream to find the index of a backup, and whether the stream is
-/// complete. Unpacks nothing. Serves one scan.
+/// Walks the headers of a tar stream to find a backup's `index.yaml` and to check that the stream
+/// is complete. Unpacks nothing. A scanner is used for one scan only.
 final class TarScanner {
     private static final int BLOCK = 512;
     private static final int LARGEST_TEXT = 8 << 20;
@@ -25,14 +25,15 @@ final class TarScanner {
     private static final int MAGIC = 257;
     private static final String FOLDER = "backup/";
 
-    /// Entries of 8 GiB and more have their size in an extended header.
+    /// Matches the `size` record of a PAX extended header, where entries of 8 GiB and more store
+    /// their size.
     private static final Pattern EXTENDED_SIZE = Pattern.compile("(?m)^\\d+ size=(\\d{1,18})$");
 
     private final InputStream input;
     private final Listener listener;
     private final byte[] buffer = new byte[1 << 16];
 
-    /// Is called after each piece that was read.
+    /// A callback that runs after each chunk read from the tar stream, e.g. to report progress.
     interface Listener {
         void advanced() throws IOException;
     }
@@ -42,11 +43,11 @@ final class TarScanner {
         this.listener = listener;
     }
 
-    /// Returns the text of `backup/index.yaml`; an empty text if it may follow the entries that
-    /// were read, and nothing if the stream is no backup.
+    /// Returns the text of `backup/index.yaml`. The text is empty if the index may come after the
+    /// entries that were read; the result is absent if the stream is not a backup.
     ///
     /// @param entries how many to read at most; with [Long#MAX_VALUE] the index does not end the
-    ///   scan
+    ///     scan
     /// @throws EOFException if the stream is cut off
     /// @throws StreamCorruptedException if a header is malformed
     Optional<String> index(long entries) throws IOException {
@@ -81,7 +82,7 @@ final class TarScanner {
                 skip(size + padding(size));
             }
         }
-        // gzip compares its checksum only at the end
+        // Drains the stream, since gzip verifies its checksum only at the end.
         input.transferTo(OutputStream.nullOutputStream());
         return index;
     }
@@ -94,7 +95,8 @@ final class TarScanner {
         if (!isHeader(header)) {
             throw new StreamCorruptedException("No tar header");
         }
-        // GNU tar stores large sizes in binary, and marks that with the first bit
+        // Reads a binary size: GNU tar stores large sizes that way, and marks them with the field's
+        // first bit.
         if (header[SIZE] < 0) {
             return ByteBuffer.wrap(header).getLong(SIZE + SIZE_LENGTH - Long.BYTES)
                     & (Long.MAX_VALUE >> 1);
@@ -116,7 +118,7 @@ final class TarScanner {
         return Math.floorMod(-size, BLOCK);
     }
 
-    /// Returns an entry as text; an empty one if it is too large.
+    /// Reads a tar entry's content as UTF-8 text; returns an empty text if it is larger than 8 MiB.
     private String content(long size) throws IOException {
         int kept = size <= LARGEST_TEXT ? (int) size : 0;
         var bytes = read(kept);

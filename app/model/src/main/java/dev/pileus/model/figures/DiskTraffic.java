@@ -15,10 +15,12 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Measures how much one instance reads and writes. Only a member's metrics have these counters,
-/// and a member builds them for all its instances at once, so they are read rarely. Thread-safe.
+/// Measures the disk read and write rates of one instance. Only a member's metrics have these
+/// counters, and a member builds them for all its instances at once, so they are read rarely.
+/// Thread-safe.
 public final class DiskTraffic {
-    /// Longer than the 8 seconds for which servers cache their metrics.
+    /// The interval between two reads of the metrics; longer than the 8 seconds for which servers
+    /// cache them.
     private static final Duration INTERVAL = Duration.ofSeconds(10);
 
     private static final Pattern LINE =
@@ -31,7 +33,9 @@ public final class DiskTraffic {
     private final UsageSeries series = new UsageSeries();
     private Instant due = Instant.MIN;
 
-    /// @param metrics returns the metrics of a member; may throw [ClientException]
+    /// Creates the meter for one instance's disk I/O.
+    ///
+    /// @param metrics returns the metrics text of a member; may throw [ClientException]
     DiskTraffic(InstanceKey instance, UnaryOperator<String> metrics, InstantSource time) {
         this.instance = instance;
         this.metrics = metrics;
@@ -43,8 +47,8 @@ public final class DiskTraffic {
                 instance, member -> server.server().metrics(member, instance.project()), time);
     }
 
-    /// Reads the counters if that is due and the instance runs; blocks. A failed request leaves a
-    /// gap.
+    /// Reads the disk I/O counters if the interval has passed and the instance is running; blocks.
+    /// A failed request leaves a gap in the samples.
     ///
     /// @return the samples of the last 15 minutes, oldest first
     public synchronized List<UsageSample> poll(ClusterImage image) {

@@ -4,7 +4,7 @@ import dev.pileus.model.text.Phrase;
 
 /// A quantity that is measured for an instance.
 public enum Figure {
-    /// Busy processors: 1 is one processor in full use.
+    /// The CPU usage, measured in processors: 1 is one processor in full use.
     CPU(Unit.PROCESSORS),
     MEMORY(Unit.BYTES),
     /// Space used on the root disk.
@@ -24,7 +24,7 @@ public enum Figure {
         return unit;
     }
 
-    /// Returns the name to show.
+    /// Returns the metric's display name.
     public Phrase title() {
         return switch (this) {
             case CPU -> Phrase.of("figures.cpu");
@@ -37,7 +37,7 @@ public enum Figure {
         };
     }
 
-    /// The unit of a figure.
+    /// The unit in which a metric is measured and formatted.
     public enum Unit {
         PROCESSORS,
         BYTES,
@@ -56,8 +56,8 @@ public enum Figure {
             };
         }
 
-        /// Returns the top of a chart's scale: a round value of at least `peak`, whose half is
-        /// round, too.
+        /// Returns the maximum of a chart's value axis: a round value of at least `peak`, whose
+        /// half is also round.
         public double scale(double peak) {
             if (this != PROCESSORS) {
                 return doubledUpTo(LEAST_BYTES, peak);

@@ -16,10 +16,12 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 
-/// Reads and caches the hosts of the members that are being displayed. They are not part of the
-/// live image, since each takes two requests that the cluster forwards to the member. Thread-safe.
+/// Reads and caches the software and hardware details of the members that are being displayed. They
+/// are not part of the live `ClusterImage`, since each member takes two requests that the cluster
+/// forwards to it. Thread-safe.
 public final class MemberHosts {
-    /// How long a version is shown before it is read again: no event reports an update.
+    /// How long a member's software version is cached before it is read again, since no event
+    /// reports an upgrade.
     private static final Duration VALID = Duration.ofSeconds(30);
 
     private static final Duration PATIENCE = Duration.ofSeconds(8);
@@ -29,13 +31,16 @@ public final class MemberHosts {
     private final InstantSource time;
     private final Map<String, Entry> entries = new HashMap<>();
 
-    /// Asks one member. Both methods block, and may throw [ClientException].
+    /// Reads the software and hardware details of one member. Both methods block, and may throw
+    /// [ClientException].
     interface Source {
         ServerEnvironment software(String member);
 
         HostHardware hardware(String member);
     }
 
+    /// The cached details of one member's host, with the time at which they were read.
+    ///
     /// @param host empty if the member did not answer
     private record Entry(String member, Optional<MemberHost> host, Instant readAt) {}
 
@@ -62,8 +67,9 @@ public final class MemberHosts {
                 time);
     }
 
-    /// Reads those of the wanted members that are outdated; blocks. A member that is silent or gone
-    /// is forgotten, since it may come back changed.
+    /// Reads the host details of the wanted members whose cache entry is missing or outdated;
+    /// blocks. Drops the entries of members that do not answer or were removed, since they may come
+    /// back changed.
     ///
     /// @return all hosts that are known, by member name
     public synchronized Map<String, MemberHost> read(
@@ -90,8 +96,8 @@ public final class MemberHosts {
         return image.member(member).filter(found -> !found.isSilent()).isPresent();
     }
 
-    /// Reads the hardware only from a daemon that is new, since a server scans all its devices for
-    /// that.
+    /// Reads a member's software details again. Keeps the known hardware unless the daemon's PID
+    /// has changed, since a server scans all its devices to report it.
     private Entry renewed(Entry old, boolean clustered) {
         var target = clustered ? old.member() : "";
         var host =

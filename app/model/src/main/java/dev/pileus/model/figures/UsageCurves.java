@@ -7,13 +7,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The geometry of a chart of some figures that share a unit: its scale, and its lines in a unit
-/// square whose origin is the oldest time and the value 0.
+/// The geometry of a chart of metrics that share a unit: its scale, and its lines in a unit square
+/// whose origin is the oldest time and the value 0.
 ///
 /// @param from the time at the left edge
 /// @param to the time at the right edge
 /// @param top the value at the upper edge
-/// @param lines for each figure, the stretches without a gap; a figure without values is absent
+/// @param lines for each metric, the line segments between gaps; a metric without values is absent
 public record UsageCurves(
         Instant from, Instant to, double top, Map<Figure, List<List<Point>>> lines) {
     private static final List<Duration> SPANS =
@@ -26,7 +26,8 @@ public record UsageCurves(
     /// A point of a line; both coordinates lie between 0 and 1.
     public record Point(double x, double y) {}
 
-    /// Returns the shortest usual time span that holds all samples.
+    /// Returns the shortest of the chart's time spans (2, 5 or 15 minutes) that holds all samples,
+    /// or else the longest.
     public static Duration span(List<UsageSample> samples, Instant now) {
         var needed =
                 samples.isEmpty() ? Duration.ZERO : Duration.between(samples.getFirst().at(), now);
@@ -36,9 +37,9 @@ public record UsageCurves(
                 .orElse(SPANS.getLast());
     }
 
-    /// Lays out the samples of the time span that ends now.
+    /// Computes the chart's lines from the samples of the time span that ends at `now`.
     ///
-    /// @param figures at least one
+    /// @param figures the metrics to draw; at least one
     /// @param samples oldest first
     public static UsageCurves of(
             List<Figure> figures, List<UsageSample> samples, Duration span, Instant now) {

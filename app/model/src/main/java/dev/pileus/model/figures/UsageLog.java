@@ -20,14 +20,16 @@ public final class UsageLog {
 
     private final InstantSource time;
 
-    /// Ordered by the time of the last reading.
+    /// The samples of each instance, ordered by the time of its last reading so that the least
+    /// recently read is evicted first.
     private final LinkedHashMap<InstanceKey, UsageSeries> series = new LinkedHashMap<>();
 
     public UsageLog(InstantSource time) {
         this.time = time;
     }
 
-    /// Records a reading. One that has failed, or shows a stopped instance, leaves a gap.
+    /// Records a reading of an instance's state. A failed reading, or one of a stopped instance,
+    /// leaves a gap in the samples.
     public synchronized void add(InstanceStateWatch.Reading reading) {
         var samples = series.computeIfAbsent(reading.instance(), _ -> new UsageSeries());
         series.putLast(reading.instance(), samples);
@@ -46,7 +48,7 @@ public final class UsageLog {
                         () -> samples.add(reading.time(), 0, Map.of(), Map.of()));
     }
 
-    /// Returns what an instance uses now; empty if it was not read in the last minute.
+    /// Returns an instance's current resource usage; empty if it was not read in the last minute.
     public synchronized Optional<UsageSample> current(InstanceKey instance) {
         return Optional.ofNullable(series.get(instance))
                 .flatMap(one -> one.current(time.instant()));
@@ -59,8 +61,9 @@ public final class UsageLog {
                 .orElse(List.of());
     }
 
-    /// Servers report 0 or -1 for what they cannot measure, such as the space used in a `dir` pool
-    /// or the memory of a virtual machine without an agent.
+    /// Returns an instance's memory and root disk usage. Omits values of 0 or -1, which servers
+    /// report for what they cannot measure, such as the space used in a `dir` pool or the memory of
+    /// a virtual machine without an agent.
     private static Map<Figure, Double> gauges(InstanceState state) {
         var values = new EnumMap<Figure, Double>(Figure.class);
         values.put(Figure.MEMORY, (double) state.memory().usage());

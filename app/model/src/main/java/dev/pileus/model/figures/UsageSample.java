@@ -6,21 +6,21 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.SequencedCollection;
 
-/// What an instance used at one moment. Rates are means since the reading before.
+/// An instance's resource usage at one moment. Rates are averages since the previous reading.
 ///
-/// @param values lacks the figures that are unknown
+/// @param values lacks the metrics that are unknown
 public record UsageSample(Instant at, Map<Figure, Double> values) {
     public UsageSample {
         values = Map.copyOf(values);
     }
 
-    /// Returns a figure; empty if it is unknown.
+    /// Returns the value of a metric in this sample; empty if it is unknown.
     public OptionalDouble of(Figure figure) {
         var value = values.get(figure);
         return value == null ? OptionalDouble.empty() : OptionalDouble.of(value);
     }
 
-    /// Returns the last of some samples, unless it is too old to describe `now`.
+    /// Returns the newest of the samples, unless it is more than a minute older than `now`.
     public static Optional<UsageSample> current(
             SequencedCollection<UsageSample> samples, Instant now) {
         return samples.isEmpty()

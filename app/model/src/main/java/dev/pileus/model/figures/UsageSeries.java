@@ -14,21 +14,23 @@ final class UsageSeries {
     /// How far back samples are kept.
     static final Duration SPAN = Duration.ofMinutes(15);
 
-    /// A mean over a longer time than this would hide when the instance was busy.
+    /// The longest interval between two readings over which a rate is computed; an average over a
+    /// longer time would hide when the instance was busy.
     static final Duration LONGEST_STEP = Duration.ofMinutes(1);
 
-    /// Over a shorter time, the delay of the answers would distort a rate.
+    /// The shortest interval between two samples; over a shorter time, the latency of the responses
+    /// would distort a rate.
     private static final Duration SHORTEST_STEP = Duration.ofSeconds(1);
 
     private final Deque<UsageSample> samples = new ArrayDeque<>();
     private Map<Figure, Double> counted = Map.of();
     private long countedRun;
 
-    /// Adds a reading. A rate is left out if its counter has fallen or belongs to another run of
-    /// the instance.
+    /// Adds a reading as a sample. A rate is omitted if its counter has decreased or the instance
+    /// has restarted since the previous reading.
     ///
-    /// @param run identifies the run of the instance, e.g. by its pid
-    /// @param gauges values as they are
+    /// @param run changes when the instance restarts, e.g. its pid
+    /// @param gauges values that are stored unchanged
     /// @param counters totals since the start of the instance
     void add(Instant at, long run, Map<Figure, Double> gauges, Map<Figure, Double> counters) {
         var step =
@@ -63,7 +65,7 @@ final class UsageSeries {
         return List.copyOf(samples);
     }
 
-    /// Returns the newest sample, unless it is too old to describe `now`.
+    /// Returns the newest sample, unless it is more than a minute older than `now`.
     Optional<UsageSample> current(Instant now) {
         return UsageSample.current(samples, now);
     }

@@ -1,4 +1,4 @@
-/// Measures what instances use, and describes the hosts of members.
+/// Measures the resource usage of instances, and describes the software and hardware of members.
 @NullMarked
 package dev.pileus.model.figures;
 

@@ -13,8 +13,8 @@ import dev.pileus.model.text.Phrase;
 import java.util.HashSet;
 import java.util.List;
 
-/// Finds instances that their member could not start: by the server's warning or, where it records
-/// none, by their being stopped although no user stopped them.
+/// Finds instances that failed to autostart: from the server's warnings or, on servers that record
+/// no such warning, from instances that are stopped although their last power state is `RUNNING`.
 final class AutostartFailedCheck implements HealthCheck {
     @Override
     public void run(CheckRun run) {
@@ -36,7 +36,8 @@ final class AutostartFailedCheck implements HealthCheck {
         }
     }
 
-    /// Skips instances that run again: the warning stays until the next automatic start.
+    /// Reports the instances named by "Failed to autostart" warnings. Skips those that are running
+    /// again, since the warning stays until the next automatic start.
     private static void byWarnings(CheckRun run) {
         var seen = new HashSet<InstanceKey>();
         for (var warning : run.warnings("Failed to autostart instance")) {

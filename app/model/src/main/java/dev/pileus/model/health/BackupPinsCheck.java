@@ -5,7 +5,8 @@ import dev.pileus.model.store.UnreadPart.Part;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 
-/// Finds instances with backups on the server, which refuses to move those.
+/// Finds instances that have backups stored on the server, on servers that refuse to move such
+/// instances.
 final class BackupPinsCheck implements HealthCheck {
     @Override
     public void run(CheckRun run) {

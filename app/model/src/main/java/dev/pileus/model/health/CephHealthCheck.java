@@ -8,10 +8,10 @@ import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.Set;
 
-/// Reports what the Ceph that Pileus has set up complains of, and what it does not mention: a
-/// forgotten `noout`, and that it would not survive the loss of another member.
+/// Reports the health warnings of the Ceph that Pileus has set up, and adds two risks: a forgotten
+/// `noout` flag, and that Ceph would not survive the loss of another member.
 final class CephHealthCheck implements HealthCheck {
-    /// An older answer proves nothing.
+    /// The age beyond which a Ceph status is reported as too old to rely on.
     private static final Duration MAX_AGE = Duration.ofMinutes(3);
 
     private static final Set<String> MISSING_COPIES = Set.of("PG_DEGRADED", "PG_AVAILABILITY");
@@ -80,8 +80,9 @@ final class CephHealthCheck implements HealthCheck {
         }
     }
 
-    /// Ceph serves data while at least half of its copies are up. OSDs that are down cost a copy
-    /// only until it is made again elsewhere.
+    /// Warns if the loss of one more member would leave Ceph too few data copies or no monitor
+    /// quorum. Ceph serves data while at least half of its copies are up; OSDs that are down cost a
+    /// copy only until it is rebuilt elsewhere.
     private static void spare(CheckRun run, CephStatus status) {
         boolean degraded =
                 status.checks().stream().anyMatch(one -> MISSING_COPIES.contains(one.code()));

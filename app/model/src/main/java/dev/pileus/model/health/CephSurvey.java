@@ -10,17 +10,18 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
 
-/// What the Ceph that Pileus has set up has said about itself.
+/// The result of asking the Ceph that Pileus has set up for its status.
 public sealed interface CephSurvey {
-    /// It was not asked, or the cluster has none.
+    /// Ceph was not asked, or the cluster has no Ceph that Pileus has set up.
     record Unasked() implements CephSurvey {}
 
-    /// No member's service has answered, or the monitors have not.
+    /// The status request failed: no member's Ceph service answered, or the Ceph monitors did not.
     record Failed(Notice why) implements CephSurvey {}
 
     record Answered(CephStatus status, Instant at) implements CephSurvey {}
 
-    /// Asks through the first member that answers, if any member takes part in Ceph. Blocks.
+    /// Reads Ceph's status through the first member that answers, if any member takes part in Ceph.
+    /// Blocks.
     static CephSurvey take(CephServices services, ClusterImage image, InstantSource time) {
         var members =
                 image.members().stream()

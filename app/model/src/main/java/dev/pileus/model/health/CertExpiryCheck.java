@@ -10,9 +10,9 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Finds certificates near their end: the cluster's, the members' and the clients'. "Near" is
-/// relative to the lifetime, so that a short-lived certificate is no error until its renewal is
-/// overdue.
+/// Finds cluster, member and client certificates that expire soon. The severity depends on the
+/// remaining share of the validity period, so that a short-lived certificate is not an error until
+/// its renewal is overdue.
 final class CertExpiryCheck implements HealthCheck {
     private static final Duration NOTICE = Duration.ofDays(30);
     private static final int LAST_PART = 10;
@@ -39,7 +39,7 @@ final class CertExpiryCheck implements HealthCheck {
         }
         for (var entry : run.image().certificates()) {
             boolean ofMember = MemberCertificates.isOfServer(entry);
-            // an expired client is locked out already
+            // Skips expired client certificates, since those clients are already locked out.
             parse(entry.certificate())
                     .filter(one -> ofMember || one.getNotAfter().toInstant().isAfter(run.now()))
                     .ifPresent(one ->

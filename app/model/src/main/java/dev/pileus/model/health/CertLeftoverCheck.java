@@ -4,7 +4,8 @@ import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.UnreadPart.Part;
 import dev.pileus.model.text.Phrase;
 
-/// Finds trusted `server` certificates of no member. Each still gives full access.
+/// Finds `server` certificates in the trust store that belong to no member. Each still gives full
+/// access.
 final class CertLeftoverCheck implements HealthCheck {
     @Override
     public void run(CheckRun run) {

@@ -23,8 +23,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// The evidence for one check, and what the check makes of it. The `has…` methods return whether
-/// the check can go on, and record the reason if it cannot.
+/// The input of one health check, and the findings and unchecked gaps that the check records. The
+/// `has…` methods return whether the check has the data to continue, and record the reason if it
+/// does not.
 final class CheckRun {
     private static final int NAMED = 3;
 
@@ -35,7 +36,7 @@ final class CheckRun {
     private final List<Finding> findings = new ArrayList<>();
     private final Set<Phrase> gaps = new LinkedHashSet<>();
 
-    /// The members that could not be checked, by the key of the reason.
+    /// The members that could not be checked, by the message key of the reason.
     private final Map<String, Set<String>> missed = new LinkedHashMap<>();
 
     private Optional<Phrase> exemption = Optional.empty();
@@ -59,8 +60,8 @@ final class CheckRun {
         return now;
     }
 
-    /// Requires that the cluster can be read, and that the server information and these parts are
-    /// current.
+    /// Returns whether the cluster is reachable and the server information, the member list and the
+    /// given parts of its state are current; otherwise records why the check cannot run.
     boolean has(Part... parts) {
         if (image.link() instanceof Link.Interrupted(var trouble, var since)) {
             return couldNotCheck(Phrase.of("health.gap.link", since, trouble.words()));
@@ -76,7 +77,8 @@ final class CheckRun {
                 || couldNotCheck(DoubtTexts.of(new Doubt.Outdated()));
     }
 
-    /// Like [#has], for a check that does not apply to a standalone server.
+    /// Returns whether the server is clustered and the given parts of its state are current. On a
+    /// standalone server, records that the check does not apply.
     boolean hasCluster(Part... parts) {
         return has()
                 && (!image.members().isEmpty()
@@ -84,7 +86,8 @@ final class CheckRun {
                 && has(parts);
     }
 
-    /// Like [#has], for a check that needs at least two members.
+    /// Returns whether the cluster has at least two members and the given parts of its state are
+    /// current. With fewer members, records that the check does not apply.
     boolean hasSeveralMembers(Part... parts) {
         return hasCluster()
                 && (image.members().size() > 1
@@ -92,14 +95,15 @@ final class CheckRun {
                 && has(parts);
     }
 
-    /// Requires an administrator's view: servers hide settings, certificates, tokens and warnings
-    /// from other clients.
+    /// Returns whether this client has full access; otherwise records that the check cannot run,
+    /// since servers hide settings, certificates, tokens and warnings from restricted clients.
     boolean hasAdministrator() {
         return !isRestricted() || couldNotCheck(Phrase.of("health.gap.restricted"));
     }
 
-    /// Returns the visible instances, and records a gap if there may be others. An instance on a
-    /// member that does not answer is listed without its settings; it is a gap, too.
+    /// Returns the instances that can be checked. Records the check as incomplete if a restricted
+    /// client may miss instances, or if an instance is listed without its settings because its
+    /// member does not answer.
     List<Instance> instances() {
         if (isRestricted()) {
             couldNotCheck(DoubtTexts.of(new Doubt.Restricted()));
@@ -115,7 +119,8 @@ final class CheckRun {
         return readable;
     }
 
-    /// A server that is reached over the network has an address, which only administrators see.
+    /// Returns whether this client is restricted. On a standalone server reached over HTTPS, infers
+    /// that from a missing `core.https_address`, which only administrators see.
     private boolean isRestricted() {
         return image.isRestricted()
                 || (image.members().isEmpty()
@@ -129,16 +134,16 @@ final class CheckRun {
         return image.server().config().getOrDefault(key, "");
     }
 
-    /// Returns the server's warnings of a type that are not resolved. Acknowledging one does not
-    /// end its cause.
+    /// Returns the server's unresolved warnings of a type. Includes acknowledged ones, since
+    /// acknowledging a warning does not end its cause.
     List<Warning> warnings(String type) {
         return image.warnings().stream()
                 .filter(one -> one.type().equals(type) && !one.status().equals("resolved"))
                 .toList();
     }
 
-    /// Returns one fact of each member, by name in the server's order, and records a gap for the
-    /// members that have not told it.
+    /// Returns one surveyed value of each member, by name in the server's order. Records the
+    /// members that have not reported it as unchecked.
     <T> Map<String, T> ofMembers(Function<MemberFacts, Optional<T>> fact) {
         var values = new LinkedHashMap<String, T>();
         for (var name : HealthSurvey.subjects(image)) {
@@ -154,7 +159,7 @@ final class CheckRun {
         return Surveyor.hasFailed(image, member);
     }
 
-    /// Records a gap for one member.
+    /// Records that one member could not be checked, and why.
     void couldNotAsk(String member) {
         var reason =
                 hasFailed(member)
@@ -166,7 +171,7 @@ final class CheckRun {
                 .add(member.isEmpty() ? image.server().environment().serverName() : member);
     }
 
-    /// Records a gap, and returns false.
+    /// Records a reason why the check could not run completely, and returns false.
     boolean couldNotCheck(Phrase reason) {
         gaps.add(reason);
         return false;
@@ -235,7 +240,7 @@ final class CheckRun {
         return members;
     }
 
-    /// Returns a sentence that names the members of each value.
+    /// Returns a text that lists, for each distinct value, the members that have it.
     static Phrase spread(Map<String, List<String>> byValue) {
         return new Phrase.Joined(
                 " ",

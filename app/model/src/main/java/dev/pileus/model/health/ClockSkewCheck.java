@@ -49,7 +49,9 @@ final class ClockSkewCheck implements HealthCheck {
                         }));
     }
 
-    /// @param magnitude grows when the distance doubles; 0 if it was not measured
+    /// Records the warning that a member's clock differs from the leader's.
+    ///
+    /// @param magnitude grows when the offset doubles; 0 if it was not measured
     private static void report(CheckRun run, String member, long magnitude, Phrase evidence) {
         run.found(
                 Severity.WARNING,

@@ -13,7 +13,8 @@ import java.util.stream.Collectors;
 /// Finds cluster groups with virtual machines whose members of one architecture have processors of
 /// different vendors. A live migration between those can crash the guest.
 final class CpuMixCheck implements HealthCheck {
-    /// The members between which a virtual machine may move.
+    /// A cluster group and an architecture, which together identify the members between which a
+    /// virtual machine may move.
     private record Pool(String group, String architecture) {}
 
     @Override

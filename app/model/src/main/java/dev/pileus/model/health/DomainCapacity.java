@@ -16,7 +16,8 @@ import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// How full a failure domain is, and what its loss would mean.
+/// The memory and CPU usage of a failure domain, and the effect of its loss on the quorum and the
+/// instances.
 ///
 /// @param memoryUsed bytes, of the members that report it
 /// @param memoryTotal bytes, of the members that report it; 0 if none does

@@ -7,9 +7,9 @@ import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 
-/// Finds a database with fewer than three voters.
+/// Warns if the cluster database has fewer than three voters.
 final class FewVotersCheck implements HealthCheck {
-    /// The fewest voters that survive the loss of one.
+    /// The smallest number of voters with which the database survives the loss of one.
     static final int ENOUGH = 3;
 
     @Override
@@ -39,7 +39,8 @@ final class FewVotersCheck implements HealthCheck {
         return image.members().stream().filter(one -> one.member().isVoter()).toList();
     }
 
-    /// Requires one leader that all members agree on, without which the roles prove nothing.
+    /// Returns whether all members agree on one leader; otherwise records that the check cannot
+    /// run, since the listed database roles are then unreliable.
     static boolean knowsRoles(CheckRun run) {
         var doubts = Doubt.aboutMemberList(run.image());
         return doubts.isEmpty() || run.couldNotCheck(DoubtTexts.of(doubts));

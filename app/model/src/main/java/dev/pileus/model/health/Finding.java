@@ -27,7 +27,7 @@ public record Finding(
         return Phrase.of("health.message", headline, evidence);
     }
 
-    /// Returns whether this is the same problem as another finding, however serious each is.
+    /// Returns whether another finding has the same check code and subject, regardless of severity.
     public boolean isSameAs(Finding other) {
         return code == other.code && subject.equals(other.subject);
     }

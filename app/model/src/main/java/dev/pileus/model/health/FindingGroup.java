@@ -8,7 +8,8 @@ import java.util.stream.Stream;
 
 /// Findings that are listed as one entry: a single one, or many of the same code and severity.
 public record FindingGroup(List<Finding> findings) {
-    /// Up to this many findings of a kind are listed one by one.
+    /// The largest number of findings with the same code and severity that are listed individually
+    /// rather than as a group.
     private static final int SINGLY = 3;
 
     private static final int NAMED = 5;
@@ -17,7 +18,8 @@ public record FindingGroup(List<Finding> findings) {
         findings = List.copyOf(findings);
     }
 
-    /// Groups findings, and keeps their order.
+    /// Groups findings of the same code and severity if there are more than three, and keeps their
+    /// order.
     public static List<FindingGroup> of(List<Finding> findings) {
         record Kind(CheckCode code, Severity severity, String topic) {}
         var kinds = new LinkedHashMap<Kind, List<Finding>>();
@@ -34,7 +36,8 @@ public record FindingGroup(List<Finding> findings) {
                 .toList();
     }
 
-    /// Ceph's findings share a code, but neither their cause nor their advice.
+    /// Returns the additional grouping key that keeps Ceph findings apart, since they share a check
+    /// code but neither their cause nor their advice; empty for other findings.
     private static String topic(Finding finding) {
         return finding.code() == CheckCode.CEPH_HEALTH
                 ? finding.subject().replaceFirst("@.*", "")

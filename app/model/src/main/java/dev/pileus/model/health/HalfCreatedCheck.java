@@ -42,7 +42,8 @@ final class HalfCreatedCheck implements HealthCheck {
         }
     }
 
-    /// The status tells only of the member that answers; the warnings tell of the others.
+    /// Reports a pool or network that is not `Created` or has "unavailable" warnings. Its status
+    /// covers only the member that answered the request; the warnings cover the other members.
     private static void judge(CheckRun run, Entity entity, String status, List<Warning> warnings) {
         var own = warnings.stream().filter(one -> isAbout(one, entity)).toList();
         if (status.equals(StoragePool.CREATED) && own.isEmpty()) {

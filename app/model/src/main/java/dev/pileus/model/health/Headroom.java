@@ -10,7 +10,7 @@ import java.util.function.Function;
 
 /// Whether the running instances of some members would fit into the free memory of the others.
 public sealed interface Headroom {
-    /// The instances that can move have room.
+    /// The other members have enough free memory for the instances that can move.
     ///
     /// @param spare bytes that stay free on the eligible members
     /// @param staying the number of running instances that cannot leave their member, and stop
@@ -26,16 +26,18 @@ public sealed interface Headroom {
         }
     }
 
-    /// The evidence does not tell, for a reason in whole sentences.
+    /// The available data does not show whether the instances would fit; `reason` explains why in
+    /// whole sentences.
     record Unknown(Phrase reason) implements Headroom {}
 
-    /// Estimates it for members that leave at the same time. Says nothing about the quorum; see
-    /// `FailureImpact`.
+    /// Estimates whether the running instances of members that leave at the same time fit into the
+    /// other members' free memory. Ignores the quorum; see `FailureImpact`.
     static Headroom of(ClusterImage image, Collection<String> leaving) {
         return new HeadroomEstimate(image).without(Set.copyOf(leaving));
     }
 
-    /// Returns [#of] for many groups of members, reading the image once. Not thread-safe.
+    /// Returns a function that estimates the headroom for any group of leaving members, like [#of],
+    /// but analyses the cluster state only once. Not thread-safe.
     static Function<Collection<String>, Headroom> estimator(ClusterImage image) {
         var estimate = new HeadroomEstimate(image);
         return leaving -> estimate.without(Set.copyOf(leaving));
@@ -45,7 +47,7 @@ public sealed interface Headroom {
         return this instanceof Fits;
     }
 
-    /// Returns a few words for a table cell.
+    /// Summarises in a few words, for a table cell, whether the instances would fit.
     default Phrase brief() {
         return switch (this) {
             case Fits(_, var staying) ->
@@ -56,7 +58,7 @@ public sealed interface Headroom {
         };
     }
 
-    /// Returns the explanation in whole sentences.
+    /// Explains in whole sentences whether the instances would fit on the other members.
     default Phrase detail() {
         return switch (this) {
             case Fits(_, var staying) -> Phrase.of("health.room.fits.detail", staying);

@@ -31,9 +31,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Computes [Headroom]. The image has no memory figures of instances, so a member's running
-/// instances are taken to need all the memory that is in use there, in proportion to their number,
-/// but none more than its `limits.memory`; a virtual machine needs its limit. Not thread-safe.
+/// Computes [Headroom]. The cluster state has no memory usage per instance, so a member's running
+/// instances are assumed to share all the memory in use there equally, but none needs more than its
+/// `limits.memory`; a virtual machine needs its full limit. Not thread-safe.
 final class HeadroomEstimate {
     private static final long MACHINE_DEFAULT = 1L << 30;
     private static final Pattern SIZE = Pattern.compile("(\\d{1,15})(?:([kKMGTP])(i?))?B?");
@@ -44,7 +44,8 @@ final class HeadroomEstimate {
     private final InstancePrediction prediction;
     private final List<Doubt> doubts = new ArrayList<>();
 
-    /// The free bytes of each member that takes instances; empty if it does not report them.
+    /// The free memory in bytes of each member that can receive instances; empty if the member does
+    /// not report it.
     private final Map<String, OptionalLong> free = new HashMap<>();
 
     private final Map<Set<EligibleMembers.Needs>, Targets> targets = new HashMap<>();
@@ -74,10 +75,12 @@ final class HeadroomEstimate {
         }
     }
 
-    /// The members that take some instances, the roomiest first, and their free bytes in all.
+    /// The members that can receive a set of instances, sorted by free memory in descending order,
+    /// and their total free bytes.
     private record Targets(Set<String> members, long free, List<String> untold) {}
 
-    /// Instances with the same needs.
+    /// Instances with the same placement requirements, and the memory that each is estimated to
+    /// need.
     private static final class Demand {
         private final List<Instance> instances = new ArrayList<>();
         private final List<Long> sizes = new ArrayList<>();
@@ -116,8 +119,9 @@ final class HeadroomEstimate {
         return place(demands, leaving, staying);
     }
 
-    /// Containers without a limit share what is in use and not accounted for by limits, but at
-    /// least their part of it, since a limit may be far from reached.
+    /// Estimates the memory that each moving instance of a member needs, and adds it to `demands`.
+    /// Containers without a limit share the used memory that limits do not account for, but each
+    /// gets at least an equal share of all used memory, since a limit may be far from reached.
     private void add(Map<EligibleMembers.Needs, Demand> demands, List<Instance> moving, long used) {
         long unlimited = moving.stream().filter(one -> limit(one).isEmpty()).count();
         long limits = moving.stream().mapToLong(one -> limit(one).orElse(0)).sum();
@@ -133,7 +137,8 @@ final class HeadroomEstimate {
         }
     }
 
-    /// Each instance must fit on one of its own members, and all together on all of those.
+    /// Checks that each instance fits on one of the members eligible for it, and that all together
+    /// fit into the total free memory of those members.
     private Headroom place(
             Map<EligibleMembers.Needs, Demand> demands, Set<String> leaving, int staying) {
         var all = targets(demands);
@@ -144,8 +149,8 @@ final class HeadroomEstimate {
         for (var entry : demands.entrySet()) {
             var demand = entry.getValue();
             var own = targets(Map.of(entry.getKey(), demand));
-            // each instance, and each earlier demand, can use up at most one of the roomiest
-            // members
+            // Considers only the members with the most free memory: each instance, and each earlier
+            // demand, can use up at most one of them.
             var candidates =
                     own.members().stream()
                             .filter(name -> !leaving.contains(name))
@@ -168,9 +173,10 @@ final class HeadroomEstimate {
         return untold.isEmpty() ? new Headroom.Lacks(missing) : untold(untold);
     }
 
-    /// Puts each size, the largest first, on the member with the most room left.
+    /// Assigns each instance's memory size, largest first, to the member with the most free memory
+    /// left.
     ///
-    /// @param taken the bytes given away so far, by member; is updated
+    /// @param taken the bytes assigned so far, by member; is updated
     /// @return the bytes for which there was no room
     private long pack(List<Long> sizes, List<String> members, Map<String, Long> taken) {
         ToLongFunction<String> room = name -> free(name) - taken.getOrDefault(name, 0L);
@@ -227,7 +233,8 @@ final class HeadroomEstimate {
         return new Headroom.Unknown(Phrase.of("health.room.untold", CheckRun.names(members)));
     }
 
-    /// Returns `limits.memory` in bytes; empty if there is none, or if it is a percentage.
+    /// Returns `limits.memory` in bytes, or 1 GiB for a virtual machine without it; empty for a
+    /// container without it, or if it is a percentage.
     private static OptionalLong limit(Instance instance) {
         var text = instance.setting("limits.memory");
         if (text.isEmpty()) {

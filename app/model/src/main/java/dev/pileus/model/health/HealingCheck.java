@@ -4,7 +4,8 @@ import dev.pileus.model.request.SettingsRequest;
 import dev.pileus.model.store.UnreadPart.Part;
 import dev.pileus.model.text.Phrase;
 
-/// Finds cluster healing that has nothing to move, or that fences no member.
+/// Warns if `cluster.healing_threshold` is set although there is no shared pool whose instances
+/// could be moved, or although the server does not fence failed members.
 final class HealingCheck implements HealthCheck {
     private static final String KEY = "cluster.healing_threshold";
 

@@ -14,16 +14,18 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/// Runs the health checks. The reports know no mutes until [MuteBook#apply] has seen them.
+/// Runs the health checks. Their reports include muted findings until [MuteBook#apply] has filtered
+/// them.
 public final class HealthChecks {
     /// How long one member may take to answer one request.
     public static final Duration MEMBER_TIMEOUT = Duration.ofSeconds(3);
 
-    /// The parts of the image that the checks read.
+    /// The parts of the `ClusterImage` that the health checks read.
     public static final Set<Part> PARTS =
             Set.copyOf(EnumSet.complementOf(EnumSet.of(Part.IMAGES, Part.PROFILES, Part.GROUPS)));
 
-    /// What a broken database implies matters more than the member that causes it.
+    /// Orders findings by descending severity. Within a severity `NO_SPARE_VOTE` comes first, since
+    /// the risk to the database matters more than the member that causes it.
     private static final Comparator<Finding> ORDER =
             Comparator.comparing(Finding::severity)
                     .reversed()
@@ -41,8 +43,8 @@ public final class HealthChecks {
         return check(api, image, CephSurvey.take(connection.cephServices(), image, time), time);
     }
 
-    /// Surveys the members afresh and checks an image, for callers that need the image too. Does
-    /// not ask Ceph. Blocks.
+    /// Queries the members afresh and runs the health checks on a given cluster state, for callers
+    /// that also need that state. Does not ask Ceph. Blocks.
     ///
     /// @param image from [FreshImage#read], with at least [#PARTS]
     public static HealthReport check(ServerApi api, ClusterImage image, InstantSource time)
@@ -50,7 +52,8 @@ public final class HealthChecks {
         return check(api, image, new CephSurvey.Unasked(), time);
     }
 
-    /// Like [#check(ServerApi, ClusterImage, InstantSource)], with what Ceph has said.
+    /// Queries the members afresh and runs the health checks on a given cluster state and Ceph
+    /// status. Blocks.
     public static HealthReport check(
             ServerApi api, ClusterImage image, CephSurvey ceph, InstantSource time)
             throws InterruptedException {
@@ -58,7 +61,8 @@ public final class HealthChecks {
         return evaluate(image, survey.with(ceph), time.instant());
     }
 
-    /// Checks what is known, without asking a server. Takes time linear in members and instances.
+    /// Runs the health checks on data that has already been read, without asking a server. Takes
+    /// time linear in members and instances.
     public static HealthReport evaluate(ClusterImage image, HealthSurvey survey, Instant now) {
         var findings = new ArrayList<Finding>();
         var unchecked = new ArrayList<HealthReport.Skipped>();

@@ -28,15 +28,15 @@ public record HealthReport(
         capacity = List.copyOf(capacity);
     }
 
-    /// A check that did not run, or not for everything.
+    /// A health check that did not run, or could check only part of the cluster, with the reason.
     ///
     /// @param reason whole sentences
     public record Skipped(CheckCode code, Phrase reason) {}
 
-    /// A finding that does not count until a moment, or until it gets worse.
+    /// A muted finding, which does not count until the mute expires or the finding gets worse.
     public record Muted(Finding finding, Instant until) {}
 
-    /// The overall state. Notes and muted findings do not count.
+    /// The cluster's overall health. Notes and muted findings do not count.
     public enum Verdict {
         FINE,
         /// No error and no warning, but some checks could not run.
@@ -69,7 +69,8 @@ public record HealthReport(
         return FindingGroup.of(findings);
     }
 
-    /// Returns whether a check has seen everything that it needs.
+    /// Returns whether a check had all the data that it needs, so that it is not listed as
+    /// unchecked.
     public boolean isComplete(CheckCode code) {
         return unchecked.stream().noneMatch(one -> one.code() == code);
     }

@@ -13,13 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What the health checks need and the cluster image lacks.
+/// The data that the health checks need beyond the `ClusterImage`: details from each member, backup
+/// counts and Ceph's status.
 ///
 /// @param members by name, for those that were asked; a standalone server has the empty name
 /// @param backups the number of stored backups of each instance that could be asked
 public record HealthSurvey(
         Map<String, MemberFacts> members, Map<InstanceKey, Integer> backups, CephSurvey ceph) {
-    /// The survey before anything was asked.
+    /// The empty survey, used before any member has been queried.
     public static final HealthSurvey NONE = new HealthSurvey(Map.of(), Map.of());
 
     public HealthSurvey {
@@ -36,7 +37,8 @@ public record HealthSurvey(
         return new HealthSurvey(members, backups, answer);
     }
 
-    /// Asks every member that is not known to be silent, a few at a time. Blocks.
+    /// Queries every member that is not known to be unresponsive, a few at a time, and counts the
+    /// instances' backups. Blocks.
     ///
     /// @param timeout for each request
     public static HealthSurvey take(
@@ -55,7 +57,8 @@ public record HealthSurvey(
         return Optional.ofNullable(members.get(name));
     }
 
-    /// Returns the keys that a complete survey has in [#members].
+    /// Returns the names of the members to survey, which are the keys of [#members]; a single empty
+    /// name for a standalone server.
     static List<String> subjects(ClusterImage image) {
         return image.members().isEmpty()
                 ? List.of("")

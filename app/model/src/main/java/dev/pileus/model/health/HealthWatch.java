@@ -23,13 +23,16 @@ public final class HealthWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HealthWatch.class);
     private static final Duration GAP = Duration.ofSeconds(1);
 
-    /// Mutes and certificates expire without a change of the image.
+    /// The interval at which the checks run even without a change in the cluster, since mutes and
+    /// certificates expire with time.
     private static final Duration INTERVAL = Duration.ofSeconds(10);
 
-    /// With more instances an evaluation is costly, so most changes wait for the next interval.
+    /// The number of instances above which running the checks is costly, so that most cluster
+    /// changes wait for the next interval.
     private static final int MANY = 2000;
 
-    /// With [RollingSurvey#PER_ROUND], limits a large cluster's survey to twenty members a second.
+    /// The interval between two rounds of member queries. With [RollingSurvey#PER_ROUND], it limits
+    /// a large cluster's survey to twenty members a second.
     private static final Duration ROUNDS = Duration.ofSeconds(5);
 
     private static final Duration CEPH_INTERVAL = Duration.ofSeconds(30);
@@ -42,7 +45,8 @@ public final class HealthWatch implements AutoCloseable {
     private final Repeater evaluation = new Repeater("health", INTERVAL, GAP, this::evaluate);
     private final Repeater surveying = new Repeater("health-survey", ROUNDS, GAP, this::survey);
 
-    /// Has its own thread, since a Ceph without quorum takes half a minute to fail.
+    /// Polls Ceph's status on a thread of its own, since a request to a Ceph without quorum takes
+    /// half a minute to fail.
     private final Repeater askingCeph =
             new Repeater("health-ceph", CEPH_INTERVAL, GAP, this::askCeph);
 
@@ -52,15 +56,16 @@ public final class HealthWatch implements AutoCloseable {
     private volatile CephSurvey ceph = new CephSurvey.Unasked();
     private volatile boolean surveyed;
 
-    /// What the watch knows.
+    /// The latest outcome of the continuous health checks: none yet, a report, or a failure.
     public sealed interface State {
         /// Nothing has been checked yet.
         record Waiting() implements State {}
 
-        /// A result.
+        /// The health checks have produced a report.
         ///
-        /// @param settled false while first reads are under way, which leave checks unchecked
-        /// @param notice what is wrong with the file of mutes
+        /// @param settled false while the first reads are under way, which leave some checks
+        ///     unchecked
+        /// @param notice what is wrong with the file that stores the muted findings
         record Checked(HealthReport report, boolean settled, Optional<Phrase> notice)
                 implements State {}
 
@@ -83,7 +88,7 @@ public final class HealthWatch implements AutoCloseable {
         this.listener = listener;
     }
 
-    /// Begins to check without asking Ceph, and returns at once.
+    /// Starts the continuous health checks without Ceph's status, and returns at once.
     ///
     /// @param listener called on one thread
     public static HealthWatch start(
@@ -95,9 +100,9 @@ public final class HealthWatch implements AutoCloseable {
         return start(api, _ -> new CephSurvey.Unasked(), first, mutes, time, listener);
     }
 
-    /// Begins to check, and returns at once.
+    /// Starts the continuous health checks, and returns at once.
     ///
-    /// @param ceph asks Ceph; may block
+    /// @param ceph reads Ceph's status; may block
     /// @param listener called on one thread
     public static HealthWatch start(
             ServerApi api,
@@ -120,7 +125,8 @@ public final class HealthWatch implements AutoCloseable {
         return watch;
     }
 
-    /// Takes the newest image. Returns at once.
+    /// Accepts the newest cluster state, and schedules the checks and queries that its changes
+    /// require. Returns at once.
     public void show(ClusterImage newest) {
         var before = image;
         image = newest;
@@ -166,14 +172,14 @@ public final class HealthWatch implements AutoCloseable {
                 .toList();
     }
 
-    /// Asks all members and Ceph again soon.
+    /// Schedules new queries of all members and of Ceph's status.
     public void surveyAgain() {
         askingCeph.ask();
         outdated.set(true);
         surveying.ask();
     }
 
-    /// Evaluates again soon, such as after a change of the mutes.
+    /// Schedules another run of the health checks, e.g. after a finding was muted or unmuted.
     public void evaluateAgain() {
         evaluation.ask();
     }

@@ -35,7 +35,8 @@ final class LeftEvacuatedCheck implements HealthCheck {
             Doubt.about(member).map(DoubtTexts::of).ifPresent(run::couldNotCheck);
             var own = operations.getOrDefault(member.name(), List.of());
             boolean evacuated = member.condition() == MemberStatus.EVACUATED;
-            // a status in transition may be older than the end of its operation
+            // Reports an Evacuating or Restoring member only if it has no operation, not even a
+            // finished one: the status may have been read before the operation ended.
             if (member.answers()
                     && (evacuated ? own.stream().allMatch(Operation::isFinished) : own.isEmpty())) {
                 report(run, member, evacuated);

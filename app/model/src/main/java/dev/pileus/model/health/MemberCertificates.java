@@ -26,7 +26,8 @@ record MemberCertificates(List<Certificate> leftover, List<MemberImage> without)
         return entry.type().equals("server");
     }
 
-    /// Names are not unique in the trust store.
+    /// Returns a finding's subject for a certificate: its name and short fingerprint, since names
+    /// are not unique in the trust store.
     static String subject(Certificate entry) {
         var fingerprint = entry.fingerprint();
         return entry.name()
@@ -34,8 +35,8 @@ record MemberCertificates(List<Certificate> leftover, List<MemberImage> without)
                 + fingerprint.substring(0, Math.min(SHORT_FINGERPRINT, fingerprint.length()));
     }
 
-    /// Returns whether renamed members explain the mismatch: servers leave the certificate under
-    /// the former name.
+    /// Returns whether renamed members could explain why members and `server` certificates do not
+    /// match: servers keep the certificate under the former name.
     boolean mayBeRenamed() {
         return !without.isEmpty() && leftover.size() >= without.size();
     }

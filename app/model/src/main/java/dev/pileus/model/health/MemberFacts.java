@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What one member has told a survey. Each fact is empty if the member has not.
+/// The details that one member has reported for the health checks. Each is empty if the member has
+/// not reported it.
 ///
 /// @param drivers the version of each instance driver, such as `lxc` and `qemu`
 /// @param cpuVendor asked only in clusters that have virtual machines
@@ -34,13 +35,15 @@ public record MemberFacts(
 
     /// The bounds of how far a member's clock is ahead of this computer's.
     public record ClockOffset(Duration least, Duration most) {
-        /// Derives the bounds from the date of a response, which is rounded down to a second.
+        /// Derives the bounds of a member's clock offset from the date in its response, which is
+        /// rounded down to a second.
         static ClockOffset of(Instant asked, Instant date, Instant answered) {
             return new ClockOffset(
                     Duration.between(answered, date), Duration.between(asked, date.plusSeconds(1)));
         }
 
-        /// Returns how far two clocks are apart at least.
+        /// Returns the smallest possible difference between two members' clocks, given the bounds
+        /// of their offsets.
         Duration distanceTo(ClockOffset other) {
             return Collections.max(
                     List.of(Duration.ZERO, least.minus(other.most), other.least.minus(most)));

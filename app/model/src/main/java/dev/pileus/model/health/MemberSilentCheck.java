@@ -9,8 +9,8 @@ import dev.pileus.model.store.Reachability;
 import dev.pileus.model.text.Phrase;
 import java.util.Locale;
 
-/// Finds members that do not answer although their status is not Offline, which servers report for
-/// no member in maintenance.
+/// Finds members that do not answer although their status is not Offline. Servers never report
+/// Offline for a member in maintenance.
 final class MemberSilentCheck implements HealthCheck {
     @Override
     public void run(CheckRun run) {
@@ -31,7 +31,8 @@ final class MemberSilentCheck implements HealthCheck {
         }
     }
 
-    /// Heartbeats prove nothing here: a member that waits for an upgrade takes them too.
+    /// Returns whether a member has answered an API request. Heartbeats do not count, since a
+    /// member that waits for an upgrade also answers them.
     private static boolean hasAnswered(CheckRun run, MemberImage member) {
         return member.reachability().probe() == Reachability.Probe.REQUEST
                 || member.load().isPresent()

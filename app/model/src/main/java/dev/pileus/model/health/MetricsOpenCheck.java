@@ -4,7 +4,8 @@ import dev.pileus.api.Flags;
 import dev.pileus.model.request.SettingsRequest;
 import dev.pileus.model.text.Phrase;
 
-/// Finds metrics that need no certificate.
+/// Warns if the metrics endpoint can be read without a client certificate, because
+/// `core.metrics_authentication` is off.
 final class MetricsOpenCheck implements HealthCheck {
     private static final String KEY = "core.metrics_authentication";
 

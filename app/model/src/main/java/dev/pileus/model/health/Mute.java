@@ -2,11 +2,11 @@ package dev.pileus.model.health;
 
 import java.time.Instant;
 
-/// A stored mute of one finding.
+/// A stored entry that hides one health finding for a period.
 ///
 /// @param code the name of a [CheckCode], possibly one of a later release
-/// @param severity the finding's when it was muted
-/// @param magnitude the finding's when it was muted
+/// @param severity the finding's severity when it was muted
+/// @param magnitude the finding's magnitude when it was muted
 record Mute(
         String code,
         String subject,

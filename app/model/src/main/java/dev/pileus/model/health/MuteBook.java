@@ -29,7 +29,8 @@ public final class MuteBook {
         this.file = new MuteFile(file);
     }
 
-    /// Returns the book of a cluster, which is known by its certificate. Reads nothing yet.
+    /// Returns the store of a cluster's muted findings, in a file named after the cluster's
+    /// certificate. Reads nothing yet.
     ///
     /// @param configuration the console's configuration directory, which need not exist
     public static MuteBook of(Path configuration, ClusterConnection cluster) {
@@ -41,7 +42,7 @@ public final class MuteBook {
                                 .map(Fingerprint::hex)
                                 .orElse(saved.endpoints().getFirst().toString())
                         : told;
-        // the server's text must not become a path
+        // Hashes the fingerprint, since text from the server must not become part of a path.
         var id = UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
         return new MuteBook(configuration.resolve("mutes").resolve(id + ".json"));
     }
@@ -65,7 +66,7 @@ public final class MuteBook {
         return apply(stored, report);
     }
 
-    /// Mutes findings as they are now, in place of earlier mutes.
+    /// Mutes findings at their current severity and magnitude, and replaces earlier mutes of them.
     ///
     /// @throws IOException if the file cannot be changed; see [#explain]
     public void mute(Collection<Finding> findings, Instant now, Instant until) throws IOException {
@@ -79,13 +80,14 @@ public final class MuteBook {
         replace(findings, List.of());
     }
 
-    /// Returns what the user must be told about the file since the last [#apply].
+    /// Returns a warning if the last [#apply] could not use the file of muted findings, or a
+    /// damaged file was moved aside.
     public Optional<Phrase> notice() {
         return fault.or(() ->
                 file.setAside().map(copy -> Phrase.of("health.mutes.damaged", copy.toString())));
     }
 
-    /// Returns the text for a failure of this book.
+    /// Returns the message for a failure to read or write the file of muted findings.
     public Phrase explain(IOException failure) {
         return failure instanceof MuteFile.NewerException
                 ? Phrase.of("health.mutes.newer", file.path().toString())
@@ -101,7 +103,9 @@ public final class MuteBook {
                         .toList());
     }
 
-    /// A report that is older than a mute, or could not see everything, does not end it.
+    /// Returns the mutes that have expired, or whose finding has got worse or disappeared. A report
+    /// that is older than a mute does not end it, and neither does a finding's absence from an
+    /// incomplete check.
     private static Set<Mute> ended(List<Mute> mutes, HealthReport report) {
         var now = report.checkedAt();
         var found = new HashMap<Mute.Key, Finding>();
