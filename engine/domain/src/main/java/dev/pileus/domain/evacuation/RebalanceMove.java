@@ -42,7 +42,8 @@ public final class RebalanceMove {
         this.time = time;
     }
 
-    /// Runs the move as an operation and waits for it.
+    /// Moves the instance to the target member in a background operation, and waits for that
+    /// operation.
     ///
     /// @return whether the instance now runs on the target
     boolean run(StoredInstance instance, long target) {

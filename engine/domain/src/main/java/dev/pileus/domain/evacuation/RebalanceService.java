@@ -40,7 +40,7 @@ public final class RebalanceService {
 
     /// Creates the service.
     ///
-    /// @param local does this member's own part
+    /// @param local reports this member's load and moves its instances
     /// @param background runs a round, which may take hours
     public RebalanceService(
             Database database,
@@ -60,8 +60,9 @@ public final class RebalanceService {
         this.lastRound = time.instant();
     }
 
-    /// Starts a round if one is due. The interval counts from the end of the last one, so that the
-    /// load averages have followed its moves. Called by the leader in each heartbeat round.
+    /// Starts a rebalancing round if one is due. The interval counts from the end of the previous
+    /// round, so that the load averages reflect its moves. Called by the leader in each heartbeat
+    /// round.
     public void rebalance() {
         var minutes = settings.number("cluster.rebalance.interval");
         if (minutes > 0
@@ -104,7 +105,8 @@ public final class RebalanceService {
                         .map(Map.Entry::getKey)
                         .toList();
         for (long source : busiestFirst) {
-            // after a move the measured loads are out of date
+            // Ends the round once a member has moved an instance, since the measured loads are then
+            // out of date.
             if (shed(source, request).moves() > 0) {
                 return;
             }
@@ -134,7 +136,8 @@ public final class RebalanceService {
         return database.read(reader -> MembersReader.known(reader, id));
     }
 
-    /// A member's part in rebalancing.
+    /// The rebalancing work that each member does locally: reporting its load and moving its
+    /// instances away.
     public interface Shedder {
         /// Returns the ids of all members with an instance that allows rebalancing.
         Set<Long> possibleSources();
@@ -179,7 +182,7 @@ public final class RebalanceService {
             return Duration.ofDays(1);
         }
 
-        /// The outcome.
+        /// A member's reply to a request to move instances to less busy members.
         ///
         /// @param moves the number of attempted moves; a failed one has cost a restart as well
         public record Result(int moves) {}

@@ -133,6 +133,8 @@ public final class ReceivingMember {
         }
     }
 
+    /// Returns the latest database record of an instance on this member.
+    ///
     /// @throws ApiException 404 if the instance is not on this member or is still being created
     StoredInstance here(long instance) {
         return database.readLatest(reader -> Instances.find(reader, instance))

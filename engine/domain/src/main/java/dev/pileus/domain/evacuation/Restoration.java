@@ -48,8 +48,11 @@ public final class Restoration {
         this.events = events;
     }
 
+    /// Restores this evacuated member: starts its stopped instances, migrates the evacuated ones
+    /// back, and marks it as available.
+    ///
     /// @param skip whether to change only the member's state, without starting or migrating
-    ///   instances
+    ///     instances
     void run(boolean skip, Progress progress) throws InterruptedException {
         maintenance.beginRestore(here.name(), !displaced().isEmpty());
         var report = new EvacuationReport(progress);
@@ -106,7 +109,8 @@ public final class Restoration {
         }
         if (shallBeUp) {
             start(instance, report);
-            // after the start, to keep the downtime short; a silent member clears up later
+            // Asks the previous member to delete its stale copy only after the start, to keep the
+            // downtime short. If that member does not answer, it cleans up later.
             var _ = peers.askAll(List.of(home), new StaleCopies.Clear());
         }
     }

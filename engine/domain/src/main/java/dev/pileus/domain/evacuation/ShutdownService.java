@@ -92,7 +92,7 @@ public final class ShutdownService {
         try {
             return Duration.ofMinutes(Math.max(0, settings.number("core.shutdown_timeout")));
         } catch (DatabaseException e) {
-            // without the database no operation can complete
+            // Waits for no operation, since none can complete without the database.
             return Duration.ZERO;
         }
     }

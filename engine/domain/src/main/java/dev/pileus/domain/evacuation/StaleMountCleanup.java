@@ -43,7 +43,8 @@ public final class StaleMountCleanup {
     private final Peers peers;
     private final ReentrantLock running = new ReentrantLock();
 
-    /// The row IDs of the own instances that were killed, and are to be started again.
+    /// The row IDs of this member's instances that the cleanup has killed, and that are to be
+    /// started again.
     private final Set<Long> killed = new HashSet<>();
 
     public StaleMountCleanup(
@@ -61,7 +62,8 @@ public final class StaleMountCleanup {
         this.peers = peers;
     }
 
-    /// Runs one pass. Called at startup before any instance starts, and periodically.
+    /// Cancels unattended takeovers, releases this member's stale mounts, and restarts the
+    /// instances killed for that. Called at startup before any instance starts, and periodically.
     public void run() throws InterruptedException {
         running.lockInterruptibly();
         try {
@@ -75,7 +77,7 @@ public final class StaleMountCleanup {
             var fencing =
                     database.readLatest(this::takeovers).stream().map(Takeover::instance).toList();
             var mounts = database.readLatest(reader -> StaleMount.on(reader, here.id()));
-            // root disks first: their containers keep the custom volumes busy
+            // Releases root disks first: their containers keep the custom volumes busy.
             for (var mount :
                     mounts.stream()
                             .sorted(Comparator.comparing(one -> one.volume().kind()))
@@ -114,7 +116,7 @@ public final class StaleMountCleanup {
     private void release(StaleMount mount) throws InterruptedException {
         try {
             if (!database.read(reader -> SharedPools.isShared(reader, mount.pool()))) {
-                // the pool has been deleted
+                // Deletes only the record of the stale mount: its pool has been deleted.
                 database.change(_ -> mount.delete());
             } else if (mount.volume().kind() == VolumeName.Kind.CONTAINER) {
                 work.unlessBusy(mount.owner(), held -> releaseRoot(held, mount));
@@ -133,7 +135,8 @@ public final class StaleMountCleanup {
                 database.readLatest(reader -> Instances.on(reader, here.id())).stream()
                         .filter(instance -> instance.handle().equals(handle))
                         .findFirst();
-        // another instance may have the name now, and the container
+        // Kills the container and unmounts the root disk, unless another instance with the same
+        // name now owns both.
         if (own.isEmpty() || own.get().id() == held.row() || isLeftover(files, own.get())) {
             if (power.abort(held, handle)) {
                 LOG.warn("Has killed the container {}, whose root disk was fenced", handle);
@@ -147,13 +150,15 @@ public final class StaleMountCleanup {
         database.change(_ -> mount.delete());
     }
 
-    /// Returns whether a mounted volume is not that of the instance that has its name now.
+    /// Returns whether a mounted root volume is left over from an earlier instance: the current
+    /// instance of that name has its root disk on another pool.
     private static boolean isLeftover(PoolVolume files, StoredInstance instance) {
         return files.isMounted()
                 && !InstanceVolumes.rootPool(instance.expandedDevices()).equals(files.pool());
     }
 
-    /// Releases a custom volume, or all of its pool where one client serves them all.
+    /// Kills the containers that use a fenced custom volume, and unmounts it. Does so for all
+    /// volumes of its pool if one storage client serves them all.
     private void releaseCustom(StaleMount mount) throws InterruptedException {
         var files = pools.volume(mount.pool(), mount.volume());
         var all = files.has(PoolFeature.MULTI_MOUNT);
@@ -186,7 +191,7 @@ public final class StaleMountCleanup {
         database.change(_ -> mount.delete());
     }
 
-    /// Starts the killed instances again, once nothing is left to release.
+    /// Starts the killed instances again, once this member has no stale mount left.
     private void restart() throws InterruptedException {
         if (!database.readLatest(reader -> StaleMount.on(reader, here.id())).isEmpty()) {
             return;

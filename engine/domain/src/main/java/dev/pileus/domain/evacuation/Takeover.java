@@ -20,10 +20,10 @@ import java.util.Set;
 /// @param error why the last attempt failed, or empty
 record Takeover(
         long instance, long source, long target, Stage stage, boolean healing, String error) {
-    /// The steps, which are stored by name.
+    /// The stages of taking over an offline member's instance, stored by name in the database.
     enum Stage {
         WAITING,
-        /// The target fences the source, and then moves the instance.
+        /// The target member fences the offline member, and then moves the instance.
         FENCING,
         /// The instance is on the target, which has yet to start it.
         STARTING
@@ -49,7 +49,8 @@ record Takeover(
         return all(reader).stream().filter(takeover -> takeover.instance == instance).findFirst();
     }
 
-    /// Returns whether no online member is working on it, and the instance has not moved.
+    /// Returns whether no online member is working on this takeover, and the instance has not moved
+    /// yet.
     boolean isUnattended(Set<Long> online) {
         return stage == Stage.WAITING || (stage == Stage.FENCING && !online.contains(target));
     }
@@ -82,7 +83,8 @@ record Takeover(
                 .build();
     }
 
-    /// Returns the batch that lets a member fence the source, and tells the source so.
+    /// Returns the batch that assigns this takeover to a member for fencing, and records the
+    /// offline member's mount of the root disk as stale.
     Batch assign(StoredInstance moved, long member) {
         return Batch.builder()
                 .add(advance(member, Stage.FENCING, ""))
@@ -90,7 +92,7 @@ record Takeover(
                 .build();
     }
 
-    /// Returns the source's mount of the instance's root disk.
+    /// Returns the record of the offline member's mount of the instance's root disk.
     StaleMount rootMount(StoredInstance moved) {
         return StaleMount.of(
                 source,

@@ -114,7 +114,8 @@ public final class TakeoverService {
                     database.readLatest(reader -> Instances.find(reader, takeover.instance()))
                             .filter(found -> found.member() == takeover.source() && found.whole())
                             .orElseThrow(() -> new ApiException(404, "Instance not found"));
-            // refuses what is impossible before the source loses anything
+            // Builds the move's database change without writing it, so that an impossible move
+            // fails before the offline member is fenced.
             var _ = database.read(reader -> commit(reader, takeover, instance));
             fence(takeover, instance);
             database.change(reader -> commit(reader, takeover, instance));
@@ -177,7 +178,8 @@ public final class TakeoverService {
 
     private void start(Held held, StoredInstance instance) {
         try {
-            // the source may have mounted the volume again between the fence and the move
+            // Fences the volume again: the offline member may have remounted it between the first
+            // fence and the move.
             if (!volumes.of(instance).isMounted()) {
                 volumes.of(instance).fence();
             }

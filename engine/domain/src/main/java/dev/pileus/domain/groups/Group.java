@@ -4,7 +4,7 @@ import dev.pileus.api.ClusterGroup;
 import java.util.List;
 import java.util.Map;
 
-/// A group as it is stored.
+/// A cluster group as it is stored in the database.
 ///
 /// @param id 0 if it is not stored yet
 /// @param members the names of its members
@@ -14,7 +14,8 @@ record Group(
         String description,
         List<String> members,
         Map<String, String> config) {
-    /// New members join it; it can neither be renamed nor deleted.
+    /// The name of the default cluster group, which new members join, and which can neither be
+    /// renamed nor deleted.
     static final String DEFAULT = "default";
 
     Group {

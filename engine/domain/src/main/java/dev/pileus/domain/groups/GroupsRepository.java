@@ -9,7 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// The groups' SQL. Members that are still joining are in no list.
+/// The SQL queries and updates of cluster groups. Members that are still joining are left out of
+/// every member list.
 final class GroupsRepository {
     private static final String MEMBERSHIP =
             """
@@ -51,7 +52,8 @@ final class GroupsRepository {
         return ids;
     }
 
-    /// A standalone server is stored as a single row named `none` (contract 19.5).
+    /// Returns whether the server is clustered. A standalone server is stored as a single `nodes`
+    /// row named `none` (contract 19.5).
     static boolean isClustered(Reader reader) {
         return reader.select("SELECT id FROM nodes WHERE name = 'none'").isEmpty();
     }

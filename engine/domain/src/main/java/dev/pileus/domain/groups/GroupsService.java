@@ -17,7 +17,8 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// Cluster groups (contract 10). Refusals are [ApiException]s. Safe for use by many threads.
+/// Lists, creates, updates, renames and deletes cluster groups (contract 10). Refusals are
+/// [ApiException]s. Safe for use by many threads.
 public final class GroupsService {
     private final Database database;
     private final GroupUses uses;
@@ -258,13 +259,14 @@ public final class GroupsService {
         }
     }
 
-    /// What keeps a group in use besides its members: instances that are bound to it, projects that
-    /// are restricted to it.
+    /// Reports what uses a cluster group besides its members: instances that are bound to it, and
+    /// projects that are restricted to it.
     @FunctionalInterface
     public interface GroupUses {
         GroupUses NONE = (reader, group) -> List.of();
 
-        /// Combines several implementations into one.
+        /// Returns an implementation that reports and renames the cluster group references of all
+        /// the given ones.
         static GroupUses of(GroupUses... uses) {
             var all = List.of(uses);
             return new GroupUses() {

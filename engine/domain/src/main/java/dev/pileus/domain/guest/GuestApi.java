@@ -3,7 +3,7 @@ package dev.pileus.domain.guest;
 /// Answers the requests that containers send to their guest sockets. Thread-safe.
 @FunctionalInterface
 public interface GuestApi {
-    /// Answers a `GET`.
+    /// Answers a `GET` request that a container has sent to its guest socket.
     ///
     /// @param handle the container that owns the socket
     /// @param path decoded, without a query; untrusted

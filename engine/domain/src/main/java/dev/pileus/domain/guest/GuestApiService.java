@@ -108,7 +108,8 @@ public final class GuestApiService implements GuestApi {
         return instance.expandedConfig().containsKey(key) ? raw(instance.setting(key)) : NOT_FOUND;
     }
 
-    /// Adds the generated MAC addresses, by which cloud-init recognizes interfaces.
+    /// Returns the instance's expanded devices, with each NIC's generated MAC address, by which
+    /// cloud-init recognizes interfaces.
     private static Map<String, Map<String, String>> devices(StoredInstance instance) {
         var devices = new TreeMap<String, Map<String, String>>();
         instance.expandedDevices()
@@ -123,8 +124,9 @@ public final class GuestApiService implements GuestApi {
         return devices;
     }
 
-    /// Returns the ID by which cloud-init recognizes a first boot. Unless it is set, it is derived
-    /// from all that should cause another run: a copy, a rename, other data, other interfaces.
+    /// Returns the instance ID by which cloud-init recognizes a first boot. Unless
+    /// `volatile.cloud-init.instance-id` is set, it is derived from the UUID, name, cloud-init keys
+    /// and NIC names, so that a change to any of them causes another run.
     private static String instanceId(StoredInstance instance) {
         var fixed = instance.ownSetting("volatile.cloud-init.instance-id");
         if (!fixed.isEmpty()) {

@@ -63,7 +63,7 @@ public final class ImageAliasesService {
         events.publish(event("image-alias-created", owner, wanted.name()));
     }
 
-    /// Changes target and description.
+    /// Changes an alias's target image and description.
     ///
     /// @param edit may throw to reject the update; runs again after a conflicting write
     /// @throws ApiException 404 if the alias or the target image does not exist

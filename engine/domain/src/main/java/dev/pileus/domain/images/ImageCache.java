@@ -76,7 +76,8 @@ public final class ImageCache {
         }
     }
 
-    /// Returns the image that has this full fingerprint, or that was last fetched by this name.
+    /// Returns the stored image whose full fingerprint is the requested name, or that was last
+    /// downloaded under that remote name.
     private static Optional<StoredImage> known(
             Reader reader, String project, Origin origin, List<String> architectures) {
         var named = ImageOrigins.images(reader, origin);
@@ -90,8 +91,9 @@ public final class ImageCache {
                                 image -> architectures.indexOf(image.image().architecture())));
     }
 
-    /// Returns whether asking the server can be skipped. Updates that have failed for two intervals
-    /// no longer count, so that a launch tries by itself.
+    /// Returns whether a stored image is current enough to use without asking the remote server. It
+    /// is not if automatic updates have failed for two intervals, so that a launch then checks by
+    /// itself.
     private boolean isCurrent(StoredImage stored, Origin origin, List<String> architectures) {
         if (stored.fingerprint().equals(origin.alias())) {
             return true;
@@ -114,7 +116,8 @@ public final class ImageCache {
 
     private void download(String project, NewImage.Source source, Offer offer, Progress progress)
             throws InterruptedException {
-        // an update moves the aliases, so only clients of the owning project may choose its source
+        // Sets an update source only for a client that may use the project that owns the image,
+        // since an update moves the image's aliases.
         var owner = images.owner(project);
         var isOwn = Caller.current().map(caller -> caller.mayUse(owner)).orElse(true);
         var updateSource = RemoteImages.updateSource(source, offer).filter(_ -> isOwn);

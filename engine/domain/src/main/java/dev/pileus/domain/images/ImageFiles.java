@@ -56,7 +56,7 @@ public interface ImageFiles {
     /// @param name the file name, whose suffix indicates the compression
     /// @param size in bytes
     record ImageFile(String part, String name, Path path, long size) {
-        /// The part that holds a unified image, or the metadata of a split one.
+        /// The name of the file part that holds a unified image, or the metadata of a split image.
         public static final String METADATA = "metadata";
 
         public static final String ROOTFS = "rootfs";

@@ -65,13 +65,15 @@ public final class ImageImportService {
         Delivery fetch(ImageUpload upload, Progress progress) throws InterruptedException;
     }
 
-    /// The files and settings that a source has delivered.
+    /// The files and settings of an image to import, as received from a client, a remote server or
+    /// an instance.
     ///
     /// @param cached whether the image is deleted after a period without use
     /// @param origin the remote source to check for updates, if any
     public record Delivery(
             ImageUpload upload, ImageRequest wish, boolean cached, Optional<Origin> origin) {
-        /// Creates a delivery without an update source.
+        /// Creates the files and settings of an image that has no remote source to check for
+        /// updates.
         Delivery(ImageUpload upload, ImageRequest wish, boolean cached) {
             this(upload, wish, cached, Optional.empty());
         }
@@ -118,7 +120,8 @@ public final class ImageImportService {
                     try {
                         return source.fetch(upload, progress);
                     } finally {
-                        // also replaces the error of a connection that the interrupt has closed
+                        // Ends the cancellable phase. If the operation was cancelled, this throws
+                        // in place of the error from the connection that the interrupt has closed.
                         progress.refuseCancellation();
                     }
                 };
@@ -149,7 +152,7 @@ public final class ImageImportService {
         bring(project, files.expect(), source, progress);
     }
 
-    /// Returns the fingerprint of the imported image.
+    /// Fetches and imports an image, deletes its staging directory, and returns its fingerprint.
     private String bring(String project, ImageUpload upload, Source source, Progress progress)
             throws InterruptedException {
         try {
@@ -235,7 +238,8 @@ public final class ImageImportService {
         batch.add(ImagesRepository.insert(owner.id(), image, profiles, here.id()));
         origin.ifPresent(
                 source -> batch.add(ImageOrigins.follow(owner.id(), image.fingerprint(), source)));
-        // the files are the same, whichever project they belong to
+        // Records the members that hold the same image in other projects as holders too, since they
+        // share its files.
         same.stream()
                 .flatMap(other -> other.members().stream())
                 .forEach(

@@ -12,20 +12,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Reads and writes where images came from. An image has any number of origins, by which it is
-/// found while their servers are away, and at most one update source.
+/// Reads and writes where images came from. An image has any number of origins (remote server and
+/// name), by which it is found while those servers are unreachable, and at most one update source.
 final class ImageOrigins {
     private ImageOrigins() {}
 
-    /// A name on a remote server. The certificate belongs to the server's identity, so that a
-    /// client that pins another one cannot supply images for this name.
+    /// The name of an image on a remote server. The certificate belongs to the server's identity,
+    /// so that a client that pins another one cannot supply images for this name.
     ///
     /// @param project on the remote server, or empty
     /// @param alias an alias, a fingerprint or a fingerprint prefix
     record Origin(
             String server, String protocol, String certificate, String project, String alias) {
-        /// Takes the name from either field, since clients put aliases into `fingerprint` and
-        /// fingerprints into `alias`.
+        /// Returns the origin that a request's image source names. Takes the name from `alias` or
+        /// else `fingerprint`, since clients put either kind of name into either field.
         static Origin of(NewImage.Source source) {
             return new Origin(
                     source.server().replaceFirst("/$", ""),
@@ -77,8 +77,8 @@ final class ImageOrigins {
                         .list(row -> row.number("image_id")));
     }
 
-    /// Gives an origin to an image, and takes it from the project's other images of the same
-    /// architecture.
+    /// Returns a batch that assigns a remote name to an image, and removes it from the project's
+    /// other images of the same architecture.
     static Batch move(Origin origin, StoredImage to) {
         return Batch.builder()
                 .run(

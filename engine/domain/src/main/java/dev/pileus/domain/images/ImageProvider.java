@@ -67,7 +67,8 @@ public final class ImageProvider implements ImageSource {
                     400, "Must specify one of alias, fingerprint or properties for an image");
         }
         return seen.stream()
-                // any client that creates instances can cache an image with arbitrary properties
+                // Excludes cached images from the search by properties: any client that creates
+                // instances can cache an image with arbitrary properties.
                 .filter(image -> !image.image().cached())
                 .filter(image ->
                         image.image().properties().entrySet().containsAll(properties.entrySet()))

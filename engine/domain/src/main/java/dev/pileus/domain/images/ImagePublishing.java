@@ -97,7 +97,7 @@ public final class ImagePublishing {
                 });
     }
 
-    /// Opens the files to pack.
+    /// Mounts the stopped instance, or opens its snapshot, whose files are packed into the image.
     private OpenSnapshot open(StoredInstance instance, String name) {
         demandPublishable(instance, name);
         var slash = name.indexOf('/');

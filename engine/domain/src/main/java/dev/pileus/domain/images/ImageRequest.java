@@ -54,8 +54,8 @@ public record ImageRequest(
                 wanted.profiles().isEmpty() ? plain().profiles() : wanted.profiles());
     }
 
-    /// Returns a copy that requires the offered image, and adds the properties that its server
-    /// lists unless they are requested otherwise.
+    /// Returns a copy that requires the fingerprint of the image that a remote server offers, and
+    /// adds that server's image properties, which the requested ones override.
     ImageRequest offered(RemoteImages.Offer offer) {
         var merged = new HashMap<>(offer.properties());
         merged.putAll(properties);
