@@ -58,8 +58,8 @@ public final class ClusterHistory {
         lifetime.atEnd(() -> faultNotice.ifPresent(shell.notices()::remove));
     }
 
-    /// Adds a further data series for the history recorder to write; call it before the cluster is
-    /// loaded.
+    /// Registers a feature that records its own tables in the history file; call it before the
+    /// cluster is loaded.
     ///
     /// @param track called once, in the background
     public void addTrack(Supplier<HistoryTrack> track) {

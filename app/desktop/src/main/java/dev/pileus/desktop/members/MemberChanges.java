@@ -41,8 +41,8 @@ public final class MemberChanges {
                 .draft(context.image(), volumes.map(planning::withVolumes).orElse(planning));
     }
 
-    /// Proposes the removal of a member after listing its volumes and asking Ceph, since the
-    /// cluster image has neither.
+    /// Proposes the removal of a member after listing the custom volumes and querying Ceph, since
+    /// the loaded cluster state has neither.
     void remove(String member) {
         var image = context.image();
         if (!Quorum.of(image).holds()) {
@@ -69,7 +69,8 @@ public final class MemberChanges {
                                 .retriedBy(() -> remove(member)));
     }
 
-    /// Asks Ceph, and lists the volumes and buckets; blocks.
+    /// Queries Ceph and lists the volumes and buckets, which the plan for a member's removal needs;
+    /// blocks.
     private UnaryOperator<PlanningContext> removalInputs(ClusterImage image, String member) {
         var ceph =
                 CephRemovalPlan.ask(
@@ -92,6 +93,8 @@ public final class MemberChanges {
         edit(members, List.of());
     }
 
+    /// Opens the form that edits one or several members, then applies the edit.
+    ///
     /// @param filledIn the changes of a failed attempt, which prefill the form
     private void edit(List<String> members, List<MemberEdit.Change> filledIn) {
         context.<MemberRequest.Edit>ask(
@@ -116,12 +119,14 @@ public final class MemberChanges {
                 domain -> toDomain(members, domain));
     }
 
+    /// Adds members to a cluster group, and optionally removes them from another.
+    ///
     /// @param left the group to remove the members from; empty for none
     void toGroup(List<String> members, String group, String left) {
         context.plans().run(new MemberRequest.AddToGroup(members, group, left));
     }
 
-    /// Previews a move.
+    /// Returns the plan for moving instances to a member, without running it.
     InstanceMove move(List<InstanceKey> instances, String target) {
         var image = context.cluster().states().image().getValue();
         return new InstanceRequest.Move(instances, target).draft(image, context.planning());

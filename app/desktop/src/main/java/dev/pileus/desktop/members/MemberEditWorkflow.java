@@ -53,6 +53,8 @@ final class MemberEditWorkflow extends FormWorkflow {
     private final Map<String, ObjectProperty<Tick>> groups = new LinkedHashMap<>();
     private final Map<String, ObjectProperty<Tick>> roles = new LinkedHashMap<>();
 
+    /// Creates the form, prefilled with the values that all the given members share.
+    ///
     /// @param members at least one
     /// @param filledIn the changes of a failed attempt, which prefill the form
     /// @param finished receives the resulting edit
@@ -242,7 +244,8 @@ final class MemberEditWorkflow extends FormWorkflow {
                 case ON -> names.add(name);
                 case OFF -> names.remove(name);
                 case MIXED -> {
-                    // each member keeps its current value
+                    // Leaves the group or role unchanged: its check box is indeterminate, so each
+                    // member keeps its current value.
                 }
             }
         });
@@ -286,8 +289,8 @@ final class MemberEditWorkflow extends FormWorkflow {
         finished.accept(edit());
     }
 
-    /// Builds the edit: the values in the form apply to every member, and those that it leaves open
-    /// stay unchanged.
+    /// Builds the edit request: values in the form apply to every member, and fields left blank or
+    /// indeterminate because the members differ stay unchanged.
     private MemberRequest.Edit edit() {
         return new MemberRequest.Edit(MemberEdit.changesOf(image, members, this::changed));
     }

@@ -16,6 +16,8 @@ final class NewDomainWorkflow extends FormWorkflow {
     private final Consumer<String> finished;
     private final StringProperty name = new SimpleStringProperty("");
 
+    /// Creates the form that names a new failure domain for the given members.
+    ///
     /// @param finished receives the name
     NewDomainWorkflow(List<String> members, Tasks tasks, Consumer<String> finished) {
         super(

@@ -23,7 +23,9 @@ final class ScriptletArea extends CodeArea {
                             + "|\\b(?<builtin>set_target|fail|log_(?:info|warn|error)"
                             + "|get_(?:cluster_member|instance|project)\\w*)\\b");
 
-    /// @param leave moves the focus on after Escape, since Tab indents
+    /// Creates an empty Starlark editor.
+    ///
+    /// @param leave moves the focus out of the editor on Escape, since Tab indents
     ScriptletArea(Runnable leave) {
         getStyleClass().addAll("yaml", "scriptlet");
         setParagraphGraphicFactory(LineNumberFactory.get(this));
@@ -36,7 +38,7 @@ final class ScriptletArea extends CodeArea {
         addEventFilter(KeyEvent.KEY_PRESSED, event -> pressed(event, leave));
     }
 
-    /// Replaces the text, which Undo can take back.
+    /// Replaces the editor's text as an undoable edit, and scrolls to the top.
     void show(String text) {
         replaceText(text);
         moveTo(0);

@@ -15,7 +15,8 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 public final class ScriptletEditor {
     private ScriptletEditor() {}
 
-    /// Adds the editor to the Placement tab, and an action that opens it. Builds nothing yet.
+    /// Adds the scriptlet editor to the Placement tab, and registers an action that opens it. No
+    /// nodes are built until then.
     public static ClusterSettingsView addTo(ClusterSettingsView settings, ClusterContext context) {
         context.offer(
                 Action.of(

@@ -30,10 +30,10 @@ import javafx.scene.layout.VBox;
 import javafx.util.Duration;
 import org.fxmisc.flowless.VirtualizedScrollPane;
 
-/// The editor of the placement scriptlet with its trial. The text is an edit of the cluster
-/// settings, which discard or save it together with the others.
+/// The editor of the placement scriptlet, with a simulated run of it below. Its text is an unsaved
+/// edit of the cluster settings, which is discarded or saved together with their other edits.
 final class ScriptletPane {
-    /// The pause in typing after which the text is checked.
+    /// The pause in typing after which the scriptlet is validated.
     private static final Duration PAUSE = Duration.millis(300);
 
     private static final int LINE_HEIGHT = 19;
@@ -142,8 +142,8 @@ final class ScriptletPane {
         }
     }
 
-    /// Shows a value that has changed by typing, by Discard or on the server. Loading it is no
-    /// edit, although the editor changes its line ends.
+    /// Shows the scriptlet setting after it changed by typing, by Discard or on the server. Loading
+    /// it does not count as an edit, although the editor changes its line endings.
     private void follow(String value) {
         if (!value.strip().equals(source.strip())) {
             loading = true;

@@ -27,10 +27,10 @@ import javafx.util.Duration;
 import javafx.util.StringConverter;
 import org.jspecify.annotations.Nullable;
 
-/// Tries a scriptlet on the chosen occasion in the background, and shows the result. Tries it again
-/// when the text or the cluster changes.
+/// Simulates a placement scriptlet for the selected scenario in the background, and shows the
+/// result. Runs it again when the scriptlet or the cluster changes.
 final class TrialPane {
-    /// The least time between two trials for changes of the cluster.
+    /// The minimum time between two scriptlet simulations that are triggered by cluster changes.
     private static final Duration REFRESH = Duration.seconds(2);
 
     private final ClusterContext context;
@@ -52,8 +52,10 @@ final class TrialPane {
 
     private record Output(Input input, ScriptletTrial trial) {}
 
-    /// @param chosen the occasion, which outlives this pane
-    /// @param lines receives the deciding line of the selected row, or 0
+    /// Creates the pane that simulates a placement scriptlet.
+    ///
+    /// @param chosen the selected scenario, which outlives this pane
+    /// @param lines receives the scriptlet line that decided the selected row's placement, or 0
     TrialPane(
             ClusterContext context,
             ObjectProperty<Optional<TrialCase>> chosen,
@@ -113,7 +115,9 @@ final class TrialPane {
         cases.requestFocus();
     }
 
-    /// @param valid the text to try; empty while it has a problem
+    /// Sets the scriptlet's source and starts simulating it.
+    ///
+    /// @param valid the source to simulate; empty while it has an error
     void tryOut(Optional<String> valid) {
         source = valid;
         begin();
@@ -126,7 +130,8 @@ final class TrialPane {
         }
     }
 
-    /// Fades the old result, which belongs to another text or occasion.
+    /// Starts a new simulation and greys out the previous result, which belongs to another
+    /// scriptlet or scenario.
     private void begin() {
         shown = Optional.empty();
         result.setDisable(true);

@@ -14,7 +14,8 @@ import javafx.scene.control.TableView;
 import javafx.scene.control.Tooltip;
 import org.jspecify.annotations.Nullable;
 
-/// The table of a trial: where each instance goes now, where with the scriptlet, and why.
+/// The table of a scriptlet simulation: each instance's target member with the current settings and
+/// with the edited scriptlet, and the reason.
 final class TrialTable extends TableView<Row> {
     private static final int ROW_HEIGHT = 30;
     private static final int HEADER_HEIGHT = 32;

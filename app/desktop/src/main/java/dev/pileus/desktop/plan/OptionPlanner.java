@@ -20,7 +20,8 @@ final class OptionPlanner {
     private final Consumer<PlannedChange> planned;
     private Optional<PlanOption> chosen = Optional.empty();
 
-    /// Grows whenever the results that are under way become useless.
+    /// A counter that increases whenever the plans being computed in the background become
+    /// outdated, so that they are discarded.
     private long generation;
 
     OptionPlanner(
@@ -42,7 +43,8 @@ final class OptionPlanner {
                         });
     }
 
-    /// Returns whether the chosen option has no plan yet. The plan on the screen must not run then.
+    /// Returns whether the plan for the chosen option is still missing. The plan on the screen must
+    /// not be run meanwhile.
     ReadOnlyBooleanProperty pending() {
         return pending;
     }

@@ -14,7 +14,8 @@ record PlanActivity(Activity activity, Shell shell, Lifetime lifetime, Lifetime 
         lifetime.atEnd(activity.plans()::clear);
     }
 
-    /// Shows a change until it has ended.
+    /// Shows a running plan in the activity pane, and warns before quitting, until the plan has
+    /// ended.
     void show(RunningPlans.RunningPlan plan) {
         var title = plan.run().change().activity();
         title.ifPresent(text -> showActivity(plan.id(), text, plan.run()));

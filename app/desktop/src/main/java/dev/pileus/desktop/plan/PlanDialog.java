@@ -26,6 +26,8 @@ final class PlanDialog implements Content, PlanDialogController.Host {
     private final Optional<Content> covered;
     private Optional<PlannedChange> shown = Optional.empty();
 
+    /// Creates the dialog for a proposed, running or finished change.
+    ///
     /// @param execution the running or finished run to show; empty if there is none yet
     PlanDialog(
             PlanService service,

@@ -44,7 +44,8 @@ import org.slf4j.LoggerFactory;
 
 /// The dialog that shows a change before it runs or, when reopened, its progress and outcome.
 final class PlanDialogController {
-    /// The most commands and failures that are shown; the table still has a row for every step.
+    /// The maximum number of commands and failure messages shown; the table still has a row for
+    /// every step.
     private static final int MOST_LINES = 50;
 
     private static final Logger LOG = LoggerFactory.getLogger(PlanDialogController.class);
@@ -92,6 +93,8 @@ final class PlanDialogController {
 
     private PlanTable rows;
 
+    /// Creates the controller of the plan dialog.
+    ///
     /// @param offered at least one option; the first is the default
     /// @param execution the running or finished run to show; empty if there is none yet
     PlanDialogController(
@@ -137,12 +140,12 @@ final class PlanDialogController {
         /// Stores the change that the dialog shows.
         default void shown(PlannedChange change) {}
 
-        /// The form from which the plan was made, where there is one.
+        /// Returns the form that produced the plan and that the dialog has replaced, if any.
         default Optional<Content> covered() {
             return Optional.empty();
         }
 
-        /// Shows that form again; without one, it only closes the dialog.
+        /// Returns to the form that produced the plan; without one, only closes the dialog.
         default void goBack() {
             close();
         }
@@ -189,9 +192,9 @@ final class PlanDialogController {
         return run.isDefaultButton() && run.isVisible() && !run.isDisabled() ? run : cancel;
     }
 
-    /// Shows the running or finished change. Before a run and after a failed one, recomputes the
-    /// change, since the cluster may have changed; not after a failure if the option has its own
-    /// retry handler.
+    /// Updates the dialog: shows a running or completed change as it is, and otherwise recomputes
+    /// the plan, since the cluster may have changed. A failed change is not recomputed if its
+    /// option has its own retry handler.
     private void refresh() {
         var ended = execution.flatMap(any -> any.status().get().outcome());
         boolean runs = execution.filter(PlanRun::isRunning).isPresent();

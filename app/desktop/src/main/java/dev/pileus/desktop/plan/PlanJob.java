@@ -3,7 +3,8 @@ package dev.pileus.desktop.plan;
 import dev.pileus.model.store.Entity;
 import java.util.List;
 
-/// A change from its proposal to its outcome.
+/// A proposed change with its subject and variants, kept from the plan dialog until its outcome is
+/// reported.
 ///
 /// @param options at least one; the first is the default
 /// @param undoes whether it undoes an earlier change

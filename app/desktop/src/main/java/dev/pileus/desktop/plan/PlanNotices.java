@@ -15,24 +15,28 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Reports the outcomes of changes. A notice keeps its undo until the undo starts, so cancelling
-/// the undo's dialog does not use it up. FX thread only.
+/// Shows the outcomes of changes as notices. A notice keeps its Undo button until the undo starts,
+/// so cancelling the undo's dialog does not remove it. FX thread only.
 final class PlanNotices {
     private final Shell shell;
     private final RunningPlans running;
     private final Lifetime lifetime;
 
-    /// The notices whose follow-up was chosen but has not started, by subject.
+    /// The notices whose follow-up action, such as Undo, was clicked but has not started, by the
+    /// changed entity.
     private final Map<Entity, WindowNotice> waiting = new HashMap<>();
 
-    /// @param lifetime ends when the cluster is no longer shown; the choices then do nothing
+    /// Creates the outcome reporter for one connection.
+    ///
+    /// @param lifetime ends when the cluster is no longer shown; the notices' buttons then do
+    ///     nothing
     PlanNotices(Shell shell, RunningPlans running, Lifetime lifetime) {
         this.shell = shell;
         this.running = running;
         this.lifetime = lifetime;
     }
 
-    /// The notice for an outcome, with what its buttons do.
+    /// The outcome of a change, with the callbacks for the buttons of its notice.
     ///
     /// @param follow runs or proposes the outcome's follow-up
     /// @param details shows the outcome in the dialog
@@ -42,18 +46,20 @@ final class PlanNotices {
         shell.tell(notice(report));
     }
 
-    /// Reports an outcome without choices, since its cluster is no longer shown.
+    /// Shows the outcome of a change as a notice without buttons, since the user has left its
+    /// cluster.
     void tellUnseen(String cluster, Outcome outcome) {
         var text = new Phrase.Joined(": ", List.of(Phrase.verbatim(cluster), outcome.summary()));
         shell.tell(WindowNotice.of(tone(outcome), text));
     }
 
-    /// Removes the notice whose follow-up is starting.
+    /// Removes an entity's outcome notice when its follow-up action, such as Undo, starts.
     void started(Entity subject) {
         Optional.ofNullable(waiting.remove(subject)).ifPresent(shell.notices()::remove);
     }
 
-    /// Runs a follow-up, and shows the report again unless that has started a change.
+    /// Runs a notice's follow-up action, such as Undo, and shows the notice again unless that has
+    /// started a change.
     void follow(Report report, Runnable followUp) {
         int before = running.started();
         followUp.run();
@@ -98,7 +104,8 @@ final class PlanNotices {
                 });
     }
 
-    /// A change that was made is green only if its result says so.
+    /// Returns the severity of an outcome's notice: danger for a failure, otherwise that of its
+    /// first remark, so a completed change is not always green.
     private static Tone tone(Outcome outcome) {
         return outcome.isDone() ? outcome.remarks().getFirst().tone() : Tone.DANGER;
     }

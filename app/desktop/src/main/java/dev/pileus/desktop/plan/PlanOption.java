@@ -19,26 +19,27 @@ import java.util.function.Supplier;
 
 /// One variant of a change that the plan dialog offers, such as an evacuation mode.
 ///
-/// @param planner takes the latest cluster image on the FX thread, and returns the computation of
-///   the change; with a source, that may run on any thread
-/// @param again retries after a failure where the cluster image does not show what is left to do,
-///   and receives the change as shown and its rows already done; if empty, the change is recomputed
+/// @param planner captures the latest cluster state on the FX thread, and returns the computation
+///     of the change; with a source, that may run on any thread
+/// @param again retries after a failure where the cluster state does not show what is left to do,
+///     and receives the change as shown and its rows already done; if empty, the change is
+///     recomputed
 /// @param next returns the extra action to offer when the change has ended
-/// @param source empty for an undo or a repair, which cannot be saved
+/// @param source the request behind the plan; empty for an undo or a repair, which cannot be saved
 record PlanOption(
         Phrase title,
         Supplier<Supplier<? extends PlannedChange>> planner,
         Optional<BiConsumer<PlannedChange, Set<Object>>> again,
         Function<Outcome, Optional<WindowNotice.Choice>> next,
         Optional<Source> source) {
-    /// What a change is planned from.
+    /// The request and planning context from which a plan is computed.
     record Source(ChangeRequest request, PlanningContext context) {}
 
     PlanOption(Phrase title, Supplier<? extends PlannedChange> change) {
         this(title, () -> change, Optional.empty(), _ -> Optional.empty(), Optional.empty());
     }
 
-    /// Computes the change from the latest cluster image.
+    /// Computes this option's plan from the latest cluster state.
     PlannedChange plan() {
         return planner.get().get();
     }

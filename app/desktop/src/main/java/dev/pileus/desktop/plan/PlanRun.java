@@ -30,6 +30,8 @@ final class PlanRun implements PlannedChange.Progress {
             new Status(Phrase.of("plan.running"), -1, Map.of(), Optional.empty());
     private final ReadOnlyObjectWrapper<Status> status = new ReadOnlyObjectWrapper<>(latest);
 
+    /// Creates the progress record for one attempt to run a plan.
+    ///
     /// @param doneBefore the rows that an earlier attempt has completed, which are skipped
     PlanRun(PlannedChange change, Set<Object> doneBefore) {
         this.change = change;
@@ -67,7 +69,8 @@ final class PlanRun implements PlannedChange.Progress {
         return status.getReadOnlyProperty();
     }
 
-    /// Returns the row states that the images so far have shown. FX thread only.
+    /// Updates and returns the state of each plan row as observed in the cluster so far. FX thread
+    /// only.
     Map<Object, State> observe(ClusterImage image) {
         return observed.advance(change.states(image));
     }
@@ -88,7 +91,8 @@ final class PlanRun implements PlannedChange.Progress {
         schedule();
     }
 
-    /// At most one update waits for the FX thread, however fast thousands of steps report.
+    /// Queues a status update for the FX thread. At most one is queued at a time, however fast
+    /// thousands of steps report.
     private void schedule() {
         if (!scheduled.getAndSet(true)) {
             FxThread.run(this::publish);

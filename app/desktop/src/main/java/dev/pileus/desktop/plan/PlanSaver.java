@@ -8,9 +8,9 @@ import java.util.function.Consumer;
 /// Saves the plan that a dialog shows as a file. For the FX thread.
 @FunctionalInterface
 public interface PlanSaver {
-    /// Asks for a file and writes it.
+    /// Asks the user for a file name, and saves the request's plan there.
     ///
     /// @param result receives where the plan is, or why it was not saved; nothing if the user
-    ///   cancels
+    ///     cancels
     void save(ChangeRequest request, PlanningContext context, Consumer<Remark> result);
 }

@@ -47,16 +47,16 @@ public final class PlanService {
     private final RunningPlans running = new RunningPlans();
     private final PlanNotices notices;
 
-    /// Owns the running changes. Never closed, so that they finish even if the user switches to
-    /// another cluster.
+    /// The lifetime that owns the running changes. Never closed, so that they finish even if the
+    /// user switches to another cluster.
     private final Lifetime work = new Lifetime();
 
     private Runnable idle = () -> {};
     private PlanSaver saver = (_, _, _) -> {};
 
-    /// Creates the service for one connection.
+    /// Creates the plan service for one connection.
     ///
-    /// @param remote the cluster's name in the stock client; may be empty
+    /// @param remote the cluster's remote name in the `incus` or `lxc` client; may be empty
     /// @param refresh reloads the cluster; called after each change
     /// @param lifetime ends when the cluster is no longer shown
     public PlanService(
@@ -85,7 +85,7 @@ public final class PlanService {
     }
 
     /// Opens the plan dialog, unless the connection is read-only. The plan is recomputed whenever
-    /// the cluster changes. If a change of the subject is running, shows that change instead.
+    /// the cluster changes. If a change to the same entity is running, shows that change instead.
     public void propose(Proposal proposal) {
         propose(proposal.request(), proposal.options(planning, this::imageFor));
     }
@@ -127,8 +127,8 @@ public final class PlanService {
                         : resumable(request.subject(), options, false));
     }
 
-    /// Proposes a repair, which has no request since it rests on what the wizard has read from the
-    /// members' disks.
+    /// Opens the plan dialog for a database repair. A repair has no change request, since it is
+    /// based on what the wizard has read from the members' disks.
     public void propose(Entity subject, Supplier<? extends PlannedChange> repair) {
         propose(new PlanJob(subject, List.of(new PlanOption(Phrase.verbatim(""), repair)), false));
     }
@@ -165,16 +165,16 @@ public final class PlanService {
         }
     }
 
-    /// Returns the image to plan a request with. Only a move needs the instances' disk usage, which
-    /// changes every few seconds.
+    /// Returns the cluster state to plan a request with. Only for a move does it include the
+    /// instances' disk usage, which changes every few seconds.
     private ClusterImage imageFor(ChangeRequest request) {
         return request instanceof InstanceRequest.Move
                 ? cluster.states().image().getValue()
                 : cluster.image().get();
     }
 
-    /// Returns a job whose retry skips the completed steps. It runs the same plan again, but for an
-    /// undo, which depends on where things are now.
+    /// Returns a job whose retry skips the completed steps. A retry reruns the same plan, except
+    /// that an undo is planned anew from the cluster's current state.
     private PlanJob resumable(Entity subject, List<PlanOption> options, boolean undoes) {
         var retried =
                 options.stream()
@@ -193,14 +193,14 @@ public final class PlanService {
                 .set(Optional.of(new PlanDialog(this, shell, cluster.image(), job, execution)));
     }
 
-    /// Returns whether a running change concerns the subject or, for a multiple selection, any part
-    /// of it.
+    /// Returns whether a running change affects the entity or, for a multiple selection, any entity
+    /// in it.
     public boolean isChanging(Entity subject) {
         return running.concerns(subject);
     }
 
-    /// Returns how the latest change of the subject ended; empty if there was none or it still
-    /// runs.
+    /// Returns the outcome of the latest change to an entity; empty if there was none or it is
+    /// still running.
     public Optional<Outcome> lastOutcome(Entity subject) {
         return running.latest(subject)
                 .flatMap(execution -> execution.status().getValue().outcome());
@@ -210,7 +210,8 @@ public final class PlanService {
     /// reports, or its cluster is no longer shown.
     public boolean refuseIfReadOnly() {
         if (lifetime.hasEnded()) {
-            // called from an old notice after the user has switched clusters
+            // Refuses without a message: the call comes from an old notice after the user has
+            // switched clusters.
             return true;
         }
         if (connection.mark().readOnly()) {
@@ -231,6 +232,8 @@ public final class PlanService {
         start(job, shown, confirmed(shown), Set.of());
     }
 
+    /// Runs a plan in the background, shows it in the activity pane, and reports its outcome.
+    ///
     /// @param done the rows that an earlier attempt has completed
     private void start(PlanJob job, PlannedChange change, Consent consent, Set<Object> done) {
         var subject = job.subject();
@@ -258,7 +261,8 @@ public final class PlanService {
         return found.isPresent();
     }
 
-    /// Reports progress from another source for the subject's running change, if there is one.
+    /// Sets the progress of an entity's running change from an outside source, such as a server
+    /// operation. Does nothing if no change is running.
     ///
     /// @param share 0 to 1; negative while unknown
     public void tell(Entity subject, Phrase what, double share) {
@@ -299,8 +303,8 @@ public final class PlanService {
                 () -> show(job, Optional.of(ended)));
     }
 
-    /// Runs a listener as soon as no change is running. Call only after the lifetime has ended; no
-    /// change may start afterwards.
+    /// Runs a listener as soon as no change is running. Call only after the user has left the
+    /// cluster; no change may start afterwards.
     public void whenIdle(Runnable listener) {
         idle = listener;
         if (running.isEmpty()) {
@@ -308,7 +312,8 @@ public final class PlanService {
         }
     }
 
-    /// Runs or proposes a follow-up that was chosen in the dialog.
+    /// Runs or proposes the follow-up to a finished change, such as its undo, that the user chose
+    /// in the plan dialog.
     void follow(PlanJob job, PlanRun ended, FollowUp next) {
         notices.follow(report(job, ended), () -> follow(job.subject(), next));
     }

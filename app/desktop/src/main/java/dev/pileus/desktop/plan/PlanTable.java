@@ -28,7 +28,10 @@ final class PlanTable {
     private Map<Object, String> states = Map.of();
     private Map<Object, Tone> tones = Map.of();
 
-    /// @param columns subject, action, place, meanwhile, why
+    /// Sets up the table of the plan dialog.
+    ///
+    /// @param columns the columns for the affected entity, the action, the place, the effect
+    ///     meanwhile and the reason, in this order
     PlanTable(
             TableView<PlanSheet.Row> table,
             List<TableColumn<PlanSheet.Row, PlanSheet.Row>> columns,

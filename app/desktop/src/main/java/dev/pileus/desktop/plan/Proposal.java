@@ -48,7 +48,7 @@ public final class Proposal {
                 variants, UnaryOperator.identity(), _ -> Optional.empty(), Optional.empty());
     }
 
-    /// Returns a copy whose planning context has more, such as volumes.
+    /// Returns a copy that adds data to the planning context, such as the pools' volumes.
     public Proposal with(UnaryOperator<PlanningContext> addition) {
         return new Proposal(variants, addition, next, retry);
     }
@@ -63,7 +63,8 @@ public final class Proposal {
         return then(true, title, undo);
     }
 
-    /// Returns a copy whose retry begins anew, since its context must be read again.
+    /// Returns a copy whose retry runs `again` instead of resuming the plan, for a request whose
+    /// planning data must be read anew.
     public Proposal retriedBy(Runnable again) {
         return new Proposal(variants, context, next, Optional.of(again));
     }
@@ -77,14 +78,15 @@ public final class Proposal {
                 retry);
     }
 
-    /// Returns the default request.
+    /// Returns the request of the first variant, which is the default.
     ChangeRequest request() {
         return variants.getFirst().request();
     }
 
-    /// Returns the variants for the dialog; each plans its request anew on every call.
+    /// Returns the variants as options for the plan dialog; each plans its request anew on every
+    /// call.
     ///
-    /// @param image returns the latest cluster image for a request
+    /// @param image returns the latest cluster state for a request
     List<PlanOption> options(PlanningContext base, Function<ChangeRequest, ClusterImage> image) {
         var planning = context.apply(base);
         Optional<BiConsumer<PlannedChange, Set<Object>>> again =

@@ -15,6 +15,8 @@ final class RunningPlans {
     private final Map<Entity, PlanRun> latest = new HashMap<>();
     private int started;
 
+    /// A change that is running, with its job and progress.
+    ///
     /// @param id identifies the change in the activity pane
     record RunningPlan(String id, PlanJob job, PlanRun run) {}
 
@@ -42,17 +44,18 @@ final class RunningPlans {
         return entries.stream().filter(entry -> entry.id().equals(id)).findFirst();
     }
 
-    /// Returns the change of the subject that was started last, also when it has ended.
+    /// Returns the most recently started change to an entity, even if it has ended.
     Optional<PlanRun> latest(Entity subject) {
         return Optional.ofNullable(latest.get(subject));
     }
 
-    /// Returns the oldest running change of exactly this subject.
+    /// Returns the oldest running change to exactly this entity.
     Optional<RunningPlan> of(Entity subject) {
         return entries.stream().filter(entry -> entry.job().subject().equals(subject)).findFirst();
     }
 
-    /// Returns whether a change concerns the subject or, for a multiple selection, any part of it.
+    /// Returns whether a running change affects the entity or, for a multiple selection, any entity
+    /// in it.
     boolean concerns(Entity subject) {
         var asked = Set.copyOf(subject.all());
         return entries.stream()

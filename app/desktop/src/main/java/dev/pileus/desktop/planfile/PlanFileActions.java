@@ -54,7 +54,8 @@ public final class PlanFileActions {
         this.chooser = chooser;
     }
 
-    /// Offers both as long as the connection lasts.
+    /// Enables the plan dialog's Save button, and registers the action that opens a plan file until
+    /// the connection ends.
     public void offer() {
         context.plans().saveWith(this::save);
         context.offer(
@@ -70,7 +71,8 @@ public final class PlanFileActions {
                         }));
     }
 
-    /// Takes the plan before it asks for a file, since the cluster may change meanwhile.
+    /// Saves a request's plan to a file. Computes the plan before asking for the file name, since
+    /// the cluster may change meanwhile.
     private void save(ChangeRequest request, PlanningContext planning, Consumer<Remark> result) {
         var image = context.image();
         var name =

@@ -18,7 +18,7 @@ import javafx.scene.layout.GridPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 
-/// Draws what a diagnosis has found about each member.
+/// Draws the results of the database diagnosis for each member.
 final class DatabaseFindings {
     private static final List<String> HEADS =
             List.of("member", "answers", "database", "raft", "newest", "certificate");
@@ -35,7 +35,8 @@ final class DatabaseFindings {
         return diagnosis.probes().certificates();
     }
 
-    /// Whether a member has missed a change of the cluster's certificate.
+    /// Returns whether a member presents an outdated cluster certificate, having missed its
+    /// replacement.
     private boolean isOld(DatabaseMember member) {
         var shown = present().get(member.name());
         return shown != null && AnsweringMembers.isOld(shown, present());

@@ -11,10 +11,10 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// Tracks the progress of an invited server's join across successive cluster images.
+/// Tracks the progress of an invited server's join across successive updates of the cluster state.
 final class InvitationProgress {
-    /// How long a token must be missing before it counts as gone, since the parts of a cluster
-    /// image are read at different times.
+    /// How long a join token must be missing before it counts as gone, since tokens, certificates
+    /// and members are read at different times.
     private static final Duration CERTAIN = Duration.ofSeconds(6);
 
     /// An upper bound on the time a server normally takes from being trusted to being a member.
@@ -24,7 +24,7 @@ final class InvitationProgress {
     private final Map<JoinStep, Instant> reached = new EnumMap<>(JoinStep.class);
     private Optional<Instant> missed = Optional.empty();
 
-    /// The state of an invitation.
+    /// The state of a join token and of the server that it invites.
     enum Life {
         /// The server can still join, or is joining.
         OPEN,
@@ -41,8 +41,8 @@ final class InvitationProgress {
         return invitation;
     }
 
-    /// Updates and returns the completed steps, each with the time at which it was first seen. The
-    /// token has the time at which the cluster issued it.
+    /// Updates and returns the completed steps of the join, each with the time at which it was
+    /// first seen. The first step has the time at which the cluster issued the token.
     Map<JoinStep, Instant> reached(ClusterImage image) {
         var now = JoinStep.reached(image, invitation.placement());
         for (var step : now) {
@@ -50,7 +50,8 @@ final class InvitationProgress {
         }
         JoinStep.issuedAt(image, invitation.token())
                 .ifPresent(issued -> reached.put(JoinStep.INVITED, issued));
-        // this step can be reverted: the database role may go to another member
+        // Reverts the database role step if it is not met any more: the role may go to another
+        // member.
         if (!now.contains(JoinStep.BALANCED)) {
             reached.remove(JoinStep.BALANCED);
         }

@@ -43,8 +43,9 @@ import org.slf4j.LoggerFactory;
 public final class InvitationService {
     private static final Logger LOG = LoggerFactory.getLogger(InvitationService.class);
 
-    /// How long a placement may lack a token before it is deleted, since the parts of a cluster
-    /// image are read at different times. Also limits the retries of a failed assignment.
+    /// How long a joining server's stored failure domain and groups may lack a join token before
+    /// they are deleted, since the cluster's data is read in separate requests. Also limits the
+    /// retries of a failed assignment.
     private static final Duration CERTAIN = Duration.ofSeconds(45);
 
     private final ClusterContext context;
@@ -76,7 +77,7 @@ public final class InvitationService {
                                 .map(folder -> () -> program.addServer(folder)));
     }
 
-    /// Issues a join token and stores the server's placement; blocks.
+    /// Issues a join token and stores the new server's failure domain and groups; blocks.
     ///
     /// @param replaced the name in an earlier token, which is revoked first
     JoinInvitation invite(
@@ -91,13 +92,14 @@ public final class InvitationService {
         return joins.invite(wanted, image, consent);
     }
 
-    /// Joins a server through its API; blocks.
+    /// Makes a server join the cluster through that server's API, and returns the problem if it
+    /// fails; blocks.
     Optional<RemoteJoin.Problem> join(
             JoinRequest wanted, ClusterImage image, Connector connector, Consent consent) {
         return joins.join(wanted, image, connector, consent);
     }
 
-    /// Reads what the present members use for the member-specific keys; blocks.
+    /// Reads the existing members' values of the member-specific configuration keys; blocks.
     MemberSettings settings(ClusterImage image) {
         return MemberSettings.read(server, image);
     }
@@ -128,7 +130,8 @@ public final class InvitationService {
             boolean grouped = image.capabilities().hasClusterGroups();
             switch (JoinPlacement.useFor(member.get().member(), grouped)) {
                 case LATER -> {
-                    // checked again with the next cluster image
+                    // Postpones assigning the new member's failure domain and groups until a later
+                    // update of the cluster state.
                 }
                 case NOW -> {
                     if (welcomed.add(placement.name())) {
@@ -144,8 +147,8 @@ public final class InvitationService {
         }
     }
 
-    /// Deletes a placement whose token was revoked elsewhere, so that it does not apply to a later
-    /// token for the same name.
+    /// Deletes the failure domain and groups stored for a join token that was revoked elsewhere, so
+    /// that they do not apply to a later token for the same name.
     private void forgetIfAbandoned(String name, ClusterImage image) {
         boolean expected =
                 ExpectedMember.of(image).stream().anyMatch(one -> one.name().equals(name));
@@ -201,7 +204,8 @@ public final class InvitationService {
                             LOG.warn("{} was not described", placement.name(), failure);
                             var since = refused.computeIfAbsent(placement.name(), _ -> now);
                             if (isPassing(failure) && now.isBefore(since.plus(CERTAIN))) {
-                                // tried again with the next image
+                                // Retries assigning the failure domain and groups on the next
+                                // update of the cluster state.
                                 welcomed.remove(placement.name());
                                 return;
                             }

@@ -40,7 +40,7 @@ public final class JoinActions {
         this.connector = connector;
     }
 
-    /// Registers the actions for the lifetime of the connection.
+    /// Registers the actions that add a member and manage join tokens, until the connection ends.
     public void offer() {
         context.offer(
                 Action.of(
@@ -126,8 +126,8 @@ public final class JoinActions {
                 });
     }
 
-    /// Returns the placement stored for a token, or builds one if the token was issued outside the
-    /// console.
+    /// Returns the failure domain and groups stored for a join token, or derives them if the token
+    /// was issued outside the console.
     private JoinPlacement placement(ExpectedMember expected, JoinToken token) {
         var known =
                 JoinPlacement.in(context.image().server()).stream()

@@ -15,7 +15,8 @@ final class JoinErrors {
 
     private JoinErrors() {}
 
-    /// Describes an exception of a page's background work.
+    /// Returns the error to show when issuing a join token or joining the server throws an
+    /// exception.
     ///
     /// @param name the name of the new member
     static WizardError of(JoinPage page, String name, Throwable failure) {
@@ -31,7 +32,8 @@ final class JoinErrors {
                 Phrase.of("join.fail.advice"));
     }
 
-    /// Describes a join from this console that has not succeeded.
+    /// Returns the error to show when a join that this console ran on the new server failed or
+    /// could not be confirmed.
     ///
     /// @param clear joins again, erasing the server's data
     static WizardError of(
@@ -64,7 +66,8 @@ final class JoinErrors {
         return new WizardError(Phrase.of("join.revoke.failed", name), why, REVOKE_AGAIN);
     }
 
-    /// Returns whether an error is about the join itself rather than a revocation.
+    /// Returns whether a wizard error is about the join itself rather than about revoking its
+    /// token.
     static boolean isOfJoin(WizardError error) {
         return !error.advice().equals(REVOKE_AGAIN);
     }

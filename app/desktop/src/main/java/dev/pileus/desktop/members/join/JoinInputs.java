@@ -30,7 +30,8 @@ final class JoinInputs {
     final StringProperty domain = new SimpleStringProperty();
     final Map<String, BooleanProperty> groups = new LinkedHashMap<>();
 
-    /// The keys whose values differ between members.
+    /// The new member's values for the member-specific configuration keys, such as a pool's
+    /// `source`.
     final Map<MemberConfigKey, StringProperty> config = new LinkedHashMap<>();
 
     final ObjectProperty<Way> way = new SimpleObjectProperty<>(Way.ANSWER);
@@ -46,10 +47,13 @@ final class JoinInputs {
         ANSWER,
         PRESEED,
         HERE,
-        /// The console starts another server in the sandbox and joins it.
+        /// The console starts another server in its local sandbox cluster and makes it join.
         SANDBOX
     }
 
+    /// Creates the form values, prefilled with the default group and the cluster's member-specific
+    /// keys.
+    ///
     /// @param failureDomain the initial value of the failure domain field
     JoinInputs(ClusterImage image, String failureDomain) {
         domain.set(failureDomain);
@@ -81,12 +85,12 @@ final class JoinInputs {
                         .forEach(one -> field.set(one.value())));
     }
 
-    /// The name of the server.
+    /// Returns the name entered for the new member, without surrounding whitespace.
     String server() {
         return name.get().strip();
     }
 
-    /// Returns the error if the name is invalid or taken by a member.
+    /// Returns the error if the new member's name is invalid or already taken.
     Optional<Phrase> nameFault(ClusterImage image) {
         var wanted = server();
         if (wanted.isEmpty()) {
@@ -117,7 +121,7 @@ final class JoinInputs {
         return new JoinInvitation.Request(server(), domain.get().strip(), chosenGroups(), own());
     }
 
-    /// Returns the join from this console.
+    /// Returns the request with which this console makes the new server join through its API.
     ///
     /// @param clears whether the user has accepted the loss of the server's existing data
     JoinRequest join(JoinToken token, boolean clears) {

@@ -6,7 +6,8 @@ import dev.pileus.model.join.JoinInvitation;
 sealed interface JoinPage {
     record Member() implements JoinPage {}
 
-    /// The keys whose values differ between members.
+    /// The wizard page that asks for the new member's values of the member-specific configuration
+    /// keys.
     record Settings() implements JoinPage {}
 
     record Join(InvitationProgress progress) implements JoinPage {

@@ -356,7 +356,8 @@ final class JoinPages {
                                 couldMore
                                         ? Phrase.of("join.moreVoters", most + 2, (most + 1) / 2)
                                         : Phrase.verbatim(""));
-        // leaving earlier would interrupt a join that the wizard carries out
+        // Offers the link to the voter settings only after the server has joined: following it
+        // closes the wizard, which would interrupt a join in progress.
         if (couldMore && arrived) {
             var settings = new Button(messages.text("join.moreVoters.open"));
             settings.setId("join-more-voters");

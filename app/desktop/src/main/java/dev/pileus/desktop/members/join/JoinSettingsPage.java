@@ -8,7 +8,8 @@ import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import javafx.scene.Node;
 
-/// Draws the page that asks for the keys whose values differ between members.
+/// Draws the join wizard's page that asks for the new member's values of the member-specific
+/// configuration keys.
 final class JoinSettingsPage {
     private JoinSettingsPage() {}
 

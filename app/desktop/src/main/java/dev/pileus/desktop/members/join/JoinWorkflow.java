@@ -38,17 +38,21 @@ final class JoinWorkflow extends WizardWorkflow<JoinPage> {
     /// name.
     private Optional<String> invited = Optional.empty();
 
-    /// Whether the token is from an earlier run, so that this run has no confirmation yet.
+    /// Whether the wizard was reopened for a join token issued earlier, so that the user has not
+    /// yet confirmed a change in this wizard.
     private boolean reopened;
 
     final ObjectProperty<Life> life = new SimpleObjectProperty<>(Life.OPEN);
 
-    /// What the present members use for the member-specific keys; empty until it is read.
+    /// The existing members' values of the member-specific configuration keys; empty until they are
+    /// read.
     final ObjectProperty<Optional<MemberSettings>> settings =
             new SimpleObjectProperty<>(Optional.empty());
 
     final JoinInputs inputs;
 
+    /// Creates the wizard that adds a member, on its first page.
+    ///
     /// @param failureDomain the initial value of the failure domain field
     /// @param leave closes the wizard
     JoinWorkflow(
@@ -78,7 +82,8 @@ final class JoinWorkflow extends WizardWorkflow<JoinPage> {
         super.close();
     }
 
-    /// Closes the wizard and shows the limits of voters.
+    /// Closes the wizard and opens the cluster settings with the limits on database voters and
+    /// stand-bys.
     void showDatabaseSettings() {
         leave.run();
         service.showDatabaseSettings();
@@ -90,7 +95,7 @@ final class JoinWorkflow extends WizardWorkflow<JoinPage> {
         }
     }
 
-    /// Shows the steps of an invitation that was made before.
+    /// Returns a wizard that opens on the join progress page of a token that was issued earlier.
     static JoinWorkflow of(
             JoinInvitation invitation,
             ObservableValue<ClusterImage> cluster,
@@ -175,7 +180,8 @@ final class JoinWorkflow extends WizardWorkflow<JoinPage> {
         };
     }
 
-    /// Returns whether leaving the page issues a token, or uses one of an earlier run.
+    /// Returns whether advancing from the page changes the cluster, by issuing a join token or by
+    /// using one issued before the wizard was opened.
     @Override
     protected boolean changesCluster(JoinPage page) {
         return page instanceof JoinPage.Settings
@@ -183,7 +189,7 @@ final class JoinWorkflow extends WizardWorkflow<JoinPage> {
                 || (page instanceof JoinPage.Member && inputs.config.isEmpty());
     }
 
-    /// Returns the error if the name is invalid or taken by a member.
+    /// Returns the error if the new member's name is invalid or already taken.
     Optional<Phrase> nameFault() {
         return inputs.nameFault(image());
     }
@@ -268,6 +274,8 @@ final class JoinWorkflow extends WizardWorkflow<JoinPage> {
         return JoinErrors.of(page, inputs.server(), failure);
     }
 
+    /// Makes the new server join through its API, in the background.
+    ///
     /// @param clears whether the user has accepted the loss of the server's existing data
     private void joinFromHere(JoinPage.Join page, boolean clears) {
         var wanted = inputs.join(page.invitation().token(), clears);
@@ -302,7 +310,8 @@ final class JoinWorkflow extends WizardWorkflow<JoinPage> {
         if (!hasReached(join, JoinStep.ACCEPTED)) {
             return Optional.of(new Remedy(Phrase.of("join.revoke"), () -> revoke(join)));
         }
-        // the server is already a member, but its join may still have failed
+        // Offers to remove the server after an error: it is already a member, but its join may
+        // still have failed.
         var name = join.invitation().placement().name();
         return state().get().error().isPresent()
                 ? Optional.of(new Remedy(Phrase.of("join.remove", name), () -> remove(name)))
