@@ -122,10 +122,10 @@ public final class ServerCalls {
         }
     }
 
-    /// Replaces the settings by `config`, unsetting those that it lacks. Sends only the difference,
-    /// since a server would store a masked password as a new one.
+    /// Replaces the server's settings by `config`, unsetting those that it lacks. Sends only the
+    /// difference, since a server would store a masked password as a new one.
     ///
-    /// @throws IllegalArgumentException as [#change]
+    /// @throws IllegalArgumentException if [SettingRules] rejects a change
     public void replace(Versioned<Server> before, Map<String, String> config, String member) {
         var present = before.value().config();
         var changes = new LinkedHashMap<String, String>();

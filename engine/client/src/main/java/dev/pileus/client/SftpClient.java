@@ -29,6 +29,8 @@ final class SftpClient {
 
     private final Socket socket;
 
+    /// Creates a client for one SFTP operation on a connection that is already upgraded.
+    ///
     /// @param socket a connection on which nothing has been sent yet
     SftpClient(Socket socket) {
         this.socket = socket;
@@ -63,7 +65,8 @@ final class SftpClient {
         }
     }
 
-    /// Returns false for a pipe, a device or a socket, which the REST API calls files as well.
+    /// Returns whether a path is a regular file: false for a pipe, a device or a socket, which the
+    /// REST API reports as files too.
     boolean isRegularFile(String path) throws IOException {
         try {
             exchange(FXP_INIT, VERSION);
@@ -109,7 +112,9 @@ final class SftpClient {
         return reply;
     }
 
-    /// @param id of the request; the version in the first one
+    /// Sends one SFTP packet with string fields, and returns the reply packet.
+    ///
+    /// @param id the request ID; the protocol version in the initial packet
     private ByteBuffer exchange(int type, int id, String... fields) throws IOException {
         var bytes = new ByteArrayOutputStream();
         var out = new DataOutputStream(bytes);

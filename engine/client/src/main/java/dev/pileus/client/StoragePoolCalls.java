@@ -6,7 +6,7 @@ import dev.pileus.api.StoragePool;
 import dev.pileus.api.StoragePool.NewStoragePool;
 import java.util.List;
 
-/// `/1.0/storage-pools`.
+/// Manages storage pools through `/1.0/storage-pools`.
 public final class StoragePoolCalls {
     private final Calls calls;
 
@@ -45,7 +45,7 @@ public final class StoragePoolCalls {
         calls.changeOnHosts(pools("POST").body(pool));
     }
 
-    /// Replaces the writable part.
+    /// Replaces the description and config of a storage pool.
     ///
     /// @param etag from the preceding read; empty to overwrite unconditionally
     public void update(String name, ConfigUpdate update, String etag) {

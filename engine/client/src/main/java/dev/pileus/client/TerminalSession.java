@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 public final class TerminalSession implements AutoCloseable {
     private static final int NORMAL_END = 1000;
 
-    /// Messages that wait to be read; servers send some kilobytes in each.
+    /// The maximum number of output messages that are queued for the reader; servers send some
+    /// kilobytes in each.
     private static final int WAITING = 64;
 
     private final BlockingQueue<ByteString> shown = new ArrayBlockingQueue<>(WAITING);
@@ -81,8 +82,8 @@ public final class TerminalSession implements AutoCloseable {
             take(bytes);
         }
 
-        /// Handles the empty text message that marks the end of the command. Its operation runs
-        /// until the client disconnects.
+        /// Ends the output and disconnects when the server sends the empty text message that marks
+        /// the end of the command. The server's exec operation runs until the client disconnects.
         @Override
         public void onMessage(WebSocket socket, String text) {
             end();

@@ -23,7 +23,8 @@ public final class ThisProgram {
                 throw new IllegalStateException("version.txt is missing in this build");
             }
             var text = new String(resource.readAllBytes(), StandardCharsets.UTF_8).strip();
-            // an IDE may copy the resource without filling it in
+            // Falls back to an unknown version, since an IDE may copy `version.txt` without
+            // substituting its placeholder.
             return text.contains("${") ? "0.0.0+unknown" : text;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

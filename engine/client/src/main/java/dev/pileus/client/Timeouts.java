@@ -19,7 +19,8 @@ public record Timeouts(Duration connect, Duration read, Duration total) {
         }
     }
 
-    /// Gives the server at least this long to answer; shorter limits are raised.
+    /// Returns a copy whose read and total timeouts are raised, if shorter, so that the server has
+    /// at least `answer` to respond.
     public Timeouts patient(Duration answer) {
         return new Timeouts(connect, longer(read, answer), longer(total, answer.plus(connect)));
     }

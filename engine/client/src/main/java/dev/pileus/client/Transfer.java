@@ -55,7 +55,8 @@ final class Transfer {
                     || !(e.failure() instanceof Failure.ConnectionLost)) {
                 throw e;
             }
-            // only reads use pooled connections, and the server had closed this one
+            // Retries on a new connection, since the server had closed the pooled one. This is safe
+            // because only reads use pooled connections.
             wire.forgetIdleConnections();
             return execute(null, headers);
         }
@@ -81,7 +82,7 @@ final class Transfer {
         }
     }
 
-    /// Sends text outside ASCII as UTF-8, as the stock clients do.
+    /// Sets a request header, encoding non-ASCII text as UTF-8, as the stock clients do.
     ///
     /// @throws IllegalArgumentException if the value has a control character
     private static void setHeader(Request.Builder request, String name, String value) {
@@ -102,12 +103,12 @@ final class Transfer {
                 .tag(CallProgress.class, stage);
     }
 
-    /// Upgrades a dedicated connection to another protocol, runs the conversation, and closes it.
-    /// Uses an interceptor: OkHttp hands over the socket only after `Connection: Upgrade`, which
-    /// not all servers send.
+    /// Upgrades a dedicated HTTP connection to another protocol, such as SFTP, runs `conversation`
+    /// on its socket, and closes it. Uses an interceptor: OkHttp hands over the socket only after
+    /// `Connection: Upgrade`, which not all servers send.
     ///
     /// @return the result of the conversation
-    /// @throws ClientException also if the server does not switch
+    /// @throws ClientException also if the server does not switch protocols
     boolean upgrade(String protocol, Conversation conversation) {
         var succeeded = new AtomicBoolean();
         Interceptor talk =
@@ -187,9 +188,9 @@ final class Transfer {
         fetchSized(to, _ -> progress);
     }
 
-    /// Copies the response body like [#fetch].
+    /// Copies the response body to a stream, with a progress listener that knows the total size.
     ///
-    /// @param sized makes the receiver of progress from the body's length, which is -1 if unknown
+    /// @param sized creates the progress listener from the body's length, which is -1 if unknown
     void fetchSized(OutputStream to, LongFunction<LongConsumer> sized) {
         try (var response = get()) {
             var progress = sized.apply(response.body().contentLength());
@@ -210,7 +211,8 @@ final class Transfer {
         }
     }
 
-    /// Explains a network exception by the stage that the transfer had reached.
+    /// Converts a network exception to a [ClientException], classified by the stage that the
+    /// transfer had reached.
     ClientException lost(IOException cause) {
         var wire = calls.transport().wire();
         var failure =

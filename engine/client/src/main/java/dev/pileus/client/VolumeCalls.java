@@ -96,7 +96,7 @@ public final class VolumeCalls {
                 .accepted();
     }
 
-    /// Names of its snapshots, in the order of the server.
+    /// Lists the names of a volume's snapshots, in the server's order.
     public List<String> snapshots(String pool, StorageVolume volume) {
         return calls
                 .send(snapshots("GET", pool, volume).query("recursion", "1"))
@@ -115,8 +115,8 @@ public final class VolumeCalls {
                         .body(Map.of("restore", snapshot)));
     }
 
-    /// Sets the size, such as `10GiB`. The description is sent again: a `PATCH` without one erases
-    /// it.
+    /// Sets the size of a volume, such as `10GiB`. Sends the current description too, since a
+    /// `PATCH` without one erases it.
     public void resize(String pool, StorageVolume volume, String size) {
         var description = current(pool, volume).description();
         change(
@@ -199,9 +199,9 @@ public final class VolumeCalls {
                 .accepted();
     }
 
-    /// Has the target pull a volume as it would from another server. A plain copy between members
-    /// of Incus 6.0.4 reads from the default project if the source names none, and is refused if it
-    /// names one.
+    /// Copies a volume between members by a pull migration, as between separate servers. On Incus
+    /// 6.0.4, a plain copy between members reads from the default project if the source names no
+    /// project, and is refused if it names one.
     ///
     /// @param certificate of the cluster, as PEM
     private Accepted pull(

@@ -2,37 +2,39 @@ package dev.pileus.cloud;
 
 import java.util.List;
 
-/// A Ceph cluster, through any server that has its keyring. If the monitors do not answer, a
-/// question fails within half a minute, and a change of pools or members within two.
+/// Administers a Ceph cluster through any server that has its admin keyring. If the monitors do not
+/// answer, a query fails within half a minute, and a change of pools or members within two minutes.
 public interface CephAdmin {
     /// The OSD pool of the storage pool `remote`.
     String RBD_POOL = "pileus_remote";
 
-    /// The file system of the storage pool `remote-fs`.
+    /// The name of the CephFS file system behind the storage pool `remote-fs`.
     String FILE_SYSTEM = "pileus_cephfs";
 
-    /// The most copies of each object, and the number of members with a monitor.
+    /// The maximum number of copies of each Ceph object, and the number of members that run a
+    /// monitor.
     int REDUNDANCY = 3;
 
     CephSetup.CephAccess access();
 
     CephStatus status();
 
-    /// Creates the OSD pool, and the file system if asked, and waits until they accept writes. Sets
-    /// the number of copies to that of the members with OSDs, up to [#REDUNDANCY], each on another
-    /// member. Never lowers it.
+    /// Creates the OSD pool, and the CephFS file system if asked, and waits until they accept
+    /// writes. Sets the replica count to the number of members with OSDs, up to [#REDUNDANCY], with
+    /// each copy on a different member. Never lowers the count.
     void ensurePools(boolean cephfs);
 
-    /// Returns why all Ceph daemons of these members cannot stop together now; empty only if Ceph
-    /// has confirmed that they can.
+    /// Returns the reasons why the Ceph daemons of the given members cannot all be stopped at once;
+    /// empty only if Ceph has confirmed that they can.
     List<Notice> obstaclesToStop(List<String> members);
 
     /// Sets or clears `noout` for a member's OSDs, which keeps Ceph from copying their data
     /// elsewhere while they are down.
     void setNoout(String member, boolean noout);
 
-    /// Returns what speaks against taking a member out of Ceph for good. An error forbids it: too
-    /// few members would be left for the copies, too little space, or data would be lost.
+    /// Returns the warnings and errors about removing a member from Ceph permanently. An error
+    /// forbids the removal: too few members would be left for the copies, too little space, or data
+    /// would be lost.
     List<Notice> checkRemoval(String member);
 
     /// Begins or goes on moving the data off a member's OSDs. Refuses on an error of
@@ -41,7 +43,7 @@ public interface CephAdmin {
     /// @return the placement groups that are left; 0 only if Ceph calls the OSDs safe to destroy
     int drain(String member);
 
-    /// Takes a member's OSDs back in, after a drain that is not to be finished.
+    /// Cancels a drain: marks the member's OSDs in again, with their earlier weights.
     void cancelDrain(String member);
 
     /// Stops using a member's daemons, and deletes them from Ceph's maps, with their keys. Refuses

@@ -5,14 +5,17 @@ import dev.pileus.api.MemberStatus;
 import java.util.Comparator;
 import java.util.List;
 
-/// The `cloud serve` of a cluster's members.
+/// Connects to the `cloud serve` service of a cluster's members, through which clients administer
+/// Ceph.
 public interface CephServices {
-    /// Connects to one member. Only [CloudHost#ceph] and [CloudHost#cephAdmin] may be used.
+    /// Connects to one member's `cloud serve` service. Only [CloudHost#ceph] and
+    /// [CloudHost#cephAdmin] of the result may be used.
     ///
     /// @throws CloudException if it does not answer, or does not trust this client
     CloudHost open(ClusterMember member);
 
-    /// Connects to the first member that answers, and tries those that are online first.
+    /// Connects to the `cloud serve` service of the first Ceph member that answers, trying online
+    /// members first.
     ///
     /// @throws CloudException with the first failure, if none does
     default CloudHost openAny(List<ClusterMember> members) {

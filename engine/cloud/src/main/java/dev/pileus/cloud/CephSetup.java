@@ -20,9 +20,9 @@ public interface CephSetup {
     /// @param address this server's, in the public network
     void addControlDaemons(String member, String address);
 
-    /// Adds an OSD.
+    /// Creates and starts an OSD on a disk or loop file of this server.
     ///
-    /// @param device what [HostSetup#claimDisk] has returned; empty for a loop file
+    /// @param device the path that [HostSetup#claimDisk] has returned; empty for a loop file
     void addOsd(String member, DiskChoice disk, String device);
 
     /// Starts `cloud serve` as a systemd unit.
@@ -32,7 +32,8 @@ public interface CephSetup {
     /// Refuses while Ceph still needs one of them. `cloud serve` ends after it has answered.
     void remove(String member);
 
-    /// What a server needs to take part in a Ceph cluster.
+    /// The ID, monitor addresses, networks and admin key that a server needs to take part in a Ceph
+    /// cluster.
     ///
     /// @param monitors as in `mon_host`
     /// @param adminKey the secret of `client.admin`; never log it

@@ -31,8 +31,9 @@ public record CephStatus(
         return member(name).filter(member -> member.monitor() || member.osds() > 0).isPresent();
     }
 
-    /// Returns why Ceph's word on a member cannot be relied on: it has no daemons under that name,
-    /// but some under a name that no member has, so the member may have been renamed.
+    /// Returns an error if a member may have been renamed, which makes Ceph's answers about it
+    /// unreliable: Ceph has no daemons under its name, but has some under a name that no member
+    /// has.
     ///
     /// @param names of all members of the cluster
     public Optional<Notice> obstacleToNaming(String name, List<String> names) {
@@ -49,10 +50,10 @@ public record CephStatus(
     /// @param summary Ceph's own words
     public record Check(String code, boolean error, String summary) {}
 
-    /// The daemons of one member.
+    /// The state of the Ceph monitor and OSDs on one member.
     ///
-    /// @param monitor whether it has one
-    /// @param inQuorum whether its monitor takes part
+    /// @param monitor whether the member has a monitor
+    /// @param inQuorum whether its monitor is in the quorum
     /// @param noout whether that flag is set for its OSDs, on the host or for the whole cluster
     public record Member(
             String name, boolean monitor, boolean inQuorum, int osds, int osdsUp, boolean noout) {}

@@ -2,7 +2,8 @@ package dev.pileus.cloud;
 
 import org.jspecify.annotations.Nullable;
 
-/// An expected failure of a server or of the way to it. Its notice crosses the network unchanged.
+/// An expected failure on a server that is being set up or administered, or of the connection to
+/// it. Carries a localizable [Notice], which is sent over the network unchanged.
 public final class CloudException extends RuntimeException {
     private final transient Notice notice;
     private final boolean connectionLost;
@@ -21,7 +22,8 @@ public final class CloudException extends RuntimeException {
         this.connectionLost = connectionLost;
     }
 
-    /// Returns a failure with the error of that key.
+    /// Returns an exception with the error message that has the given resource bundle key and
+    /// arguments.
     public static CloudException of(String key, Object... arguments) {
         return new CloudException(Notice.error(key, arguments));
     }

@@ -1,10 +1,11 @@
 package dev.pileus.cloud;
 
-/// One server, this computer or a remote one. Thread-safe.
+/// A server on which a cluster is set up or Ceph is administered: this computer or a remote one.
+/// Thread-safe.
 ///
-/// Every call of its parts blocks, ends when the thread is interrupted, and throws
-/// [CloudException]. Every call that changes something may be repeated, also after it was cut off:
-/// it does what is still missing.
+/// Every call on its host, daemon and Ceph interfaces blocks, ends when the thread is interrupted,
+/// and throws [CloudException]. Every modifying call may be repeated, also after it was cut off: it
+/// does only what is still missing.
 public interface CloudHost extends AutoCloseable {
     HostSetup host();
 

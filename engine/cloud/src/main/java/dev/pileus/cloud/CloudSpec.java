@@ -5,11 +5,11 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/// The choices of one set-up. For servers that are added to a cluster, the pools and the network
-/// repeat what the cluster has.
+/// The settings of one cluster set-up: members, storage pools, Ceph and network. For servers that
+/// are added to a cluster, the pools and the network repeat what the cluster has.
 ///
 /// @param id random; the same in every run of this set-up
-/// @param members the new members; the first one begins a new cluster
+/// @param members the new members; the first one bootstraps a new cluster
 /// @param localDriver of the pool `local`; empty for no such pool
 /// @param ceph empty for no Ceph
 public record CloudSpec(
@@ -50,14 +50,14 @@ public record CloudSpec(
         return new CloudSpec(id, members, localDriver, ceph, other);
     }
 
-    /// The choices for one server.
+    /// The settings of one new member: its address, failure domain, disks and uplink.
     ///
     /// @param name its host name, which becomes its name in the cluster and in Ceph
     /// @param address the IP address at which the other members reach it
     /// @param failureDomain empty for `default`
-    /// @param local where the local pool lies; empty for a loop file of the daemon's choice, or a
-    ///   directory
-    /// @param osds one OSD each
+    /// @param local the disk of the local pool; empty for a loop file of the daemon's choice, or a
+    ///     directory
+    /// @param osds the disks for Ceph, one OSD each
     /// @param uplink the parent interface, for [Network.Kind#MACVLAN]
     public record Member(
             String name,
@@ -106,13 +106,14 @@ public record CloudSpec(
     public record Network(Kind kind, String underlay) {
         public static final Network NONE = new Network(Kind.NONE, "");
 
-        /// How instances are connected.
+        /// The type of the managed network to which instances are connected.
         public enum Kind {
-            /// An overlay across all members.
+            /// A fan overlay network that spans all members.
             FAN("fan0"),
-            /// The LAN of an interface that is chosen per member.
+            /// A macvlan network on the LAN of a parent interface that is chosen per member.
             MACVLAN("uplink"),
-            /// A bridge with NAT on each member; instances on different members do not meet.
+            /// A bridge with NAT on each member; instances on different members cannot reach each
+            /// other.
             BRIDGE("bridge0"),
             NONE("");
 

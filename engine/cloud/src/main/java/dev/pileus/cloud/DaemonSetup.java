@@ -5,18 +5,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The Incus, LXD or engine of a server. Calls about the cluster go to a server that is a member.
+/// Sets up clustering, pools and networks on a server's daemon (Incus, LXD or the Pileus engine).
+/// Calls that concern the cluster must go to a server that is a member.
 public interface DaemonSetup {
     /// Describes the daemon's cluster; empty if the daemon is standalone.
     Optional<ClusterFacts> cluster();
 
-    /// Makes the daemon listen on the address and the first member of a new cluster.
+    /// Makes the daemon listen on the given address, and bootstraps a new cluster with it as the
+    /// first member.
     void bootstrap(String name, String address);
 
     /// Issues a join token, and revokes earlier ones for that name.
     Invitation invite(String name);
 
-    /// Revokes the join tokens for that name.
+    /// Revokes the join tokens issued for the given member name.
     void revoke(String name);
 
     /// Joins the cluster that has issued the invitation.
@@ -41,7 +43,7 @@ public interface DaemonSetup {
     /// Adds devices to the default profile, and keys to the server's configuration.
     void setDefaults(Map<String, Map<String, String>> devices, Map<String, String> config);
 
-    /// Gives a client full access.
+    /// Adds a client certificate to the trust store, with full access.
     ///
     /// @param certificate in PEM format
     void trust(String name, String certificate);
@@ -49,7 +51,7 @@ public interface DaemonSetup {
     /// Returns a token with which one client gets full access.
     String trustToken(String name);
 
-    /// What a server needs to join.
+    /// The join token, member address and certificate with which a server joins a cluster.
     ///
     /// @param token the encoded join token; never log it
     /// @param address `host:port` of the member that has issued it
@@ -61,7 +63,8 @@ public interface DaemonSetup {
         }
     }
 
-    /// A storage pool or a network.
+    /// The definition of a storage pool or network to create, with its cluster-wide and
+    /// member-specific config.
     ///
     /// @param type the pool's driver, or the network's type
     /// @param members the keys of each member, by its name

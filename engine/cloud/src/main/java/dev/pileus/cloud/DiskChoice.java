@@ -12,7 +12,7 @@ public record DiskChoice(String path, String identity, long size, boolean wipe) 
         return new DiskChoice(disk.path(), disk.identity(), disk.size(), wipe);
     }
 
-    /// Returns a loop file.
+    /// Returns the choice of a new loop file in place of a disk.
     ///
     /// @param number tells the loop files of one server apart
     /// @param size in bytes

@@ -4,7 +4,8 @@ import dev.pileus.api.Product;
 import java.util.List;
 import java.util.Optional;
 
-/// What a server is and has, before any choice is made.
+/// The inventory of a server before a cluster is set up on it: hardware, daemon, disks, interfaces
+/// and available features.
 ///
 /// @param name the host name without its domain
 /// @param version of Pileus on the server
@@ -48,13 +49,13 @@ public record HostReport(
                 .findFirst();
     }
 
-    /// The server's Incus, LXD or engine.
+    /// The daemon that runs on the server: Incus, LXD or the Pileus engine.
     ///
     /// @param memberName its name in its cluster; empty if it is standalone
     /// @param fingerprint of the certificate that it presents, which is the cluster's on a member
     /// @param listensOn `core.https_address`; empty if unset
     /// @param holdings what a join would erase or collide with, such as `instance c1` or `storage
-    ///   pool default`
+    ///     pool default`
     public record Daemon(
             Product product,
             String version,
@@ -89,15 +90,16 @@ public record HostReport(
             links = List.copyOf(links);
         }
 
-        /// Whether a disk may be chosen.
+        /// Whether a disk may be chosen for a storage pool or a Ceph OSD.
         public enum State {
-            /// No partition table and no known signature.
+            /// The disk has no partition table and no known signature.
             FREE,
-            /// Offered only to be erased.
+            /// The disk holds data, and can be chosen only if the user agrees to erase it.
             HOLDS_DATA,
-            /// Erased by the unfinished set-up, which goes on using it.
+            /// The disk was erased by an unfinished set-up, which uses it again when it is
+            /// continued.
             CLAIMED,
-            /// Mounted, held by another device or program, read-only or too small.
+            /// The disk is mounted, held by another device or program, read-only or too small.
             UNUSABLE
         }
     }
@@ -112,12 +114,14 @@ public record HostReport(
         }
     }
 
-    /// Something that a set-up may choose, and that needs programs or kernel modules.
+    /// A storage driver or network type that a set-up may choose, and whether the server has the
+    /// programs and kernel modules for it.
     ///
     /// @param name a constant of this type, or one of [#LOCAL_DRIVERS]
     /// @param obstacle what is missing, with the command that installs it; empty if nothing is
     public record Feature(String name, Optional<Notice> obstacle) {
-        /// Ceph's daemons, systemd, and a daemon that can use RBD images here.
+        /// The feature name of Ceph storage, which needs Ceph's daemons, systemd, and a Pileus,
+        /// Incus or LXD daemon that can use RBD images on this server.
         public static final String CEPH = "ceph";
 
         public static final String CEPHFS = "cephfs";

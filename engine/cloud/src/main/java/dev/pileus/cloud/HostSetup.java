@@ -20,13 +20,15 @@ public interface HostSetup {
 
     void stopListening();
 
-    /// Connects to every port of every address at once, for a few seconds.
+    /// Tests whether this server can connect to the given ports of other servers. Tries all
+    /// addresses and ports at once, for a few seconds.
     ///
     /// @return by address, the ports that did not accept; addresses without any are left out
     Map<String, List<Integer>> probe(List<String> addresses, List<Integer> ports);
 
-    /// Records on the server's disk that it takes part in a set-up, so that a later run can go on.
-    /// Replaces the choices of an earlier run with the same id, and keeps its claims.
+    /// Records on the server's disk that it takes part in a set-up, so that a later run can
+    /// continue it. Replaces the settings of an earlier run with the same id, and keeps the disks
+    /// that it has claimed.
     void begin(CloudSpec spec);
 
     /// Erases a disk for a set-up, once: a disk that this set-up has claimed is left as it is.

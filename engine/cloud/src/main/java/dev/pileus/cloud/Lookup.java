@@ -6,19 +6,22 @@ import java.util.Optional;
 
 /// The search for servers that wait in `cloud join`. Thread-safe.
 public interface Lookup extends AutoCloseable {
-    /// Returns the words to type on each server, separated by spaces.
+    /// Returns the passphrase to type into `cloud join` on each server, as words separated by
+    /// spaces.
     String passphrase();
 
     /// Returns when the search ends. Servers that were found by then stay connected.
     Instant expires();
 
-    /// Returns the interfaces on which announcements are heard, such as `eth0 (192.0.2.0/24)`.
+    /// Returns the network interfaces on which multicast announcements of waiting servers are
+    /// received, such as `eth0 (192.0.2.0/24)`.
     List<String> interfaces();
 
-    /// Returns why no more servers are found: the time is up, or too many tries have failed.
+    /// Returns why the search for servers has ended: it timed out, or too many attempts have
+    /// failed. Empty while it runs.
     Optional<Notice> ended();
 
-    /// Returns the servers that were heard of or added, by name.
+    /// Returns the servers that have announced themselves or were added by address, sorted by name.
     List<Candidate> candidates();
 
     /// Adds a server that multicast does not reach, and keeps trying it. Returns at once.
@@ -31,12 +34,12 @@ public interface Lookup extends AutoCloseable {
     @Override
     void close();
 
-    /// A server that waits, or an address at which one is expected.
+    /// A server that waits in `cloud join`, or an address at which such a server is expected.
     ///
     /// @param name as the server gives it; the address until it has answered
     /// @param address the IP address at which it was reached
     /// @param host present once both sides have proved that they know the passphrase
-    /// @param problem why there is no `host`; empty while the exchange runs
+    /// @param problem why there is no `host`; empty while the handshake runs
     record Candidate(
             String name,
             String address,

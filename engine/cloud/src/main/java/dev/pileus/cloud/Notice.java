@@ -6,10 +6,11 @@ import java.util.Locale;
 import java.util.MissingResourceException;
 import java.util.ResourceBundle;
 
-/// A message for the administrator that is put into words where it is shown, in that language.
+/// A message for the administrator, held as a resource bundle key with arguments so that it is
+/// localized only where it is displayed.
 ///
 /// @param key names a pattern in a bundle of this package; the part before the first dot is the
-///   bundle's name
+///     bundle's name
 /// @param arguments strings and numbers, as [MessageFormat] takes them
 /// @param subject the server that the message is about, if its text does not name it; else empty
 public record Notice(Level level, String key, List<Object> arguments, String subject) {
@@ -27,7 +28,7 @@ public record Notice(Level level, String key, List<Object> arguments, String sub
     public enum Level {
         INFO,
         WARNING,
-        /// Prevents the action.
+        /// A problem that prevents the action that was checked or attempted.
         ERROR
     }
 
@@ -64,8 +65,8 @@ public record Notice(Level level, String key, List<Object> arguments, String sub
         return text(Locale.ENGLISH);
     }
 
-    /// Returns the message in Japanese for that locale, else in English. A key that only a later
-    /// version knows is shown with its arguments.
+    /// Returns the message in Japanese if `locale` is Japanese, else in English. An unknown key,
+    /// such as one from a later version, is shown as it is with its arguments.
     public String text(Locale locale) {
         return (subject.isEmpty() ? "" : subject + ": ") + sentence(locale);
     }

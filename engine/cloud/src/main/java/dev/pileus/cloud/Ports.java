@@ -4,16 +4,18 @@ import java.util.List;
 
 /// The TCP ports of a server.
 public final class Ports {
-    /// The daemon's API, for clients and members.
+    /// The port of the daemon's REST API, for clients and members.
     public static final int API = 8443;
 
-    /// `cloud join`, while it waits.
+    /// The port on which `cloud join` waits for the initiator of a set-up.
     public static final int JOIN = 9443;
 
-    /// `cloud serve`, on members of a cluster with Ceph.
+    /// The port of `cloud serve`, the Ceph administration service on the members of a cluster with
+    /// Ceph.
     public static final int SERVICE = 9445;
 
-    /// Ceph's monitor in both protocols, and the first of the ports that its other daemons take.
+    /// The ports of Ceph's monitor in both protocol versions, and the first port of the range that
+    /// its other daemons use.
     public static final List<Integer> CEPH = List.of(3300, 6789, 6800);
 
     private Ports() {}

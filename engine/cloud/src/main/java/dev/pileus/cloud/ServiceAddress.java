@@ -12,18 +12,22 @@ import java.util.regex.Pattern;
 /// @param host an IP address
 /// @param fingerprint of the service's certificate
 public record ServiceAddress(String host, int port, String fingerprint) {
-    /// The key in a member's configuration.
+    /// The member config key that holds the address and certificate fingerprint of the member's
+    /// `cloud serve`.
     public static final String KEY = "user.pileus.ceph";
 
-    /// The format's version, the address and the fingerprint.
+    /// Matches the value of `user.pileus.ceph`: the format version, IP address, port and
+    /// certificate fingerprint.
     private static final Pattern VALUE = Pattern.compile("1 (\\S+) (\\d{1,5}) ([0-9a-f]{64})");
 
-    /// Returns whether a member has the key, readable or not.
+    /// Returns whether a member's config has `user.pileus.ceph`, which marks Ceph as set up by
+    /// Pileus, even if its value cannot be parsed.
     public static boolean isMarked(ClusterMember member) {
         return !member.config().getOrDefault(KEY, "").isEmpty();
     }
 
-    /// Reads a member's configuration; empty if the key is missing or has an unknown format.
+    /// Parses the address of `cloud serve` from a member's config; empty if `user.pileus.ceph` is
+    /// missing or has an unknown format.
     public static Optional<ServiceAddress> of(Map<String, String> config) {
         var value = VALUE.matcher(config.getOrDefault(KEY, ""));
         return value.matches()
@@ -33,7 +37,7 @@ public record ServiceAddress(String host, int port, String fingerprint) {
                 : Optional.empty();
     }
 
-    /// Returns the value of [#KEY].
+    /// Formats the address and fingerprint as the value of the member config key [#KEY].
     public String encode() {
         return "1 " + host + " " + port + " " + fingerprint;
     }

@@ -37,7 +37,7 @@ record CatalogImage(
         files = List.copyOf(files);
     }
 
-    /// A file on the server.
+    /// A file of an image on a simplestreams server.
     ///
     /// @param path relative to the server's base URL
     /// @param size in bytes; 0 if the catalog does not tell
@@ -53,8 +53,9 @@ record CatalogImage(
         }
     }
 
-    /// Returns the images of a version, best first. The squashfs comes before `root.tar.xz`, which
-    /// on public servers is a build for plain LXC with cloud-init switched off.
+    /// Returns the images of one product version in a simplestreams catalog, best first. The
+    /// squashfs comes before `root.tar.xz`, which on public servers is a build for plain LXC with
+    /// cloud-init switched off.
     ///
     /// @param items the fields of the version's files, by `ftype`
     static List<CatalogImage> of(
@@ -68,12 +69,16 @@ record CatalogImage(
         return version.images();
     }
 
-    /// Collects the images of one version.
+    /// Collects the split and unified images that the files of one simplestreams product version
+    /// form.
     private record Version(
             String serial,
             String label,
             Map<String, Map<String, String>> items,
             List<CatalogImage> images) {
+        /// Adds the split images (metadata and root file) with a root file of the given type, if
+        /// the product version has one.
+        ///
         /// @param keys the metadata file's fields that may hold the fingerprint, best first
         void addSplit(String type, String... keys) {
             var root = items.get(type);

@@ -77,8 +77,9 @@ public final class ImageDownloads {
             this(proxy, direct, toThisHost, "");
         }
 
-        /// Returns whether a URL goes to a proxy. A forbidden address never does, so that the
-        /// socket rejects it: a proxy on this host could reach it.
+        /// Returns whether a URL is fetched through the given proxy. A forbidden address of this
+        /// host never is, since a proxy on this host could reach it; the direct socket then rejects
+        /// it.
         private boolean uses(String proxyUrl, HttpUrl url) {
             return !proxyUrl.isEmpty()
                     && HostAddress.tryParse(url.host())
@@ -87,7 +88,7 @@ public final class ImageDownloads {
                     && (toThisHost || !OutsideSockets.isThisHost(url.host()));
         }
 
-        /// Omits the proxies, whose URLs may hold passwords.
+        /// Describes the route without the proxy URLs, which may hold passwords.
         @Override
         public String toString() {
             return "Route[except " + direct + "]";

@@ -23,11 +23,14 @@ final class ImageSearch {
     private int rank;
     private boolean namesVirtualMachine;
 
-    /// An image with the properties from its product.
+    /// A catalog image that matches the searched name, with the properties of its simplestreams
+    /// product.
     record Match(CatalogImage image, Map<String, String> properties, boolean isFoundByAlias) {}
 
+    /// Creates a search for an alias or fingerprint prefix on one image server.
+    ///
     /// @param server its URL, for messages
-    /// @param architectures the catalogs' names of the acceptable ones, best first
+    /// @param architectures the acceptable architectures as the catalogs name them, best first
     ImageSearch(String server, String name, List<String> architectures) {
         this.server = server;
         this.name = name;
@@ -50,7 +53,11 @@ final class ImageSearch {
         }
     }
 
-    /// @param itsRank of the product's architecture; negative if it is not acceptable
+    /// Takes the newest container image of a product that has the searched alias, if it beats the
+    /// match so far by architecture or else by date.
+    ///
+    /// @param itsRank the position of the product's architecture among the acceptable ones;
+    ///     negative if it is not acceptable
     private void addNamed(Product product, int itsRank) {
         namesVirtualMachine |= product.hasVirtualMachines();
         var newest = product.newest();
@@ -70,7 +77,8 @@ final class ImageSearch {
         }
     }
 
-    /// Returns the image, once all products have been added.
+    /// Returns the best matching container image, once all catalog products have been added; throws
+    /// if there is none or the name is ambiguous.
     Match result() throws ImageNotOfferedException {
         if (byAlias != null) {
             return byAlias;

@@ -26,7 +26,8 @@ public final class OutsideSockets extends SocketFactory {
             var address = InetAddress.getByName(host);
             return isThisHost(address) || isNonCanonicalIpLiteral(host, address.getHostAddress());
         } catch (UnknownHostException e) {
-            // the name may be resolvable only by the proxy
+            // Checks only for an ambiguous IP literal if the name does not resolve, since the proxy
+            // may be able to resolve it.
             return isNonCanonicalIpLiteral(host, "");
         }
     }

@@ -36,7 +36,10 @@ record SimpleStreams(
         }
     }
 
-    /// @param architectures the catalogs' names of the acceptable ones, best first
+    /// Searches a simplestreams server's catalogs for the container image with the source's alias
+    /// or fingerprint.
+    ///
+    /// @param architectures the acceptable architectures as the catalogs name them, best first
     static SimpleStreams find(
             ImageDownloads downloads, NewImage.Source source, List<String> architectures)
             throws IOException {

@@ -24,15 +24,17 @@ import tools.jackson.core.json.JsonFactory;
 /// Reads a simplestreams catalog as a stream, one product at a time. Memory use does not grow with
 /// the number of products or versions: Ubuntu's catalog has tens of megabytes. Not thread-safe.
 final class SimpleStreamsCatalog {
-    /// Maximum number of characters in the kept fields of one object.
+    /// The maximum total number of characters in the scalar fields of one JSON object of the
+    /// catalog.
     static final int LONGEST_TEXT = 1 << 16;
 
-    /// Maximum size of a catalog in bytes, which ends one that is endless.
+    /// The maximum size of a catalog in bytes, which stops the reading of an endless response.
     private static final long LONGEST = 1L << 30;
 
     private static final JsonFactory JSON =
             JsonFactory.builder()
-                    // most names occur once, and would fill the table of names
+                    // Disables caching of JSON property names: most occur once, and would fill the
+                    // parser's symbol table.
                     .disable(TokenStreamFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
                     .streamReadConstraints(
                             StreamReadConstraints.builder()
@@ -83,7 +85,8 @@ final class SimpleStreamsCatalog {
         public int read(byte[] bytes, int offset, int length) throws IOException {
             if (sincePause >= SLICE_BYTES) {
                 sincePause = 0;
-                // after Thread.yield, the carrier mostly takes the same thread again
+                // Parks instead of calling Thread.yield, after which the carrier mostly runs the
+                // same virtual thread again.
                 LockSupport.parkNanos(PAUSE_NANOS);
             }
             int count = super.read(bytes, offset, length);
@@ -92,8 +95,9 @@ final class SimpleStreamsCatalog {
         }
     }
 
-    /// One release, variant and architecture of an operating system, with only those of its images
-    /// that a search can result in.
+    /// A simplestreams product: one release, variant and architecture of an operating system. Keeps
+    /// only the images that a search can return: the newest container image and the fingerprint
+    /// matches.
     static final class Product {
         private final Fields fields = new Fields();
         private final Fields requirements = new Fields();
@@ -119,7 +123,8 @@ final class SimpleStreamsCatalog {
             return hasVirtualMachines;
         }
 
-        /// Returns up to two images whose fingerprints have the prefix.
+        /// Returns up to two of the product's images whose fingerprints begin with the searched
+        /// prefix.
         List<CatalogImage> matches() {
             return new ArrayList<>(matches.values());
         }
@@ -163,7 +168,7 @@ final class SimpleStreamsCatalog {
         }
     }
 
-    /// The scalar fields of one object, as text.
+    /// The scalar fields of one JSON object in the catalog, as text.
     private static final class Fields {
         private final Map<String, String> values = new HashMap<>();
         private int length;
@@ -221,8 +226,9 @@ final class SimpleStreamsCatalog {
         }
     }
 
-    /// Calls a reader with the name of each field of the current object, with the parser at the
-    /// field's value. Skips what the reader leaves unread. Does nothing for other values.
+    /// Calls `reader` with the name of each field of the current JSON object, with the parser at
+    /// the field's value. Skips values that it leaves unread. Does nothing if the current token
+    /// starts no object.
     private void fields(Consumer<String> reader) {
         if (parser.currentToken() == JsonToken.START_OBJECT) {
             while (parser.nextToken() == JsonToken.PROPERTY_NAME) {

@@ -33,7 +33,8 @@ public record FoundRemotes(List<Remote> remotes, List<ConfigProblem> problems) {
     public sealed interface ConfigProblem {
         Path file();
 
-        /// The operating system refuses to read it.
+        /// A configuration or certificate file that cannot be read, for example for lack of
+        /// permission.
         record Unreadable(Path file, String detail) implements ConfigProblem {}
 
         /// The content is invalid: not YAML, not a mapping of remotes, or not a certificate.

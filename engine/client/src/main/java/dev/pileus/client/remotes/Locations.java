@@ -51,8 +51,8 @@ final class Locations {
                 .orElseGet(() -> usual.map(surroundings.root()::resolve).toList());
     }
 
-    /// The socket that the stock client would open: of those that exist the first that this user
-    /// may open, or else just the first.
+    /// Returns the unix socket that the stock client would open: the first existing one that this
+    /// user may write to, or else the first existing one.
     Optional<Path> socket() {
         var present = sockets().filter(Files::exists).toList();
         return present.stream()
@@ -71,7 +71,8 @@ final class Locations {
                 directory.isPresent()
                         ? Stream.of(Path.of(directory.get()))
                         : stateDirectories().map(surroundings.root()::resolve);
-        // the second one is for users who are confined to a project of their own
+        // Also tries `unix.socket.user`, the socket for users who are confined to their own
+        // project.
         return directories.flatMap(
                 dir -> Stream.of(dir.resolve(SOCKET), dir.resolve(SOCKET + ".user")));
     }

@@ -43,7 +43,7 @@ public record Remote(
         endpoints = List.copyOf(endpoints);
     }
 
-    /// Creates a remote that relies on the authorities of this machine.
+    /// Creates a remote that uses this machine's trusted certificate authorities.
     public Remote(
             String name,
             StockClient client,

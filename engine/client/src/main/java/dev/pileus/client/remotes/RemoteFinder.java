@@ -123,7 +123,8 @@ final class RemoteFinder {
                 : Authentication.SINGLE_SIGN_ON;
     }
 
-    /// The address that worked last first, the others after it round robin.
+    /// Returns the endpoints in a remote's `addr`, rotated so that its `last_working_address` comes
+    /// first.
     private List<Endpoint> endpoints(Map<String, String> keys) {
         var addresses =
                 Stream.of(keys.getOrDefault("addr", "").split(","))
@@ -146,7 +147,8 @@ final class RemoteFinder {
                 : Optional.of(Endpoint.parse(address, defaultPort(address)));
     }
 
-    /// The stock clients add 8443 when they save a remote, and read the file as plain URLs.
+    /// Returns the default port of a remote's address: 443 for a URL, else 8443. The stock clients
+    /// add 8443 when they save a remote, and read saved addresses as plain URLs.
     private static int defaultPort(String address) {
         return address.contains("://") ? HTTPS_PORT : Endpoint.DEFAULT_PORT;
     }
@@ -211,8 +213,8 @@ final class RemoteFinder {
                     .findFirst();
         }
 
-        /// Returns the authorities in the `.ca` file beside the client certificate, which replace
-        /// those of this machine.
+        /// Returns the certificate authorities in the `.ca` file beside the client certificate,
+        /// which replace this machine's trusted CAs.
         Authority authority(String remote, Consumer<ConfigProblem> problems) {
             var candidates =
                     identity(remote)

@@ -15,7 +15,8 @@ public enum StockClient {
         this.remoteVariable = remoteVariable;
     }
 
-    /// The command, which is also the name of its configuration directory.
+    /// Returns the client's command, `incus` or `lxc`, which is also the name of its configuration
+    /// directory.
     public String command() {
         return command;
     }

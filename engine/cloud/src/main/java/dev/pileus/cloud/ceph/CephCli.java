@@ -18,13 +18,15 @@ import tools.jackson.databind.JsonNode;
 final class CephCli {
     static final String CONF = "/etc/ceph/ceph.conf";
 
-    /// For questions that a user waits for.
+    /// The timeout of `ceph` queries that a user waits for.
     static final Duration PROMPT = Duration.ofSeconds(28);
 
-    /// For changes, which wait for an election whenever a monitor comes or goes.
+    /// The timeout of `ceph` commands that make changes, which wait for an election whenever a
+    /// monitor comes or goes.
     static final Duration PATIENT = Duration.ofMinutes(2);
 
-    /// Ceph prints these for a division by zero, although JSON has no such numbers.
+    /// Matches the values `nan` and `inf`, which Ceph prints for a division by zero although JSON
+    /// has no such numbers.
     private static final Pattern NO_NUMBER = Pattern.compile("(?<=\":)\\s*-?(nan|inf)(?=\\s*[,}])");
 
     private final Programs programs;
@@ -81,7 +83,8 @@ final class CephCli {
         return parse(query, run(query, List.of("--format", "json")), parser);
     }
 
-    /// Parses an answer. A missing field is a failure, so that it is never taken for "none".
+    /// Parses the JSON output of a `ceph` query. A missing field is a failure, so that it is never
+    /// mistaken for an empty result.
     static <T> T parse(String query, String json, Function<JsonNode, T> parser) {
         try {
             return parser.apply(Json.mapper().readTree(NO_NUMBER.matcher(json).replaceAll("0")));
@@ -90,7 +93,7 @@ final class CephCli {
         }
     }
 
-    /// Returns the elements of an array that has to be there.
+    /// Returns the elements of a required JSON array field; throws if the field is missing.
     static Stream<JsonNode> each(JsonNode parent, String field) {
         return parent.required(field).valueStream();
     }

@@ -65,7 +65,8 @@ public final class CephCommands implements CephAdmin {
 
     @Override
     public void ensurePools(boolean cephfs) {
-        // fails within half a minute without monitors, unlike the commands that follow
+        // Reads the monitor map first to fail within half a minute if no monitor answers; the pool
+        // commands wait longer.
         MonitorMap.read(ceph);
         pools.ensure(cephfs);
     }

@@ -12,7 +12,8 @@ record CephConf(String text) {
     private static final String GLOBAL = "global";
     private static final String MON_HOST = "mon_host";
 
-    /// What an id, a list of addresses or a subnet consists of.
+    /// Matches the values that may be written to `ceph.conf`: an ID, a list of addresses or a
+    /// subnet.
     private static final Pattern VALUE = Pattern.compile("[\\w.:,/\\[\\] =-]*");
 
     static CephConf of(CephAccess access) {
@@ -82,7 +83,8 @@ record CephConf(String text) {
         return new CephConf(String.join("\n", lines) + "\n");
     }
 
-    /// Finds the last line that sets a key, in which Ceph reads spaces and dashes as underscores.
+    /// Returns the index of the last line that sets a key in a section, or -1. Treats spaces and
+    /// dashes in key names as underscores, as Ceph does.
     private static int indexOf(List<String> lines, String section, String key) {
         int found = -1;
         boolean inside = false;

@@ -17,7 +17,8 @@ final class CephDecommission {
     private final String member;
     private final List<String> leaving;
 
-    /// The key in the monitors' store under which a drain keeps the weights that it has cleared.
+    /// The Ceph `config-key` under which a drain saves the CRUSH weights that it has set to zero,
+    /// so that it can be cancelled.
     private final String weightsKey;
 
     CephDecommission(CephCli ceph, String member) {
@@ -50,8 +51,9 @@ final class CephDecommission {
         return found;
     }
 
-    /// Clears the CRUSH weights besides marking the OSDs out. With the weights left in place, the
-    /// data would move a second time when the OSDs are purged.
+    /// Begins or continues moving the data off the member's OSDs, and returns the number of
+    /// placement groups left. Sets their CRUSH weights to zero besides marking them out; otherwise
+    /// the data would move a second time when the OSDs are purged.
     int drain() {
         var map = OsdMap.read(ceph);
         var own = map.on(leaving);
@@ -92,8 +94,8 @@ final class CephDecommission {
         ceph.run("config-key", "rm", weightsKey);
     }
 
-    /// Makes all checks before the first change. The monitor goes last, since that starts an
-    /// election.
+    /// Deletes the member's daemons and their keys from Ceph, making all checks before the first
+    /// change. Removes the monitor last, since that starts an election.
     void purge() {
         var monitors = MonitorMap.read(ceph);
         var managers = ManagerMap.read(ceph);
@@ -111,7 +113,8 @@ final class CephDecommission {
         ceph.run("config", "rm", "osd/host:" + member, "osd_memory_target");
         ceph.run("config-key", "rm", weightsKey);
 
-        // without its key, a daemon that is failed over cannot come back
+        // Deletes the keys of the metadata server and manager first, so that they cannot rejoin
+        // after the failover.
         ceph.run("auth", "rm", "mds." + server);
         ceph.run("auth", "rm", "mgr." + member);
         if (fileSystems.servers().contains(server)) {
@@ -133,7 +136,8 @@ final class CephDecommission {
                 throw CloudException.of(
                         "ceph.removal.unsafe", member, CephStopCheck.reason(answer));
             }
-            // unlike "down", this ends the daemons, which would report back at once
+            // Uses `osd stop`, which ends the daemons; after `osd down` they would report back at
+            // once.
             ceph.run("osd stop", ids);
             ids.forEach(id -> ceph.run("osd", "purge", "osd." + id, "--yes-i-really-mean-it"));
         }
@@ -143,7 +147,7 @@ final class CephDecommission {
         }
     }
 
-    /// Returns the weights by the OSD's UUID; none if no drain has begun.
+    /// Returns the CRUSH weights that a drain has saved, by OSD UUID; empty if no drain has begun.
     private Map<String, String> savedWeights() {
         var weights = new TreeMap<String, String>();
         var saved =

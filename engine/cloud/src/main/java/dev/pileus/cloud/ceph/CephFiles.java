@@ -23,7 +23,7 @@ final class CephFiles {
 
     private final Path root;
 
-    /// Resolves all paths below a root, which is `/` outside of tests.
+    /// Creates an accessor for Ceph's files below a root directory, which is `/` outside of tests.
     CephFiles(Path root) {
         this.root = root;
     }
@@ -55,12 +55,13 @@ final class CephFiles {
                 .toList();
     }
 
-    /// Returns a file or directory among the administrator's systemd units.
+    /// Returns the path of a unit file or drop-in directory in `/etc/systemd/system`.
     Path unit(String name) {
         return root.resolve("etc/systemd/system").resolve(name);
     }
 
-    /// Returns the directory of Pileus, which Ceph's user cannot write to.
+    /// Returns Pileus's own state directory, `/var/lib/pileus/cloud`, which Ceph's user cannot
+    /// write to.
     Path state() {
         return root.resolve("var/lib/pileus/cloud");
     }
@@ -160,12 +161,12 @@ final class CephFiles {
         }
     }
 
-    /// Changes files.
+    /// A file operation without a result, which may throw an `IOException`.
     interface Change {
         void run() throws IOException;
     }
 
-    /// Reads files.
+    /// A file operation that returns a result, and may throw an `IOException`.
     interface Query<T> {
         T run() throws IOException;
     }

@@ -17,7 +17,8 @@ final class CephNames {
 
     private CephNames() {}
 
-    /// Returns the name of a member, if Ceph can use it for a host and its daemons.
+    /// Validates that Ceph can use a member's name for a host and its daemons, and returns the
+    /// name.
     static String member(String name) {
         if (!MEMBER.matcher(name).matches() || name.equals(ROOT)) {
             throw CloudException.of("ceph.name.invalid", name);

@@ -50,7 +50,8 @@ final class CephPools {
                 ceph.run("fs", "new", CephAdmin.FILE_SYSTEM, METADATA, DATA);
             }
         }
-        // enables the application, and ends only when the pool has accepted a write
+        // Runs `rbd pool init`, which enables the pool for RBD and returns only when the pool has
+        // accepted a write.
         programs.output("rbd", "--conf", CephCli.CONF, "pool", "init", CephAdmin.RBD_POOL);
         if (cephfs) {
             Polling.until(
@@ -73,10 +74,10 @@ final class CephPools {
         }
     }
 
-    /// Raises the size of the pools that exist.
+    /// Raises the replica count of the existing pools of Pileus and of Ceph's manager to `copies`.
     ///
     /// @param first whether this is the first call, before which the manager may have created its
-    ///   pool with more copies than there are members
+    ///     pool with more copies than there are members
     private void resizeAll(int copies, boolean first) {
         var sizes = new TreeMap<>(OsdMap.read(ceph).copies());
         sizes.keySet().removeIf(pool -> !OURS.contains(pool) && !MANAGERS.contains(pool));
@@ -95,7 +96,8 @@ final class CephPools {
         });
     }
 
-    /// A pool of three copies blocks all I/O on objects that have only one.
+    /// Waits until every placement group of a pool has two copies. This must precede raising the
+    /// pool to three, which blocks all I/O on objects that have only one.
     private void awaitTwoCopies(String pool) {
         Polling.until(
                 () -> ceph.read("pg ls-by-pool " + pool, CephPools::hasTwoCopies),

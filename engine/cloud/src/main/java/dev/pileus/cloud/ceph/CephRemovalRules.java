@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 
-/// Decides from Ceph's maps whether a member can leave. Calls nothing.
+/// Decides from Ceph's maps whether a member can be removed from Ceph. Runs no commands.
 final class CephRemovalRules {
     /// The used fraction of an OSD's capacity at which Ceph reports it as nearly full.
     private static final double USABLE = 0.85;
@@ -14,7 +14,7 @@ final class CephRemovalRules {
 
     private CephRemovalRules() {}
 
-    /// Checks that the other monitors keep a quorum.
+    /// Checks that Ceph's monitors keep a quorum without the monitor of the member to be removed.
     static List<Notice> monitors(String member, MonitorMap map) {
         if (!map.has(member)) {
             return List.of();
@@ -29,7 +29,8 @@ final class CephRemovalRules {
                 : List.of(Notice.error("ceph.removal.quorum", member));
     }
 
-    /// Checks that enough working members are left for all copies.
+    /// Checks that enough members with working OSDs remain for all copies of the data once the
+    /// given member is removed.
     static List<Notice> hosts(String member, OsdMap map) {
         var leaving = List.of(member);
         var own = map.on(leaving);
@@ -51,7 +52,8 @@ final class CephRemovalRules {
         return found;
     }
 
-    /// Checks that all data can be read, and so be copied.
+    /// Checks that all placement groups are readable, so that their data can be copied off a
+    /// member. Degraded ones give only a warning.
     static List<Notice> data(CephSummary summary) {
         int damaged =
                 summary.count(
@@ -71,8 +73,9 @@ final class CephRemovalRules {
                 : List.of();
     }
 
-    /// Checks that all copies fit on the other members. A member holds at most one copy of each
-    /// object, so its space beyond the size of one copy does not help.
+    /// Checks that all copies of Ceph's data fit on the members that remain after a removal. A
+    /// member holds at most one copy of each object, so its space beyond the size of one copy does
+    /// not help.
     ///
     /// @param data the bytes in one copy of all objects
     static List<Notice> space(String member, OsdMap map, OsdUsage usage, long data) {
@@ -80,7 +83,8 @@ final class CephRemovalRules {
         for (var osd : map.takingDataWithout(List.of(member))) {
             long capacity = usage.capacities().getOrDefault(osd.id(), 0L);
             if (capacity == 0) {
-                // a manager that has just taken over has not heard from all OSDs
+                // Refuses the removal while an OSD's capacity is unknown, as when a Ceph manager
+                // has just taken over and has not heard from all OSDs.
                 return List.of(Notice.error("ceph.removal.unmeasured", osd.host()));
             }
             capacities.merge(osd.host(), capacity, Long::sum);

@@ -11,18 +11,22 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Finds what speaks against stopping the Ceph daemons of some members.
+/// Checks whether the Ceph daemons of some members can be stopped safely, and reports the
+/// obstacles.
 final class CephStopCheck {
     private final CephCli ceph;
     private final Predicate<InetSocketAddress> accepts;
 
+    /// Creates a check that queries Ceph and probes the ports of its daemons.
+    ///
     /// @param accepts tells whether a daemon's port accepts a connection
     CephStopCheck(CephCli ceph, Predicate<InetSocketAddress> accepts) {
         this.ceph = ceph;
         this.accepts = accepts;
     }
 
-    /// Returns the obstacles. A question without an answer is one, too.
+    /// Returns the reasons why the members' Ceph daemons cannot be stopped now. A Ceph query that
+    /// fails or times out counts as a reason too.
     List<Notice> obstacles(List<String> members) {
         var found = new ArrayList<Notice>();
         try {
@@ -57,8 +61,9 @@ final class CephStopCheck {
         return found;
     }
 
-    /// Does not ask while another OSD is down, since the manager answers from statistics that are
-    /// some seconds older than the map.
+    /// Returns why the members' OSDs cannot be stopped. Refuses without running `ok-to-stop` while
+    /// another member's OSD is down, since the manager answers from statistics that are some
+    /// seconds older than the OSD map.
     private Optional<Notice> osdObstacle(OsdMap osds, ManagerMap managers, List<String> members) {
         var down = osds.downWithout(members);
         if (!down.isEmpty()) {
@@ -70,8 +75,9 @@ final class CephStopCheck {
         return refusal("osd", osds.idsOn(members)).map(why -> Notice.error("ceph.stop.data", why));
     }
 
-    /// Returns another member with a daemon that Ceph counts on and that does not answer. Ceph
-    /// itself takes 20 seconds or more to notice a dead server.
+    /// Returns a member, other than those to be stopped, whose monitor or OSD is up according to
+    /// Ceph but accepts no connection. Ceph itself takes 20 seconds or more to notice a dead
+    /// server.
     private Optional<String> unnoticedFailure(
             MonitorMap monitors, OsdMap osds, List<String> members) {
         return Stream.concat(
@@ -86,13 +92,15 @@ final class CephStopCheck {
                 .findFirst();
     }
 
-    /// Returns Ceph's reason, unless it confirms that the daemons may stop.
+    /// Runs `ceph KIND ok-to-stop` and returns Ceph's reason for refusing; empty if the daemons may
+    /// be stopped.
     private Optional<String> refusal(String kind, List<?> daemons) {
         var answer = ceph.attempt(kind + " ok-to-stop", daemons);
         return answer.succeeded() ? Optional.empty() : Optional.of(reason(answer));
     }
 
-    /// Returns the last line of a refusal, without the name of its error number.
+    /// Returns the last line of a failed `ceph` command's error output, without a prefix such as
+    /// `Error EBUSY:`.
     static String reason(Programs.Result answer) {
         var lines = answer.errors().strip().lines().toList();
         return lines.isEmpty()

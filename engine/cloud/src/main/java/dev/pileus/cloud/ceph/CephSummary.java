@@ -31,7 +31,8 @@ record CephSummary(
         return ceph.read("status", CephSummary::parse);
     }
 
-    /// Leaves out the checks that an administrator has muted, as Ceph's verdict does.
+    /// Parses the output of `ceph status`. Leaves out the health checks that an administrator has
+    /// muted, as Ceph's overall health does.
     static CephSummary parse(JsonNode json) {
         var health = json.required("health");
         var checks = new ArrayList<CephStatus.Check>();
@@ -59,7 +60,8 @@ record CephSummary(
                 groups.required("bytes_total").asLong());
     }
 
-    /// Counts the placement groups whose state has any of these parts.
+    /// Counts the placement groups whose state contains any of the given flags, such as `degraded`
+    /// in `active+degraded`.
     int count(String... parts) {
         return states.entrySet().stream()
                 .filter(state ->

@@ -22,7 +22,7 @@ final class ClientConfiguration {
         return CephFiles.read(files.conf()).map(CephConf::new);
     }
 
-    /// Returns the configuration, and fails unless Pileus has written it.
+    /// Reads `ceph.conf`; fails if it is missing or was not written by Pileus.
     CephConf conf() {
         return find().filter(CephConf::isOurs).orElseThrow(ClientConfiguration::unconfigured);
     }
@@ -34,7 +34,8 @@ final class ClientConfiguration {
                 .map(key -> key.group(1));
     }
 
-    /// Returns what another server needs, with the monitors of the current map.
+    /// Returns the cluster ID, networks, admin key and current monitor addresses that another
+    /// server needs to access this Ceph cluster.
     CephAccess access(CephCli ceph) {
         var conf = conf();
         var key = adminKey().orElseThrow(ClientConfiguration::unconfigured);
@@ -47,7 +48,8 @@ final class ClientConfiguration {
                 key);
     }
 
-    /// Fails if this computer has the configuration, the key or a daemon of another cluster.
+    /// Fails if this computer has the configuration, admin key or a daemon of a Ceph cluster other
+    /// than `fsid`.
     void refuseOtherThan(String fsid) {
         var conf = find();
         if (conf.isPresent()) {
@@ -66,7 +68,8 @@ final class ClientConfiguration {
         }
     }
 
-    /// Writes both files. The configuration comes first, since it tells whose the key is.
+    /// Writes `ceph.conf` and the admin keyring. `ceph.conf` comes first, since it identifies the
+    /// cluster to which the key belongs.
     void write(CephAccess access) {
         refuseOtherThan(access.fsid());
         if (!access.adminKey().matches(BASE64)) {

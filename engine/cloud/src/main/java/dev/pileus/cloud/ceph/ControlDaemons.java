@@ -25,8 +25,9 @@ final class ControlDaemons {
         this.units = new DaemonUnits(programs, files);
     }
 
-    /// Creates a cluster with its first monitor. On a client of that cluster's other monitors it
-    /// creates nothing, since a second cluster with the same id would result.
+    /// Creates a Ceph cluster with its first monitor on this computer. Creates nothing if this
+    /// computer is already a client of other monitors of that cluster, since a second cluster with
+    /// the same ID would result.
     void bootstrap(String fsid, String member, String host, CloudSpec.Ceph settings) {
         client.refuseOtherThan(fsid);
         if (!hasMonitor(member)) {
@@ -57,15 +58,18 @@ final class ControlDaemons {
                                     map));
         }
         startMonitor(member);
-        // Ceph's default of 4 GiB is meant for a server that runs no instances
+        // Limits the metadata server's cache to 1 GiB: Ceph's default of 4 GiB is meant for a
+        // server that runs no instances.
         ceph.run("config", "set", "mds", "mds_cache_memory_limit", "1073741824");
-        // the default of 30 percent suits a disk that the monitor has to itself
+        // Lowers the monitor's free-space warning to 15 percent: the default of 30 suits a disk
+        // that the monitor has to itself.
         ceph.run("config", "set", "mon", "mon_data_avail_warn", "15");
     }
 
     void add(String member, String host) {
         if (!hasMonitor(member)) {
-            // otherwise Ceph picks this computer's first address in the public network
+            // Sets the monitor's address explicitly; otherwise Ceph picks this computer's first
+            // address in the public network.
             if (CephNames.isIn(host, client.conf().get("public_network"))) {
                 client.set("mon." + member, "public_addr", host);
             }
@@ -107,7 +111,8 @@ final class ControlDaemons {
         return Files.exists(files.daemon(DaemonUnits.MON, member));
     }
 
-    /// Builds the store under another name, so that a monitor's directory is always complete.
+    /// Creates a Ceph monitor's store in a draft directory and then renames it, so that a monitor's
+    /// directory is always complete.
     ///
     /// @param writeMap writes the monitor map to the given path
     private void createMonitor(String member, String keyring, Consumer<String> writeMap) {

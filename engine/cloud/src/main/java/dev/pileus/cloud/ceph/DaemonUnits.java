@@ -15,7 +15,7 @@ final class DaemonUnits {
     static final String MDS = "mds";
     static final String OSD = "osd";
 
-    /// In the order in which they are stopped.
+    /// The kinds of Ceph daemon, in the order in which they are stopped.
     static final List<String> KINDS = List.of(MDS, OSD, MGR, MON);
 
     private final Programs programs;

@@ -32,9 +32,10 @@ public final class HostCeph implements CephSetup {
     private final LocalOsds osds;
     private final ServiceUnit service;
 
-    /// Changes nothing yet.
+    /// Creates the Ceph set-up for this computer, without changing anything on it.
     ///
-    /// @param serveCommand the words that start `cloud serve`, the first an absolute path
+    /// @param serveCommand the command line that starts `cloud serve`, beginning with an absolute
+    ///     path
     public HostCeph(Programs programs, List<String> serveCommand) {
         this(programs, serveCommand, new CephFiles(Path.of("/")), UUID::randomUUID);
     }
@@ -132,7 +133,8 @@ public final class HostCeph implements CephSetup {
         client.delete();
     }
 
-    /// Goes by the daemons that are here, so that a wrong name deletes nothing.
+    /// Fails if Ceph's maps still list an OSD of the member, or a monitor or OSD of this computer.
+    /// Checks the local daemon directories too, so that a wrong member name deletes nothing.
     private void refuseWhileNeeded(String member) {
         var monitors = MonitorMap.read(prompt);
         var map = OsdMap.read(prompt);

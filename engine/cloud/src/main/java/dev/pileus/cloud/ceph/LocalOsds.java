@@ -68,7 +68,8 @@ final class LocalOsds {
                 () -> OsdMap.read(ceph).find(record.uuid()).filter(OsdMap.Osd::up).isPresent());
     }
 
-    /// Deletes what is kept beside the daemons' directories.
+    /// Deletes the OSD files outside the daemons' directories: the device nodes, the activation
+    /// script and Pileus's OSD records.
     void forget() {
         OsdRecord.readAll(files).forEach(record -> CephFiles.delete(files.osdNode(record.uuid())));
         activation.uninstall();
@@ -88,7 +89,8 @@ final class LocalOsds {
                 .orElseGet(() -> OsdRecord.begin(uuids.get(), choice.identity()));
     }
 
-    /// Recognizes a disk by its label, since its path may have changed.
+    /// Returns the OSD record of a disk, or a new one for a blank disk. Recognizes a disk by its
+    /// BlueStore label, since its path may have changed.
     private OsdRecord forDisk(List<OsdRecord> records, OsdDisk disk) {
         var path = disk.device().toString();
         var owner = disk.owner();
@@ -118,7 +120,8 @@ final class LocalOsds {
         record.save(files);
         int id = ceph.read("osd new " + record.uuid(), json -> json.required("osdid").asInt());
         var name = "osd." + id;
-        // places the id under its host at once, where the member's removal finds it
+        // Adds the new OSD to its host in the CRUSH map at once, so that a removal of the member
+        // finds it even if it is incomplete.
         ceph.run("osd", "crush", "add", name, "0", "root=" + CephNames.ROOT, "host=" + member);
         var keyring =
                 ceph.run(
@@ -164,8 +167,8 @@ final class LocalOsds {
         return id;
     }
 
-    /// Clears the directory of an id. That of a purged OSD, whose id Ceph has given out again, is
-    /// set aside instead, since it may hold a loop file.
+    /// Clears the data directory for a new OSD. If it belongs to a purged OSD whose ID Ceph has
+    /// reused, renames it instead, since it may hold a loop file.
     private Path emptyDirectory(int id, OsdRecord record) {
         var directory = files.daemon(OSD, id);
         var owner = CephFiles.read(directory.resolve("fsid")).orElse("").strip();

@@ -31,8 +31,9 @@ record ManagerMap(boolean available, String active, List<String> standbys) {
         return active.equals(member) || standbys.contains(member);
     }
 
-    /// Returns whether another member runs a manager. Counts only those beside a monitor of the
-    /// quorum, since the map goes on listing the standby of a dead or purged member for a while.
+    /// Returns whether a Ceph manager runs on a member other than the given ones. Counts only
+    /// members whose monitor is in the quorum, since the map keeps listing the standby of a dead or
+    /// purged member for a while.
     boolean remainsWithout(Collection<String> members, MonitorMap monitors) {
         return Stream.concat(Stream.of(active), standbys.stream())
                 .anyMatch(name -> monitors.inQuorum(name) && !members.contains(name));

@@ -11,9 +11,9 @@ record MonitorMap(String fsid, List<Monitor> monitors) {
         monitors = List.copyOf(monitors);
     }
 
-    /// One monitor.
+    /// A Ceph monitor with its address and whether it is in the quorum.
     ///
-    /// @param address as in the map, with a port
+    /// @param address as in the monitor map, with a port
     record Monitor(String name, String address, boolean inQuorum) {}
 
     static MonitorMap read(CephCli ceph) {
@@ -41,12 +41,13 @@ record MonitorMap(String fsid, List<Monitor> monitors) {
         return monitors.stream().anyMatch(one -> one.name().equals(member) && one.inQuorum());
     }
 
-    /// Returns the monitors of all other members.
+    /// Returns the Ceph monitors except those on the given members.
     List<Monitor> without(Collection<String> members) {
         return monitors.stream().filter(monitor -> !members.contains(monitor.name())).toList();
     }
 
-    /// Returns the entries of `mon_host`. Without a port, clients try both protocols.
+    /// Returns the monitors' addresses for `mon_host`. Omits the ports, so that clients try both
+    /// protocol versions.
     List<String> hosts() {
         return monitors.stream()
                 .map(monitor -> monitor.address().replaceFirst(":\\d+$", ""))

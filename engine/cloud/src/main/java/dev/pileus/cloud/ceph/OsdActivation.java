@@ -20,7 +20,8 @@ final class OsdActivation {
         this.units = units;
     }
 
-    /// Makes the OSD's unit run the script as root before the daemon.
+    /// Installs the script that finds an OSD's disk, and makes the OSD's systemd unit run it as
+    /// root before the daemon.
     void install(int id, OsdRecord record) {
         var script = files.state().resolve(SCRIPT);
         CephFiles.write(script, script(), CephFiles.PUBLIC);

@@ -20,7 +20,7 @@ record OsdDisk(Path device) {
     private static final int ERASED = 1 << 20;
     private static final long GIB = 1L << 30;
 
-    /// The label's offset, and those of the copies that Ceph 19 keeps.
+    /// The byte offsets of the BlueStore label on a disk, and of the copies that Ceph 19 keeps.
     private static final List<Long> LABELS = List.of(0L, GIB, 10 * GIB, 100 * GIB, 1000 * GIB);
 
     /// The exit status of `blkid` for a device without any signature.

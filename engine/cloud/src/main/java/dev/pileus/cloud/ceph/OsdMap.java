@@ -23,11 +23,11 @@ record OsdMap(List<Osd> osds, Set<String> hosts, Map<String, Integer> copies) {
         copies = Map.copyOf(copies);
     }
 
-    /// One OSD.
+    /// A Ceph OSD with its host, CRUSH weight and state.
     ///
     /// @param host empty if it has no place in the CRUSH map
     /// @param weight in the CRUSH map, in TiB
-    /// @param address its public one, with a port; meaningless unless it is up
+    /// @param address its public address, with a port; meaningless unless it is up
     /// @param everUp whether it has been in service at any time
     /// @param noout whether that flag is set for it, its host or the cluster
     record Osd(
@@ -40,7 +40,8 @@ record OsdMap(List<Osd> osds, Set<String> hosts, Map<String, Integer> copies) {
             boolean in,
             boolean everUp,
             boolean noout) {
-        /// Returns whether Ceph places data on it.
+        /// Returns whether Ceph places data on this OSD: it is `in` and has a positive CRUSH
+        /// weight.
         boolean takesData() {
             return in && weight > 0;
         }
@@ -106,19 +107,20 @@ record OsdMap(List<Osd> osds, Set<String> hosts, Map<String, Integer> copies) {
         return on(members).stream().map(Osd::id).toList();
     }
 
-    /// Returns the OSDs of all other members on which Ceph places data.
+    /// Returns the OSDs on which Ceph places data, except those of the given members.
     List<Osd> takingDataWithout(Collection<String> members) {
         return osds.stream()
                 .filter(osd -> osd.takesData() && !members.contains(osd.host()))
                 .toList();
     }
 
-    /// Returns the other members that have an OSD which is down and not yet replaced, sorted.
+    /// Returns the sorted names of the members, except the given ones, that have an OSD which is
+    /// down but still assigned data.
     List<String> downWithout(Collection<String> members) {
         return hostsOf(takingDataWithout(members).stream().filter(osd -> !osd.up()).toList());
     }
 
-    /// Returns the largest size of any pool; 0 without pools.
+    /// Returns the highest replica count of any Ceph pool; 0 without pools.
     int mostCopies() {
         return copies.values().stream().mapToInt(size -> size).max().orElse(0);
     }

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.UUID;
 import tools.jackson.core.JacksonException;
 
-/// What this computer remembers of an OSD. It is saved before Ceph hears of the OSD, so that a
-/// repeated call finds the same id through the UUID.
+/// The local record of an OSD that Pileus creates on this computer. It is saved before the OSD is
+/// registered with Ceph, so that a repeated call finds the same OSD ID through the UUID.
 ///
 /// @param version of the file's format
 /// @param source the disk's path when it was added, or the name of a loop file

@@ -17,9 +17,9 @@ final class Polling {
 
     private Polling() {}
 
-    /// Returns when the condition holds.
+    /// Polls once a second until the condition holds.
     ///
-    /// @throws CloudException with the notice, after five minutes
+    /// @throws CloudException with the notice `late`, after five minutes
     static void until(BooleanSupplier condition, Notice late) {
         long start = System.nanoTime();
         while (!condition.getAsBoolean()) {

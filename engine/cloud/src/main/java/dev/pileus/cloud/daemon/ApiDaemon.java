@@ -28,9 +28,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// A daemon behind its unix socket, or a cluster behind a trusted connection. Thread-safe.
+/// Sets up Incus, LXD or the Pileus engine through its REST API, over a unix socket or a trusted
+/// connection to a cluster. Thread-safe.
 public final class ApiDaemon implements DaemonSetup {
-    /// A daemon that formats a disk or waits for an election answers late.
+    /// The timeouts of API requests; long because a daemon answers late while it formats a disk or
+    /// waits for an election.
     private static final Timeouts PATIENT = Timeouts.DEFAULT.patient(Duration.ofMinutes(2));
 
     private static final Duration OPERATION_LIMIT = Duration.ofMinutes(10);
@@ -211,7 +213,8 @@ public final class ApiDaemon implements DaemonSetup {
         return own;
     }
 
-    /// A daemon that changes its certificate may lose the operation, so its state decides then.
+    /// Waits for a bootstrap or join operation. A daemon that changes its certificate may lose the
+    /// operation; it then counts as successful if the server is clustered.
     private void await(Accepted accepted) {
         if (!(accepted instanceof Accepted.Running(var operation))) {
             return;

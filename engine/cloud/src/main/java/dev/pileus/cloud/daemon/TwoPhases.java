@@ -22,8 +22,8 @@ final class TwoPhases {
         this.api = api;
     }
 
-    /// Returns whether the daemon takes a member's key. Those without `source.wipe` overwrite a
-    /// disk anyway.
+    /// Returns whether the daemon supports a member-specific config key. Only `source.wipe` may be
+    /// unsupported, and daemons without it overwrite a disk anyway.
     boolean isKnown(String key) {
         return !key.equals("source.wipe") || api.server().get().has("storage_pool_source_wipe");
     }
@@ -34,7 +34,8 @@ final class TwoPhases {
                 pools.list().stream().filter(one -> one.name().equals(pool.name())).findFirst();
         Function<Map<String, String>, StoragePool.NewStoragePool> body =
                 config -> new StoragePool.NewStoragePool(pool.name(), pool.type(), "", config);
-        // a pending definition holds nothing, and may have other keys than are chosen now
+        // Deletes a pending pool to define it again: it holds no data, and may have other keys than
+        // those chosen in this run.
         var status = present.map(StoragePool::status).orElse("");
         if (status.equals(PENDING)) {
             pools.delete(pool.name());
@@ -54,7 +55,8 @@ final class TwoPhases {
                         .findFirst();
         Function<Map<String, String>, Network.NewNetwork> body =
                 config -> new Network.NewNetwork(network.name(), network.type(), "", config);
-        // an unfinished network holds nothing, and its settings could not be corrected otherwise
+        // Deletes an unfinished network to define it again: it is not in use, and its settings
+        // could not be corrected otherwise.
         var status = present.map(Network::status).orElse("");
         if (present.isPresent() && !status.equals(StoragePool.CREATED)) {
             networks.delete(Project.DEFAULT, network.name());
@@ -81,7 +83,8 @@ final class TwoPhases {
                     });
             create.accept(wanted.config());
         } else if (!status.equals(StoragePool.CREATED)) {
-            // servers refuse the shared keys when they repeat a creation that has failed
+            // Retries a failed creation without config, since servers refuse the cluster-wide keys
+            // on a repeat.
             create.accept(Map.of());
         }
     }

@@ -6,7 +6,8 @@ import java.util.Objects;
 import java.util.Optional;
 import javax.jmdns.ServiceInfo;
 
-/// What a waiting server says about itself on one interface. Any host on the LAN can forge it.
+/// The mDNS announcement of a server that waits in `cloud join`, on one interface. Any host on the
+/// LAN can forge it.
 ///
 /// @param id differs for each run of `cloud join`
 /// @param address an IP address, and the port
@@ -22,7 +23,8 @@ public record Announcement(String id, String name, String version, HostAddress a
         return ServiceInfo.create(TYPE, instance, address.port(), 0, 0, text);
     }
 
-    /// Reads a record; empty if it is incomplete, or its address is no IP address.
+    /// Parses an announcement from an mDNS service record; empty if the record is incomplete, or
+    /// its address is not an IP address.
     static Optional<Announcement> of(ServiceInfo service) {
         var id = text(service, "id");
         try {

@@ -23,7 +23,8 @@ import org.slf4j.LoggerFactory;
 public final class MulticastDns implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MulticastDns.class);
 
-    /// JmDNS asks only during its first second, and multicast packets get lost.
+    /// The interval at which the mDNS query is repeated: JmDNS queries only during its first
+    /// second, and multicast packets get lost.
     private static final Duration QUERY_INTERVAL = Duration.ofSeconds(5);
 
     private static final int MOST_SERVICES = 1024;
@@ -32,7 +33,8 @@ public final class MulticastDns implements AutoCloseable {
     private final CountDownLatch closing = new CountDownLatch(1);
     private final CountDownLatch closed;
 
-    /// Hears of announcements, possibly several times, on threads of JmDNS.
+    /// Receives the mDNS announcements and withdrawals of waiting servers, possibly several times
+    /// each, on JmDNS's threads.
     public interface Receiver {
         void announced(Announcement announcement);
 
@@ -49,7 +51,8 @@ public final class MulticastDns implements AutoCloseable {
         var responders = new LinkedHashMap<LanInterface, JmDNS>();
         for (var lan : interfaces) {
             try {
-                // a name of its own avoids a reverse look-up, and a conflict with Avahi
+                // Gives the responder a unique host name, which avoids a reverse DNS look-up and a
+                // conflict with Avahi.
                 responders.put(lan, JmDNS.create(lan.prefix().address(), uniqueLabel()));
             } catch (IOException e) {
                 LOG.warn("Cannot use mDNS on {}: {}", lan, e.toString());
@@ -81,8 +84,9 @@ public final class MulticastDns implements AutoCloseable {
         return List.copyOf(announced);
     }
 
-    /// Reports the announcements of addresses in the subnets of the interfaces. Others are dropped,
-    /// so that a forged one cannot direct connections beyond the LAN.
+    /// Starts listening for mDNS announcements, and reports those whose address is in the subnet of
+    /// the receiving interface. Drops the rest, so that a forged one cannot direct connections
+    /// beyond the LAN.
     public void browse(Receiver receiver) {
         responders.forEach((lan, responder) ->
                 Thread.ofVirtual()
@@ -111,7 +115,7 @@ public final class MulticastDns implements AutoCloseable {
         }
     }
 
-    /// Waits until [#close] has had its effect, or the time is up.
+    /// Waits until the mDNS responders have shut down after [#close], or until the time limit.
     public void awaitClosed(Duration limit) throws InterruptedException {
         var _ = closed.await(limit.toMillis(), TimeUnit.MILLISECONDS);
     }

@@ -28,7 +28,8 @@ record BlockDevice(
         List<BlockDevice> children) {
     private static final String COLUMNS = "NAME,TYPE,SIZE,RO,ROTA,MODEL,WWN,SERIAL,MOUNTPOINT";
 
-    /// Lists the devices that are built on no other.
+    /// Lists the top-level block devices from `lsblk`, each with its partitions and stacked devices
+    /// as children.
     static List<BlockDevice> list(Programs programs) {
         var json = programs.output("lsblk", "--json", "--bytes", "--paths", "--output", COLUMNS);
         try {
@@ -58,7 +59,7 @@ record BlockDevice(
         return node.hasNonNull(key) ? node.path(key).asString().strip() : "";
     }
 
-    /// util-linux before 2.33 writes `"1"` for `true`.
+    /// Reads a boolean column of `lsblk`'s JSON. util-linux before 2.33 writes `"1"` for `true`.
     private static boolean flag(JsonNode node, String key) {
         return List.of("true", "1").contains(text(node, key));
     }
@@ -80,7 +81,7 @@ record BlockDevice(
         return children.stream().filter(BlockDevice::isPartition).toList();
     }
 
-    /// Returns this device and all that lie on it.
+    /// Returns this device with all its partitions and the devices stacked on them.
     Stream<BlockDevice> tree() {
         return Stream.concat(Stream.of(this), children.stream().flatMap(BlockDevice::tree));
     }

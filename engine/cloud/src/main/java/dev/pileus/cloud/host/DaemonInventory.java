@@ -15,15 +15,19 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What the local daemon says of itself.
+/// The state of this computer's daemon (Pileus engine, Incus or LXD) as its API reports it:
+/// product, cluster membership, existing resources and storage drivers.
 ///
 /// @param drivers the storage drivers that it supports; empty if it does not say
 /// @param snap whether it is LXD's snap, which brings its own programs
 record DaemonInventory(Daemon daemon, List<String> drivers, boolean snap) {
-    /// Lets systemd start a daemon that is activated by its socket.
+    /// The timeouts of requests to the local daemon; long enough for systemd to start a
+    /// socket-activated daemon.
     private static final Timeouts TIMEOUTS = Timeouts.DEFAULT.patient(Duration.ofMinutes(1));
 
-    /// @throws CloudException if the daemon does not answer every question
+    /// Queries the local daemon through its unix socket.
+    ///
+    /// @throws CloudException if any request fails, or the daemon does not trust this client
     static DaemonInventory read(Path socket) {
         try (var client = ServerClient.open(ClientSettings.unix(socket).with(TIMEOUTS))) {
             var server = client.server().get();
@@ -50,7 +54,9 @@ record DaemonInventory(Daemon daemon, List<String> drivers, boolean snap) {
         }
     }
 
-    /// Leaves out a cluster's volumes: a member joins nothing, and its pools may be pending.
+    /// Lists the daemon's instances, pools, custom volumes and managed networks, which a join would
+    /// erase or collide with. Skips the volumes on a cluster member: it will not join, and its
+    /// pools may be pending.
     private static List<String> holdings(ServerApi api, boolean clustered) {
         var holdings = new ArrayList<String>();
         for (var instance : api.instances().list()) {

@@ -19,7 +19,7 @@ public final class DaemonSocket {
                     new Kind("incus", "INCUS_DIR", List.of("var/lib/incus", "run/incus")),
                     new Kind("lxd", "LXD_DIR", List.of("var/snap/lxd/common/lxd", "var/lib/lxd")));
 
-    /// The words that choose a daemon.
+    /// The names by which a daemon is chosen: `pileus`, `incus` and `lxd`.
     public static final List<String> NAMES = KINDS.stream().map(Kind::name).toList();
 
     private DaemonSocket() {}
@@ -34,6 +34,9 @@ public final class DaemonSocket {
         return find(choice, System.getenv(), Path.of("/"));
     }
 
+    /// Finds the socket of the chosen daemon, or of the only one, with the given environment
+    /// variables and file system root.
+    ///
     /// @param root the folder below which the usual folders lie
     static Path find(String choice, Map<String, String> environment, Path root) {
         if (!choice.isEmpty() && !NAMES.contains(choice)) {
@@ -48,7 +51,8 @@ public final class DaemonSocket {
                         .stream().flatMap(kind -> kind.places(environment, root).stream()).toList();
         var found = new ArrayList<Place>();
         for (var place : places) {
-            // a socket that only root can see may exist, and then rules out guessing another
+            // Counts a socket that this user cannot check as present: it may exist, so another
+            // daemon must not be chosen by default.
             if (place.mayExist() && found.stream().noneMatch(place::isSameAs)) {
                 found.add(place);
             }
@@ -78,7 +82,9 @@ public final class DaemonSocket {
     }
 
     private record Kind(String name, String variable, List<String> folders) {
-        /// The installed launcher always sets `PILEUS_DIR` to the usual folder, which is no choice.
+        /// Returns whether this daemon's environment variable names a non-default folder, which
+        /// counts as choosing the daemon. The default folder does not, since the installed launcher
+        /// always sets `PILEUS_DIR` to it.
         boolean isMoved(Map<String, String> environment, Path root) {
             return !places(Map.of(), root).containsAll(places(environment, root));
         }

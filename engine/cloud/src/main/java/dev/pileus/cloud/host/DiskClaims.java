@@ -19,7 +19,8 @@ final class DiskClaims {
     private static final int HEAD = 4 << 20;
     private static final int LABEL = 4096;
 
-    /// Where Ceph 19 keeps copies of an OSD's label, which `wipefs` does not know.
+    /// The byte offsets at which Ceph 19 keeps copies of an OSD's label, which `wipefs` does not
+    /// erase.
     private static final List<Long> LABEL_COPIES =
             List.of(1L << 30, 10L << 30, 100L << 30, 1000L << 30);
 
@@ -35,7 +36,8 @@ final class DiskClaims {
         this.files = files;
     }
 
-    /// Erases the disk unless that is done, and returns its most stable path.
+    /// Erases a chosen disk unless this set-up has already erased it, and returns its most stable
+    /// device path.
     String claim(String setupId, DiskChoice choice) {
         var setup = store.require(setupId);
         var earlier =
@@ -83,12 +85,14 @@ final class DiskClaims {
         return new Claim(choice.identity(), disk.hardware(), content.signatures(), false);
     }
 
-    /// Begins with the partitions, whose signatures would reappear under a new table. `wipefs`
-    /// opens each device exclusively, and so refuses one that was mounted since the check.
+    /// Erases the signatures of a disk, beginning with its partitions, whose signatures would
+    /// reappear under a new partition table. `wipefs` opens each device exclusively, and so refuses
+    /// one that was mounted since the check.
     private void erase(WholeDisk disk) {
         var partitions = disk.device().partitions();
         for (var partition : partitions) {
-            // an extended partition has one or two sectors, and only the table of the logical ones
+            // Skips extended partitions, which have one or two sectors and hold only the table of
+            // the logical partitions.
             if (files.exists(partition.path()) && partition.size() > LABEL) {
                 programs.output("wipefs", "--all", partition.path());
             }
@@ -96,7 +100,8 @@ final class DiskClaims {
         programs.output("wipefs", "--all", disk.path());
         zeroLabels(disk);
         if (!partitions.isEmpty()) {
-            // fails if wipefs has already made the kernel drop them
+            // Removes the partitions from the kernel, ignoring the exit status: `partx` fails if
+            // `wipefs` has already made the kernel drop them.
             programs.run("partx", "--delete", disk.path());
         }
         var after = find(one -> one.hardware().equals(disk.hardware()));
@@ -105,7 +110,8 @@ final class DiskClaims {
         }
     }
 
-    /// `wipefs` removes only magic numbers, and Ceph reads the first blocks of a new OSD.
+    /// Zeroes the first 4 MiB of a disk and the copies of Ceph's label. `wipefs` removes only magic
+    /// numbers, and Ceph reads the first blocks of a new OSD.
     private void zeroLabels(WholeDisk disk) {
         try (var device = FileChannel.open(files.path(disk.path()), StandardOpenOption.WRITE)) {
             zero(device, 0, HEAD);

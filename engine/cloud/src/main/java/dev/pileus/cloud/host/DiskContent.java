@@ -33,9 +33,13 @@ record DiskContent(List<Signature> signatures, List<Long> partitions) {
     private static final String LVM = "LVM2_member";
     private static final String ZFS = "zfs_member";
 
+    /// A file system, partition table or other signature that `wipefs` finds on a device.
+    ///
     /// @param type as libblkid names it, such as `ext4` or `gpt`
     record Signature(String type, String uuid) {}
 
+    /// Probes a disk and its partitions for signatures.
+    ///
     /// @throws CloudException if any part of the disk cannot be probed
     static DiskContent read(BlockDevice disk, Programs programs, SystemFiles files) {
         readEdges(disk, files);
@@ -50,7 +54,8 @@ record DiskContent(List<Signature> signatures, List<Long> partitions) {
                 disk.partitions().stream().map(BlockDevice::size).toList());
     }
 
-    /// `wipefs` reports a disk that fails to read as one without signatures.
+    /// Verifies that the first and last MiB of a disk are readable, since `wipefs` reports an
+    /// unreadable disk as having no signatures.
     private static void readEdges(BlockDevice disk, SystemFiles files) {
         var buffer = new byte[(int) Math.min(EDGE, disk.size())];
         try (var device = new RandomAccessFile(files.path(disk.path()).toFile(), "r")) {
@@ -68,7 +73,7 @@ record DiskContent(List<Signature> signatures, List<Long> partitions) {
         var json = programs.run(command, "", LIMIT).orThrow();
         try {
             var answer = Json.mapper().readTree(json);
-            // some versions print nothing for a blank disk
+            // Accepts empty output, since some versions of `wipefs` print nothing for a blank disk.
             if (!json.isBlank() && !answer.path("signatures").isArray()) {
                 throw CloudException.of("host.output", "wipefs");
             }
@@ -96,7 +101,8 @@ record DiskContent(List<Signature> signatures, List<Long> partitions) {
         return signatures.stream().anyMatch(signature -> signature.type.equals(type));
     }
 
-    /// Returns a digest of the disk and of this content.
+    /// Returns a digest of the disk's hardware identity, partition sizes and signatures, which
+    /// reveals a change after the disk was chosen.
     String identity(WholeDisk disk) {
         var text = new StringBuilder(disk.hardware()).append(partitions);
         signatures.forEach(one -> text.append('\n').append(one.type).append(' ').append(one.uuid));
@@ -110,7 +116,8 @@ record DiskContent(List<Signature> signatures, List<Long> partitions) {
         }
     }
 
-    /// Says what an erase would destroy; empty for a blank disk.
+    /// Returns a warning that describes the partitions or data that erasing the disk would destroy;
+    /// empty for a blank disk.
     Optional<Notice> description() {
         if (isEmpty()) {
             return Optional.empty();

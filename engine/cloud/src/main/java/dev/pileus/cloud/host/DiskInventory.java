@@ -11,7 +11,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Decides for each disk whether it may be chosen. Only reads.
+/// Decides for each disk of this computer whether it may be chosen for a storage pool or an OSD.
+/// Writes nothing.
 final class DiskInventory {
     private static final int SMALLEST_GIB = 1;
 
@@ -19,6 +20,8 @@ final class DiskInventory {
     private final SystemFiles files;
     private final Predicate<String> isHeld;
 
+    /// Creates an inventory of this computer's disks.
+    ///
     /// @param isHeld tells by its path whether a device is opened exclusively
     DiskInventory(Programs programs, SystemFiles files, Predicate<String> isHeld) {
         this.programs = programs;
@@ -26,8 +29,8 @@ final class DiskInventory {
         this.isHeld = isHeld;
     }
 
-    /// Describes the disks. Leaves out mounted loop devices, such as snaps, unless they are
-    /// claimed.
+    /// Describes each disk and whether it can be used. Leaves out mounted loop devices, such as
+    /// snaps, unless the set-up has claimed them.
     List<Disk> report(List<Claim> claims) {
         return disks().stream()
                 .filter(disk ->
@@ -41,6 +44,8 @@ final class DiskInventory {
         return WholeDisk.list(programs, files);
     }
 
+    /// Reads the partitions and signatures of a disk.
+    ///
     /// @throws CloudException if the disk cannot be probed
     DiskContent content(WholeDisk disk) {
         return DiskContent.read(disk.device(), programs, files);
@@ -114,7 +119,8 @@ final class DiskInventory {
                 : Optional.empty();
     }
 
-    /// Includes the loop devices on the disk, which neither the kernel nor `lsblk` counts.
+    /// Returns the names of the devices stacked on a disk, such as LVM volumes. Includes loop
+    /// devices backed by it, which neither the kernel nor `lsblk` counts as holders.
     private List<String> holders(BlockDevice disk) {
         var paths = disk.tree().map(BlockDevice::path).toList();
         var stacked = disk.tree().skip(1).filter(one -> !one.isPartition()).map(BlockDevice::name);
