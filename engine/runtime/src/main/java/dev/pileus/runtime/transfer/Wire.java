@@ -42,7 +42,8 @@ final class Wire {
         }
     }
 
-    /// Writes one stream. Closing is left to the owner of the underlying stream.
+    /// Writes a difference or index stream with its header and checksum. The owner of the
+    /// underlying stream closes it.
     static final class Output extends DataOutputStream {
         private final CRC32C checksum;
 
