@@ -36,7 +36,8 @@ public record SnapshotSettings(
                     "S", "seconds", "M", "minutes", "H", "hours", "d", "days", "w", "weeks", "m",
                     "months", "y", "years");
 
-    /// A value, and the last of the instance's profiles that sets it.
+    /// A config value inherited from a profile, and the name of the last of the instance's profiles
+    /// that sets it.
     public record Inherited(String value, String profile) {}
 
     public SnapshotSettings {
@@ -62,7 +63,7 @@ public record SnapshotSettings(
         return new SnapshotSettings(false, instance.config(), inherited);
     }
 
-    /// Returns the keys that this kind of object has.
+    /// Returns the `snapshots.*` keys that apply: a volume lacks `snapshots.schedule.stopped`.
     public List<String> keys() {
         return ofVolume
                 ? List.of(SCHEDULE, EXPIRY, PATTERN)
@@ -76,14 +77,15 @@ public record SnapshotSettings(
                 : Stream.concat(TIMED.stream(), Stream.of("@startup", NEVER)).toList();
     }
 
-    /// Returns a copy in which some own values are replaced.
+    /// Returns a copy in which some of the instance's or volume's own values are replaced.
     public SnapshotSettings with(Map<String, String> changes) {
         var changed = new HashMap<>(own);
         changed.putAll(changes);
         return new SnapshotSettings(ofVolume, changed, inherited);
     }
 
-    /// Returns the value that takes effect; empty if there is none.
+    /// Returns a key's effective value, its own or else one inherited from a profile; empty if
+    /// there is none.
     public String value(String key) {
         return applying(key).map(Inherited::value).orElse(own.getOrDefault(key, ""));
     }
@@ -109,7 +111,7 @@ public record SnapshotSettings(
         return !entries(value(SCHEDULE)).stream().allMatch(NEVER::equals);
     }
 
-    /// Returns a schedule as short as a table needs it; an empty text if there is none.
+    /// Returns a short form of a schedule for a table cell; an empty text if there is none.
     public static Phrase brief(String schedule) {
         var entries = entries(schedule);
         if (entries.stream().allMatch(NEVER::equals)) {
@@ -127,7 +129,7 @@ public record SnapshotSettings(
                 .toList();
     }
 
-    /// Says a key's value in words. The tone is `DANGER` for a value that servers refuse or
+    /// Describes a key's value in words. The tone is `DANGER` for a value that servers refuse or
     /// misread, and `CAUTION` for a schedule without an expiry.
     public Remark explain(String key) {
         return switch (key) {
@@ -147,7 +149,8 @@ public record SnapshotSettings(
         };
     }
 
-    /// Returns the faults of the object's own values.
+    /// Returns the errors in the `snapshots.*` values set on the instance or volume itself,
+    /// ignoring inherited ones.
     public List<Remark> faults() {
         return keys().stream()
                 .filter(key -> applying(key).isEmpty())
@@ -161,7 +164,8 @@ public record SnapshotSettings(
         if (entries.isEmpty()) {
             return new Remark(Tone.NEUTRAL, Phrase.of("schedule.alias.never"));
         }
-        // Incus and LXD accept this, but split it at every comma and skip the pieces
+        // Rejects a list of schedules in which a cron expression has commas: Incus and LXD accept
+        // it, but split it at every comma and skip the pieces.
         if (entries.size() > 1 && entries.stream().anyMatch(entry -> entry.contains(","))) {
             return fault("schedule.mixed");
         }

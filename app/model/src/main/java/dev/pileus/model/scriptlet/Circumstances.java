@@ -1,23 +1,26 @@
 package dev.pileus.model.scriptlet;
 
-/// One of the states in which a server may find the cluster when it runs a scriptlet.
+/// One possible state of the cluster at the moment when the server runs a placement scriptlet.
 ///
 /// @param executing the member that runs the scriptlet
 /// @param evacuating whether that member is being evacuated, and so is no candidate
 /// @param lingering how many of the newest moves still count as creations on their targets
 public record Circumstances(
         String executing, boolean evacuating, PredictedMoves moves, int lingering, Order order) {
-    /// The order of candidates.
+    /// The order in which the candidate members are passed to the placement scriptlet.
     public enum Order {
-        /// As in the member list; Incus up to 6.0.2 and LXD do not sort.
+        /// The candidates are in member list order; Incus up to 6.0.2 and LXD do not sort them.
         LISTED,
-        /// The fewest instances first, and otherwise as in the member list.
+        /// The candidates with the fewest instances come first; ties are in member list order.
         FEWEST_FIRST,
-        /// The fewest instances first, and otherwise against the member list.
+        /// The candidates with the fewest instances come first; ties are in reverse member list
+        /// order.
         TIES_REVERSED,
-        /// The most instances first. No server does so; it reveals whether the order matters.
+        /// The candidates with the most instances come first. No server sorts so; it tests whether
+        /// the scriptlet depends on the order.
         REVERSED,
-        /// As [#FEWEST_FIRST] with the first member last, for the same purpose.
+        /// The candidates are sorted by fewest instances, with the first moved to the end, to test
+        /// whether the scriptlet depends on the order.
         ROTATED
     }
 

@@ -15,16 +15,18 @@ import java.util.Map;
 import java.util.function.LongConsumer;
 import tools.jackson.databind.JsonNode;
 
-/// The parts of a cluster image that scriptlets ask for, arranged for many questions. Not
+/// The cached cluster data that placement scriptlets query, indexed for repeated lookups. Not
 /// thread-safe.
 final class ClusterIndex {
-    /// The order of a server's database, as far as the API shows it.
+    /// Orders instances as a server's database does, as far as the API shows it: the default
+    /// project first, then by project and name.
     static final Comparator<Instance> ORDER =
             Comparator.comparing((Instance one) -> !one.project().equals(Project.DEFAULT))
                     .thenComparing(Instance::project)
                     .thenComparing(Instance::name);
 
-    /// The cost of unpacking one compressed byte of resources.
+    /// The interpreter steps charged for unpacking one compressed byte of a member's resources
+    /// document.
     private static final int STEPS_PER_BYTE = 2;
 
     private final ClusterImage image;
@@ -33,7 +35,7 @@ final class ClusterIndex {
     private final Map<String, Integer> creations = new HashMap<>();
     private final Map<String, JsonNode> resources = new HashMap<>();
 
-    /// Thrown when a scriptlet asks for something that the image lacks.
+    /// Thrown when a scriptlet asks for cluster data that the console has not read.
     static final class UnreadException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -49,7 +51,9 @@ final class ClusterIndex {
         }
     }
 
-    /// @param charge receives the steps that the work for an answer costs
+    /// Indexes the instances and the running creations by member.
+    ///
+    /// @param charge receives the interpreter steps that answering a query costs
     ClusterIndex(ClusterImage image, LongConsumer charge) {
         this.image = image;
         this.charge = charge;
@@ -85,7 +89,9 @@ final class ClusterIndex {
                 _ -> unpack(report(member).resources().orElseThrow(ClusterIndex::unreadMember)));
     }
 
-    /// @throws UnreadException unless the image has all of that part
+    /// Checks that one part of the cluster's state, such as the instances, is completely known.
+    ///
+    /// @throws UnreadException if the part is not current, or access is restricted
     void require(Part part) {
         if (!image.isCurrent(part) || image.isRestricted()) {
             throw new UnreadException(Uncertainty.UNREAD_CLUSTER);

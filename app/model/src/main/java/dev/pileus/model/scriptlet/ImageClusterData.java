@@ -20,13 +20,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/// Answers the questions of one run from a cluster image and the moves predicted so far, and notes
-/// what was asked.
+/// Answers the cluster queries of one simulated scriptlet run from the cached cluster state and the
+/// moves predicted so far, and records what was queried.
 final class ImageClusterData implements ClusterData {
-    /// More requests to other members may not fit into the five seconds of an evacuation.
+    /// The number of requests to other members above which a scriptlet may exceed its five seconds
+    /// during an evacuation.
     private static final int MANY_REQUESTS = 100;
 
-    /// More queries, or more instances in their answers, come near the limits of our engine.
+    /// The number of queries and returned instances above which a scriptlet comes near the limits
+    /// of the Pileus engine.
     private static final int MANY_RECORDS = 2_000;
 
     private final ClusterIndex index;
@@ -47,7 +49,8 @@ final class ImageClusterData implements ClusterData {
         return askedForInstances;
     }
 
-    /// Returns whether an answer has depended on the instances that count as being created.
+    /// Returns whether the scriptlet has queried anything that depends on the number of instances
+    /// being created.
     boolean askedForPending() {
         return askedForPending;
     }
@@ -56,12 +59,13 @@ final class ImageClusterData implements ClusterData {
         return requests > MANY_REQUESTS || records > MANY_RECORDS;
     }
 
-    /// Returns the number by which servers sort candidates.
+    /// Returns a member's instance count including pending creations, by which servers sort the
+    /// candidates.
     int weight(String member) {
         return index.instancesOn(member).size() + now.moves().change(member) + pending("", member);
     }
 
-    /// Returns members in the order in which the server offers them.
+    /// Returns the candidate members in the order in which the server passes them to the scriptlet.
     ///
     /// @param listed in the order of the member list
     List<ClusterMember> ordered(List<ClusterMember> listed) {
@@ -165,7 +169,7 @@ final class ImageClusterData implements ClusterData {
         var there = index.instancesOn(location);
         var moved = now.moves().newest(Integer.MAX_VALUE);
         RunBudget.step(there.size() + (long) moved.size());
-        // only the member that is evacuated has lost instances
+        // Excludes moved instances from their old location, which can only be the evacuated member.
         var gone =
                 location.isEmpty() || location.equals(now.executing())
                         ? moved.stream().map(InstanceKey::of).collect(Collectors.toSet())
@@ -176,7 +180,8 @@ final class ImageClusterData implements ClusterData {
                 .filter(one -> matches(project, one.project()));
     }
 
-    /// Counts running creations for every project, since operations do not name theirs.
+    /// Returns the number of instances that count as being created on a member. Running creations
+    /// count for every project, since operations do not name theirs.
     private int pending(String project, String location) {
         int count = index.creationsOn(location);
         for (var one : lingering) {

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/// Builds the `request` of a scriptlet as servers do.
+/// Builds the `request` argument of a placement scriptlet as servers do.
 public final class PlacementRequests {
     private PlacementRequests() {}
 
@@ -34,8 +34,8 @@ public final class PlacementRequests {
                         false));
     }
 
-    /// Returns the request for creating an instance, with its profiles applied; empty if the image
-    /// lacks one of them.
+    /// Returns the scriptlet request for creating an instance, with its profiles applied; empty if
+    /// one of the profiles is unknown.
     public static Optional<PlacementRequest> ofNew(
             ClusterImage image, String project, NewInstance instance) {
         var names = Objects.requireNonNullElse(instance.profiles(), List.of("default"));

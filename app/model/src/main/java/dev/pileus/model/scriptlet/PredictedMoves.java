@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The moves that a forecast has assumed so far. Immutable; longer histories share shorter ones.
+/// The instance moves that an evacuation forecast has assumed so far. Immutable; a longer sequence
+/// shares the shorter one that it extends.
 public final class PredictedMoves {
     public static final PredictedMoves NONE = new PredictedMoves(null, null, Map.of(), 0);
 
@@ -44,7 +45,8 @@ public final class PredictedMoves {
         return size;
     }
 
-    /// Returns by how many instances a member has grown.
+    /// Returns the change in a member's instance count that these moves cause; negative for the
+    /// source.
     int change(String member) {
         return changes.getOrDefault(member, 0);
     }

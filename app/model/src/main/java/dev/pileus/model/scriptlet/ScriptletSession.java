@@ -16,18 +16,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// Runs one scriptlet over one cluster image, for any number of instances, within one allowance of
-/// steps. Asks no server. Not thread-safe.
+/// Simulates one placement scriptlet on the cached cluster state, for any number of instances,
+/// within one budget of interpreter steps. Asks no server. Not thread-safe.
 public final class ScriptletSession {
-    /// The cost of starting a run.
+    /// The interpreter steps charged for starting one run of the scriptlet.
     private static final int STEPS_PER_RUN = 300;
 
-    /// A run of more steps takes a server about a second.
+    /// The number of interpreter steps above which a run counts as heavy; a server needs about a
+    /// second for them.
     private static final int MANY_STEPS = 10_000_000;
 
     private static final int MOST_LOG_LINES = 100;
 
-    /// The fields of a member's state and resources that change by themselves.
+    /// Matches the fields of a member's state and resources that change by themselves, such as load
+    /// and used memory.
     private static final Pattern CHANGING =
             Pattern.compile(
                     "ClusterMemberSysInfo\\.(?!total_).*|ResourcesLoad\\..*|ResourcesStoragePool.*"
@@ -37,21 +39,21 @@ public final class ScriptletSession {
     private final Optional<DryRuns> runs;
     private final ClusterIndex index;
 
-    /// What the result of a run has rested on.
+    /// The inputs on which the result of a scriptlet run depends.
     public enum Basis {
-        /// Members, and therefore perhaps their order.
+        /// The result depends on the candidate members, and therefore perhaps on their order.
         MEMBERS,
         INSTANCES,
-        /// The number of instances that are being created.
+        /// The result depends on the number of instances that are being created.
         PENDING,
         CHANGING_FIGURES,
         MUCH_WORK
     }
 
-    /// One run.
+    /// The result of one simulated scriptlet run, with its target, its inputs and its log.
     ///
-    /// @param target where the server then puts the instance; empty if the run has not ended well,
-    ///   or there is no member to take
+    /// @param target where the server then puts the instance; empty if the run has failed or not
+    ///     ended, or there is no member to take
     public record Run(
             ScriptletResult result, Optional<String> target, Set<Basis> basis, List<LogLine> log) {
         public Run {
@@ -75,13 +77,14 @@ public final class ScriptletSession {
         }
     }
 
-    /// Returns whether a quarter of the allowance is left, so that less likely cases can be tried
-    /// without starving the likeliest ones.
+    /// Returns whether more than a quarter of the step budget is left, so that less likely cluster
+    /// states can be simulated without starving the likeliest ones.
     public boolean hasStepsToSpare() {
         return stepsLeft() > setup.steps() / 4;
     }
 
-    /// Returns the members in the order in which the server would offer them.
+    /// Returns the candidate members in the order in which the server would pass them to the
+    /// scriptlet.
     public List<ClusterMember> ordered(List<ClusterMember> eligible, Circumstances now) {
         charge(2L * eligible.size());
         return new ImageClusterData(index, now).ordered(eligible);
@@ -136,8 +139,9 @@ public final class ScriptletSession {
         }
     }
 
-    /// Without a choice, a move never ends on the member that runs the scriptlet, which is the
-    /// instance's own.
+    /// Returns the member that the scriptlet chose or, if it chose none, the least loaded
+    /// candidate. For a move, that fallback excludes the instance's own member, which runs the
+    /// scriptlet.
     private static Optional<String> target(
             ScriptletResult result,
             PlacementRequest request,

@@ -2,20 +2,22 @@ package dev.pileus.model.scriptlet;
 
 import dev.pileus.model.store.ClusterImage;
 
-/// A scriptlet, and how much work a forecast may spend on it. The work is counted in steps instead
-/// of time, so that equal images give equal plans.
+/// A placement scriptlet, and how much work a forecast may spend on it. The work is counted in
+/// interpreter steps instead of time, so that equal cluster states give equal plans.
 ///
 /// @param source empty for placement without a scriptlet
-/// @param steps the allowance of one forecast, for all of its runs together
+/// @param steps the budget of one forecast, for all of its runs together
 /// @param keepsLog whether verdicts hold what the scriptlet has logged
 public record ScriptletSetup(String source, long steps, boolean keepsLog) {
     /// The server setting that holds the scriptlet.
     public static final String KEY = "instances.placement.scriptlet";
 
-    /// A few tenths of a second at worst, since the user waits for the plan.
+    /// The interpreter step budget for a plan: a few tenths of a second at worst, since the user
+    /// waits for it.
     private static final long PLAN_STEPS = 2_000_000;
 
-    /// A few seconds, which is as long as servers wait for one instance of an evacuation.
+    /// The interpreter step budget for a trial: a few seconds, which is as long as servers wait for
+    /// one instance of an evacuation.
     private static final long TRIAL_STEPS = 50_000_000;
 
     /// Returns the setup for plans under the cluster's present scriptlet.
@@ -23,12 +25,13 @@ public record ScriptletSetup(String source, long steps, boolean keepsLog) {
         return forPlan(image.server().config().getOrDefault(KEY, ""));
     }
 
-    /// Returns a setup that is quick enough for any thread.
+    /// Returns a setup with the small step budget of a plan, which is quick enough for any thread.
     public static ScriptletSetup forPlan(String source) {
         return new ScriptletSetup(source, PLAN_STEPS, false);
     }
 
-    /// Returns a setup for a background thread.
+    /// Returns a setup with the large step budget of a trial, which keeps the log and needs a
+    /// background thread.
     public static ScriptletSetup forTrial(String source) {
         return new ScriptletSetup(source, TRIAL_STEPS, true);
     }
@@ -47,7 +50,7 @@ public record ScriptletSetup(String source, long steps, boolean keepsLog) {
         return source.replace("get_instances_count", "").contains("get_instances");
     }
 
-    /// Returns this setup with an equal part of the allowance for each of several forecasts.
+    /// Returns this setup with its step budget divided equally among several forecasts.
     public ScriptletSetup sharedBy(int forecasts) {
         return new ScriptletSetup(source, steps / Math.max(1, forecasts), keepsLog);
     }

@@ -9,7 +9,8 @@ public final class ScriptletTexts {
 
     private ScriptletTexts() {}
 
-    /// Names the line that has decided, e.g. `line 7: set_target("node5")`.
+    /// Describes a scriptlet's result with the line that decided it, e.g. `line 7:
+    /// set_target("node5")`.
     public static Phrase of(ScriptletResult result) {
         return switch (result) {
             case ScriptletResult.Chose(var member, var line) ->
@@ -21,12 +22,12 @@ public final class ScriptletTexts {
         };
     }
 
-    /// Returns a few words for a table.
+    /// Returns why a scriptlet's target is uncertain, in a few words for a table cell.
     public static Phrase brief(Uncertainty doubt) {
         return Phrase.of("placement.brief." + word(doubt));
     }
 
-    /// Returns whole sentences.
+    /// Explains in whole sentences why a scriptlet's target is uncertain.
     public static Phrase explained(Uncertainty doubt) {
         return Phrase.of("placement.doubt." + word(doubt));
     }

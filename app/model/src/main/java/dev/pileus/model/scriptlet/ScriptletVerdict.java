@@ -4,7 +4,7 @@ import dev.pileus.scriptlet.PlacementScriptlet.LogLine;
 import java.util.List;
 import java.util.Optional;
 
-/// What a scriptlet does with one instance.
+/// The predicted result of the placement scriptlet for one instance.
 ///
 /// @param result of the likeliest run, or of one that fails if any does
 /// @param doubt why the server may get another result; empty if it cannot
@@ -15,12 +15,13 @@ public record ScriptletVerdict(
         log = List.copyOf(log);
     }
 
-    /// Returns this verdict with a doubt, unless it has one already.
+    /// Returns this verdict marked as uncertain for the given reason, unless it already has a
+    /// reason.
     public ScriptletVerdict doubted(Uncertainty why) {
         return new ScriptletVerdict(result, doubt.or(() -> Optional.of(why)), log);
     }
 
-    /// Returns whether the scriptlet fails, or was not seen to end.
+    /// Returns whether the scriptlet fails, or could not be simulated to its end.
     public boolean mayFail() {
         return result instanceof ScriptletResult.Fails || result instanceof ScriptletResult.Unknown;
     }

@@ -1,4 +1,5 @@
-/// Runs a placement scriptlet over a cluster image, as a server runs it over its database.
+/// Simulates a placement scriptlet on the console's cached cluster state, as a server runs it on
+/// its database.
 @NullMarked
 package dev.pileus.model.scriptlet;
 

@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Joins the trust store and LXD's identities into one list of all who have access. The trust store
-/// of LXD 5.21 and newer lacks fine-grained certificates, OIDC users and bearer tokens.
+/// Merges the trust store and LXD's identities into one list of all clients with access. The trust
+/// store of LXD 5.21 and newer lacks fine-grained certificates, OIDC users and bearer tokens.
 public final class AccessList {
     private static final Set<String> IDENTITY_TYPES =
             Set.of("identity", "pending", "link", "oidc", "bearer");

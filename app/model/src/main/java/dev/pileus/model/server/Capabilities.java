@@ -12,7 +12,7 @@ import java.util.Objects;
 /// Answers what a server can do, from its API extensions, its storage drivers and its product. The
 /// product decides only where no extension does. Cheap to create.
 public final class Capabilities {
-    /// The API extensions that brought server keys, by the beginning of the keys.
+    /// The API extension that introduced a group of server keys, by key prefix.
     private static final Map<String, String> SETTING_EXTENSIONS =
             Map.of(
                     "cluster.rebalance.", "cluster_rebalance",
@@ -51,8 +51,8 @@ public final class Capabilities {
                 .toList();
     }
 
-    /// Returns the working drivers that need nothing but the host, the one to preselect first. Our
-    /// engine is tested less on `zfs` and `lvm`, so it has them last.
+    /// Returns the supported storage drivers that need only local storage, the preferred one first.
+    /// The Pileus engine is tested less on `zfs` and `lvm`, so it has them last.
     public List<String> localStorageDrivers() {
         var order =
                 isOurEngine()
@@ -204,7 +204,7 @@ public final class Capabilities {
         return server.apiExtensions().isEmpty() || server.has("cluster_member_state");
     }
 
-    /// Returns whether the server has a key, for those that came with an API extension; true for
+    /// Returns whether the server supports a config key that came with an API extension; true for
     /// any other key.
     public boolean hasSetting(String key) {
         return SETTING_EXTENSIONS.entrySet().stream()
@@ -212,7 +212,8 @@ public final class Capabilities {
                 .allMatch(needed -> server.has(needed.getValue()));
     }
 
-    /// Returns whether healing leaves a member alone that answers a ping (Incus 6.0.2, 6.3).
+    /// Returns whether cluster healing skips an offline member that still answers a ping (Incus
+    /// 6.0.2, 6.3).
     public boolean pingsBeforeHealing() {
         return server.product() == Product.INCUS && server.has("disk_io_bus_cache_filesystem");
     }
@@ -239,8 +240,8 @@ public final class Capabilities {
         return isOurEngine();
     }
 
-    /// Returns whether lower limits of voters and stand-bys take effect at once (Incus 6.0.6,
-    /// 6.17). Other servers adjust the roles only while one of them is vacant.
+    /// Returns whether lowering the maximum number of voters or stand-bys demotes members at once
+    /// (Incus 6.0.6, 6.17). Other servers adjust the roles only while one of them is vacant.
     public boolean demotesSurplusRoles() {
         return isOurEngine()
                 || (server.product() == Product.INCUS && server.has("backup_override_config"));
@@ -251,7 +252,8 @@ public final class Capabilities {
         return !server.has("clustering_evacuation_force");
     }
 
-    /// Returns whether a vote moves to a new member so that the voters cover more failure domains.
+    /// Returns whether a joining member takes over a voter role if the voters then cover more
+    /// failure domains.
     public boolean spreadsVotersOnJoin() {
         return isOurEngine();
     }

@@ -1,5 +1,5 @@
-/// Tells what the connected server can do. No other package looks at API extensions or at the
-/// product to decide that.
+/// Tells what the connected server can do, from its API extensions and its product. The differences
+/// in evacuation and restore are in `ServerRules` of the package `plan`.
 @NullMarked
 package dev.pileus.model.server;
 

@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// The cautions that follow from the name of a key and its new value, whatever the cluster is like.
+/// The cautions for changing a server key that depend only on its name and new value, not on the
+/// cluster's state.
 final class KeyCautions {
 
     private static final String ANY = "(?s).*";

@@ -34,7 +34,7 @@ public record RoleLimitForecast(
         members = List.copyOf(members);
     }
 
-    /// What a member does for the database.
+    /// A member's database role.
     public enum Role {
         VOTER,
         STANDBY,
@@ -49,7 +49,7 @@ public record RoleLimitForecast(
         }
     }
 
-    /// The role of one member.
+    /// One member's current database role, and its possible roles under the new limits.
     ///
     /// @param possible its roles afterwards; several where the server chooses
     public record MemberForecast(String name, boolean answers, Role now, Set<Role> possible) {
@@ -73,12 +73,13 @@ public record RoleLimitForecast(
         return new RoleSimulation(image, maxVoters, maxStandbys).forecast();
     }
 
-    /// Returns the verdicts, then the cautions.
+    /// Returns the predicted effect of the role limits on the quorum, followed by the cautions.
     public List<Remark> remarks() {
         return Stream.concat(verdicts().stream(), cautions().stream()).toList();
     }
 
-    /// Returns what the database survives afterwards, and which members gain or lose a vote.
+    /// Describes how many failures the database survives under the new limits, and which members
+    /// gain or lose a vote.
     List<Remark> verdicts() {
         if (members.isEmpty()) {
             return List.of();

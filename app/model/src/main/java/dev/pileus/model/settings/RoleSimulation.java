@@ -11,12 +11,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// Follows the leader's assignment of roles by counting. Servers pick among equal members in no
-/// fixed order, so a member's role is certain only where the counts leave no choice.
+/// Predicts how the leader assigns database roles under given voter and stand-by limits. Servers
+/// pick among equal members in no fixed order, so a member's role is certain only where the counts
+/// leave no choice.
 final class RoleSimulation {
 
-    /// Smaller clusters have one voter; from this many `control-plane` members on, only they may
-    /// hold a role.
+    /// The cluster size from which there are several voters, and also the number of `control-plane`
+    /// members from which only they may hold a database role.
     private static final int THREE = 3;
 
     private final ClusterImage image;
@@ -24,7 +25,7 @@ final class RoleSimulation {
     private final int maxStandbys;
     private final boolean hasControlPlane;
 
-    /// The members that answer and have a role, or may get one.
+    /// The number of members that answer and are eligible for a database role.
     private final int usable;
 
     private final int voters;
@@ -32,10 +33,10 @@ final class RoleSimulation {
     private final int silentVoters;
     private final int silentStandbys;
 
-    /// The roles afterwards.
+    /// The numbers of voters and stand-bys after the roles are reassigned.
     ///
-    /// @param voters those that answer
-    /// @param standbys those that answer
+    /// @param voters the voters that answer
+    /// @param standbys the stand-bys that answer
     private record Counts(int voters, int standbys, int silentVoters, int silentStandbys) {}
 
     RoleSimulation(ClusterImage image, int maxVoters, int maxStandbys) {
@@ -75,8 +76,8 @@ final class RoleSimulation {
                 after.voters() > maxVoters || after.standbys() > maxStandbys);
     }
 
-    /// Returns whether it is unknown if a member answers, or it holds a role that it is about to
-    /// lose for another reason.
+    /// Returns whether a member prevents a forecast: its reachability is unknown, or it holds a
+    /// database role for which it is not eligible.
     private boolean isInFlux(MemberImage member) {
         return member.answers()
                 ? !isEligible(member) && Role.of(member.member()) != Role.SPARE
@@ -95,8 +96,8 @@ final class RoleSimulation {
                 : new Counts(voters, standbys, silentVoters, silentStandbys);
     }
 
-    /// Incus and LXD fill the votes, then the stand-bys. A silent member keeps its role until that
-    /// role and those above it are full.
+    /// Counts the roles as Incus and LXD assign them: voters first, then stand-bys. An unreachable
+    /// member keeps its role until that role and those above it are full.
     private Counts filledInOrder() {
         int votersAfter = Math.min(maxVoters, usable);
         int standbysAfter = Math.min(maxStandbys, usable - votersAfter);
@@ -108,8 +109,8 @@ final class RoleSimulation {
                 enoughVoters && standbysAfter == maxStandbys ? 0 : silentStandbys);
     }
 
-    /// Our engine replaces silent voters, then takes the largest odd number that it can reach, and
-    /// drops silent voters first.
+    /// Counts the roles as the Pileus engine assigns them: it replaces unreachable voters, then
+    /// takes the largest possible odd number of voters, dropping unreachable ones first.
     private Counts withOddVoters() {
         int unreplaced = Math.max(0, silentVoters - (usable - voters));
         int reachable = usable + unreplaced;
@@ -154,7 +155,8 @@ final class RoleSimulation {
                 : chosen(after.standbys() - standbys, others - standbys, Role.STANDBY, spare);
     }
 
-    /// Returns the roles of one of `among` equal members, of which `places` get or keep a role.
+    /// Returns the possible roles of one of `among` interchangeable members, of which `places` get
+    /// or keep the given role.
     private static Set<Role> chosen(int places, int among, Role role, Set<Role> otherwise) {
         if (places <= 0) {
             return otherwise;

@@ -65,7 +65,8 @@ public record SettingCatalog(Map<String, SettingKey> keys, boolean described) {
         return new SettingCatalog(keys, described);
     }
 
-    /// Prefers the scope that the console knows, since the metadata has some wrong.
+    /// Builds a key's description from the server's metadata. Prefers the scope that the console
+    /// knows, since the metadata has some scopes wrong.
     private static SettingKey key(String name, ConfigKeys.Key told) {
         var usual = told.defaultValue().isEmpty() ? told.defaultText() : told.defaultValue();
         return new SettingKey(
@@ -87,8 +88,8 @@ public record SettingCatalog(Map<String, SettingKey> keys, boolean described) {
         return List.copyOf(all.values());
     }
 
-    /// Returns the key of a name that the server accepts: a listed one, one of the user, or one
-    /// that fits a template.
+    /// Looks up a key that the server accepts: a listed key, a `user.*` key, or one that fits a
+    /// template.
     public Optional<SettingKey> find(String name) {
         if (!SettingValues.isKey(name)) {
             return Optional.empty();
@@ -117,7 +118,8 @@ public record SettingCatalog(Map<String, SettingKey> keys, boolean described) {
                                                         key.summary())));
     }
 
-    /// Returns whether a name of the catalog has a part that the user must choose.
+    /// Returns whether a catalog key's name has a placeholder that the user must fill in, as in
+    /// `logging.NAME.types`.
     public boolean isTemplate(SettingKey key) {
         return keys.containsKey(key.name()) && isTemplate(key.name());
     }

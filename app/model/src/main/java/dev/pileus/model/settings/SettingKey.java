@@ -3,7 +3,7 @@ package dev.pileus.model.settings;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 
-/// A server key as the user reads about it.
+/// The description of a server config key, for display.
 ///
 /// @param type as in the server's metadata, such as `bool`; empty if it is not known
 /// @param defaultText the default value, or words that describe it; may be empty
@@ -23,7 +23,8 @@ public record SettingKey(
                 Phrase.of("settings.key." + name));
     }
 
-    /// Returns the default if it fits into an empty field; otherwise empty.
+    /// Returns the default value if it is short enough to be an input field's prompt; otherwise
+    /// empty.
     public String shortDefault() {
         return defaultText.length() <= LONGEST_PROMPT ? defaultText : "";
     }

@@ -41,7 +41,8 @@ final class SettingObstacles {
 
     private static Optional<Remark> of(ClusterImage image, SettingChange change) {
         var config = image.server().config();
-        // the image holds the local keys of the answering member only
+        // Checks for conflicts only where the value is known: the cached state holds the
+        // member-specific keys of the answering member alone.
         boolean known =
                 change.member().isEmpty()
                         || change.member().equals(image.server().environment().serverName());

@@ -12,11 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Says what the settings of a cluster mean for it once some changes are made. Invalid values count
-/// as unchanged.
+/// Describes the risks of a cluster's settings once the given changes are made. Invalid values
+/// count as unchanged.
 public record SettingRisks(ClusterImage image, List<SettingChange> changes) {
 
-    /// Seconds within which most hosts have rebooted.
+    /// The seconds within which most hosts reboot; a shorter healing threshold causes a warning.
     private static final int SLOW_REBOOT = 600;
 
     private static final int USUAL_OFFLINE = 20;
@@ -35,7 +35,8 @@ public record SettingRisks(ClusterImage image, List<SettingChange> changes) {
         return changesRoles() && isCluster() ? roles().verdicts() : List.of();
     }
 
-    /// Returns the remarks on the topics that the changes concern.
+    /// Returns the cautions for the changed keys, such as role limits, healing, image replicas and
+    /// rebalancing.
     List<Remark> cautions() {
         var all = new ArrayList<Remark>();
         if (changesRoles() && isCluster()) {

@@ -78,7 +78,8 @@ public final class SettingValues {
         return problem(key, "", value);
     }
 
-    /// Checks a value like the other overload, and by its type if the key has no rule.
+    /// Returns what is wrong with a value, by the key's rule or, if it has none, by its type; empty
+    /// if it is valid.
     ///
     /// @param type as in the server's metadata, such as `bool`; may be empty
     public static Optional<Phrase> problem(String key, String type, String value) {
@@ -117,7 +118,8 @@ public final class SettingValues {
                 Phrase.of("settings.invalid.range", least, most));
     }
 
-    /// Rejects a unit that occurs twice, as servers do.
+    /// Returns whether a value is a duration such as `1d 12H`. Rejects a unit that occurs twice, as
+    /// servers do.
     private static boolean isDuration(String value) {
         var units = value.replaceAll("[\\d ]", "");
         return DURATION.matcher(value).matches()

@@ -21,8 +21,8 @@ public record SettingsDraft(List<SettingChange> changes) {
                 .findFirst();
     }
 
-    /// Returns the draft with another value for a key. An edit stays based on the value at its
-    /// beginning, and ends when it equals the stored value.
+    /// Returns the draft with a new value for a key. An edit keeps the old value from when it
+    /// began, and is dropped when its new value equals the stored one.
     ///
     /// @param stored the value on the server now
     public SettingsDraft with(String member, String key, String stored, String value) {
@@ -31,7 +31,8 @@ public record SettingsDraft(List<SettingChange> changes) {
         if (ServerKeys.same(key, stored, value)) {
             earlier.ifPresent(all::remove);
         } else if (earlier.isPresent()) {
-            // going back to the first value of a key that has changed meanwhile is a new edit
+            // Bases the edit on the stored value if the user goes back to the original value of a
+            // key that has changed on the server meanwhile.
             var before =
                     ServerKeys.same(key, earlier.get().before(), value)
                             ? stored
@@ -47,14 +48,16 @@ public record SettingsDraft(List<SettingChange> changes) {
         return new SettingsDraft(changes.stream().filter(ended.negate()).toList());
     }
 
-    /// Returns the draft without the edits of a member that its configuration already shows.
+    /// Returns the draft without those edits of a member whose values its configuration already
+    /// has.
     ///
     /// @param member empty for the cluster-wide keys
     public SettingsDraft settled(String member, Map<String, String> config) {
         return without(change -> change.member().equals(member) && change.isMadeIn(config));
     }
 
-    /// Returns the draft in which an edit overwrites what is stored now.
+    /// Returns the draft with an edit based on the currently stored value, so that it overwrites
+    /// that value instead of conflicting with it.
     public SettingsDraft rebased(SettingChange edit, String stored) {
         return without(edit::equals).with(edit.member(), edit.key(), stored, edit.after());
     }

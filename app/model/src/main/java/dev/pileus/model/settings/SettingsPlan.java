@@ -164,8 +164,8 @@ public record SettingsPlan(
                 : outcome;
     }
 
-    /// Reads what the server has stored, which may be spelled differently from what was sent. There
-    /// is no undo if the server hid an old value, or no longer answers.
+    /// Returns the undo, based on the values that the server has stored, which may be spelled
+    /// differently from those sent. Empty if the server masked an old value, or does not answer.
     private Optional<FollowUp> undo(ServerApi server) {
         if (changes.stream()
                 .anyMatch(change -> SecretValues.isMasked(change.key(), change.before()))) {

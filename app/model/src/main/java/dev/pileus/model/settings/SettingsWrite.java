@@ -21,7 +21,8 @@ record SettingsWrite(String member, List<SettingChange> changes) implements Step
         changes = List.copyOf(changes);
     }
 
-    /// Reads again after a 412, since a change of another key is no conflict.
+    /// Writes the keys, and rereads and retries after a 412, since a concurrent change of another
+    /// key is no conflict.
     @Override
     public void run(ServerApi server) {
         for (int attempt = 1; ; attempt++) {
@@ -57,15 +58,17 @@ record SettingsWrite(String member, List<SettingChange> changes) implements Step
         }
     }
 
-    /// Returns the keys to send again. When Incus up to 6.0.5 refuses a request, it unsets every
-    /// key that the request lacks, including the addresses of the member.
+    /// Returns the current keys, except masked secrets, to resend with the change: when Incus up to
+    /// 6.0.5 refuses a request, it unsets every key that the request lacks, including the member's
+    /// addresses.
     private static Map<String, String> unmasked(Map<String, String> config) {
         var kept = new HashMap<>(config);
         kept.entrySet().removeIf(entry -> SecretValues.isMasked(entry.getKey(), entry.getValue()));
         return kept;
     }
 
-    /// Replaces a refusal that quotes a secret, so that neither the window nor the log shows it.
+    /// Masks any secret value quoted in the server's error, so that neither the window nor the log
+    /// shows it.
     private static RuntimeException withoutSecrets(
             ClientException refusal, Map<String, String> sent) {
         var reason = refusal.reason();

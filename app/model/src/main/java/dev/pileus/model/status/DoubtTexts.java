@@ -7,13 +7,13 @@ import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Locale;
 
-/// Explains why a verdict is unknown.
+/// Formats the reasons why the quorum, or the safety of an action, cannot be determined.
 public final class DoubtTexts {
     private static final int MOST = 3;
 
     private DoubtTexts() {}
 
-    /// Returns one sentence for each of the first few doubts.
+    /// Returns one sentence for each of the first three reasons for the uncertainty.
     public static Phrase of(List<Doubt> doubts) {
         return new Phrase.Joined(
                 " ", doubts.stream().distinct().limit(MOST).map(DoubtTexts::of).toList());

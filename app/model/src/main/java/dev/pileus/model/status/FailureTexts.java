@@ -10,7 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Builds the text that answers "What if it fails?".
+/// Describes the predicted effects of a member's or failure domain's failure, for "What if it
+/// fails?".
 public final class FailureTexts {
     private static final int NAMED = 4;
 

@@ -18,7 +18,8 @@ public final class MobilityTexts {
         return hindrance.map(MobilityTexts::of).orElse(Phrase.of("views.movable.yes"));
     }
 
-    /// Returns the text for an instance, whose member may not answer.
+    /// Returns whether an instance can migrate as a text, which also covers an instance on an
+    /// unreachable member.
     public static Phrase of(ClusterImage image, Instance instance) {
         var member =
                 image.member(instance.location()).filter(one -> one.reachability().hasFailed());

@@ -3,8 +3,8 @@ package dev.pileus.model.store;
 import java.time.InstantSource;
 import java.util.function.Consumer;
 
-/// Holds the newest cluster image. Serialises changes from all threads and publishes them in that
-/// order.
+/// Holds the newest [ClusterImage], the console's snapshot of the cluster's state. Serialises
+/// changes from all threads and publishes them in that order.
 final class Board implements AutoCloseable {
     private final InstantSource time;
     private final Publisher publisher = new Publisher(ClusterImage.nothing());
@@ -27,8 +27,8 @@ final class Board implements AutoCloseable {
         return publisher.subscribe(subscriber);
     }
 
-    /// Applies a change and publishes the new image. Ignores changes after closing, since a read
-    /// may still have been in progress.
+    /// Applies a change and publishes the new cluster state. Ignores changes after closing, since a
+    /// read may still have been in progress.
     synchronized void change(Consumer<ClusterImageDraft> change) {
         if (closed) {
             return;

@@ -72,7 +72,8 @@ public final class ClientSource implements ClusterSource {
                 : server;
     }
 
-    /// Returns the capabilities at the newest read of the server, which an upgrade changes.
+    /// Returns the capabilities from the latest read of the server information, since an upgrade
+    /// changes them.
     private Capabilities capabilities() {
         var known = capabilities;
         return known == null ? Capabilities.of(server()) : known;
@@ -167,8 +168,9 @@ public final class ClientSource implements ClusterSource {
         return explained(capabilities().listsAllProjects(listing) ? atOnce : byProject);
     }
 
-    /// Queries the database where images do not name their members. Incus 6.0 and LXD allow that
-    /// over their unix sockets only and log a warning for each refusal, so the first is the last.
+    /// Returns the members that store each image, by an SQL query if the API does not report them.
+    /// Incus 6.0 and LXD allow that only over their unix sockets and log each refusal, so the query
+    /// is not repeated after one.
     @Override
     public Map<String, List<String>> imageHolders() {
         try {
@@ -248,7 +250,8 @@ public final class ClientSource implements ClusterSource {
         }
     }
 
-    /// Over a unix socket the console has no certificate that other members would trust.
+    /// Asks a member directly which member is the leader. Returns empty over a unix socket, where
+    /// the console has no certificate that other members would trust.
     @Override
     public Optional<String> leaderNamedBy(ClusterMember member, String expected, Duration timeout) {
         if (api.firstEndpoint() instanceof Endpoint.Unix) {
@@ -331,7 +334,7 @@ public final class ClientSource implements ClusterSource {
 
         @Override
         public void resyncNeeded() {
-            // after each connected() everything is read anyway
+            // Does nothing: everything is read again after each connected() anyway.
         }
 
         @Override

@@ -11,8 +11,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Function;
 
-/// The difference between two cluster images. It is computed from the images alone, so a resync
-/// after lost events is reported in the same way as a single event.
+/// The difference between two snapshots of a cluster's state. It is computed from the snapshots
+/// alone, so a resync after lost events is reported in the same way as a single event.
 ///
 /// @param link whether the connection changed
 /// @param server whether the server information or the cluster information changed
@@ -87,8 +87,8 @@ public record ClusterDelta(
             return new Changes<>(List.of(), List.of(), List.of());
         }
 
-        /// Compares two lists. Cheap when both are the same object, which is so for every part that
-        /// was not read between two images.
+        /// Compares two lists by key. Cheap when both are the same object, as for every list that
+        /// was not reread between two cluster snapshots.
         @SuppressWarnings("ReferenceEquality") // the short cut; without it the result is the same
         public static <T, K> Changes<T> between(List<T> before, List<T> after, Function<T, K> key) {
             if (before == after) {

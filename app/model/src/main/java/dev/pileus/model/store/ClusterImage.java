@@ -124,13 +124,14 @@ public record ClusterImage(
         return Capabilities.of(server);
     }
 
-    /// Returns whether a part holds what the server reported at its newest read.
+    /// Returns whether the latest read of one part, such as the instance list, has succeeded.
     public boolean isCurrent(Part part) {
         return !pending.contains(part) && unread.stream().noneMatch(one -> one.part() == part);
     }
 
-    /// Returns whether the console may see only some projects, and may not change members. Servers
-    /// show their addresses to administrators alone, and a clustered server always has one.
+    /// Returns whether the console may see only some projects, and may not change members. Also
+    /// inferred from missing address keys: servers show them only to administrators, and a
+    /// clustered server always has one.
     public boolean isRestricted() {
         boolean hidesSettings =
                 server.environment().serverClustered()
@@ -165,7 +166,7 @@ public record ClusterImage(
         return members.stream().filter(member -> member.member().isLeader()).findFirst();
     }
 
-    /// Returns this image with other instances.
+    /// Returns a copy of this snapshot with its instance list replaced.
     public ClusterImage withInstances(List<Instance> others) {
         var draft = new ClusterImageDraft(this);
         draft.instances(others);

@@ -26,8 +26,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import tools.jackson.databind.JsonNode;
 
-/// The data source of a live cluster image. Every method blocks, may be called from several threads
-/// at once, and throws [TroubleException] when it cannot read.
+/// The source from which the console reads a cluster's state and events. Every method blocks, may
+/// be called from several threads at once, and throws [TroubleException] when it cannot read.
 public interface ClusterSource {
     Server server();
 
@@ -77,7 +77,7 @@ public interface ClusterSource {
 
     Resources resources(String member, Duration timeout);
 
-    /// Returns the resources with every field that the server sends.
+    /// Returns a member's hardware resources as JSON, with every field that the server sends.
     default JsonNode resourcesAsJson(String member, Duration timeout) {
         return Json.mapper().valueToTree(resources(member, timeout));
     }

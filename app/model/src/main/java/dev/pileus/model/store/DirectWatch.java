@@ -10,8 +10,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Asks members directly what the member list cannot show: which leader they name and, while the
-/// list cannot be read, whether they run.
+/// Asks members directly which leader they know and, while the member list cannot be read, whether
+/// they accept connections.
 final class DirectWatch {
     /// How many members are asked in one round; database members come first.
     private static final int PER_ROUND = 12;
@@ -21,7 +21,7 @@ final class DirectWatch {
     private final MemberObservations book;
     private final Duration timeout;
 
-    /// The position of the next round in the member list.
+    /// The index in the member list at which the next round of probes starts.
     private int next;
 
     DirectWatch(ClusterSource source, Board board, MemberObservations book, Duration timeout) {
@@ -50,7 +50,8 @@ final class DirectWatch {
         }
     }
 
-    /// Returns false if the console reaches no member at all: its own network may be at fault then.
+    /// Returns whether the member list may be unreadable for lack of a leader; false if the console
+    /// reaches no member at all, since its own network may be at fault then.
     private static boolean isLeaderless(Link link) {
         return !(link instanceof Link.Interrupted(var trouble, _))
                 || trouble instanceof Trouble.NoLeader

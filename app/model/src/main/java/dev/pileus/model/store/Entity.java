@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Identifies an object that can be selected and acted upon. Holds names only; the current state is
-/// in the cluster image.
+/// Identifies a member, instance, pool or other cluster resource that can be selected and acted
+/// upon. Holds names only; the current state is in [ClusterImage].
 public sealed interface Entity {
     /// Returns the only entity of a list, a [Several] if there are more, or empty if there is none.
     static Optional<Entity> of(List<Entity> all) {

@@ -7,7 +7,7 @@ import dev.pileus.model.store.UnreadPart.Part;
 import java.util.EnumSet;
 import java.util.Set;
 
-/// Maps an event to the parts of the cluster image that it invalidates.
+/// Maps an event to the parts of the cached cluster state that it invalidates.
 final class EventRouter {
     private EventRouter() {}
 
@@ -29,7 +29,7 @@ final class EventRouter {
             return EnumSet.of(Part.OPERATIONS);
         }
         if (action.startsWith("cluster-member-")) {
-            // a new member has used up its token
+            // Also rereads the operations, since a new member has used up its join token.
             return EnumSet.of(Part.MEMBERS, Part.GROUPS, Part.CERTIFICATES, Part.OPERATIONS);
         }
         if (action.startsWith("cluster-")) {
@@ -54,7 +54,8 @@ final class EventRouter {
             return EnumSet.of(Part.PROFILES);
         }
         if (action.startsWith("project-")) {
-            // a project's features decide which project owns its profiles, images and networks
+            // Also rereads profiles, images and networks, since a project's features decide which
+            // project owns them.
             return EnumSet.of(Part.PROJECTS, Part.PROFILES, Part.IMAGES, Part.NETWORKS);
         }
         if (action.startsWith("warning-")) {
@@ -63,8 +64,8 @@ final class EventRouter {
         return EnumSet.noneOf(Part.class);
     }
 
-    /// The beginning and the end of an evacuation change the member's status; older servers send
-    /// the lifecycle event before they change it.
+    /// Rereads the members on every event of a member operation such as an evacuation, since older
+    /// servers send the lifecycle event before they change the member's status.
     private static Set<Part> byOperation(Operation operation) {
         var ofMember = operation.description().contains("cluster member");
         return ofMember ? EnumSet.of(Part.MEMBERS) : EnumSet.noneOf(Part.class);

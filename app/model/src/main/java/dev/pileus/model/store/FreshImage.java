@@ -21,10 +21,12 @@ public final class FreshImage {
     /// How many members are probed at a time.
     private static final int MEMBERS_AT_ONCE = 16;
 
-    /// Each further request at a time costs a TLS handshake.
+    /// How many collections, such as instances or profiles, are read concurrently; each further
+    /// concurrent request costs a TLS handshake.
     private static final int PARTS_AT_ONCE = 3;
 
-    /// A firewall may drop the connections from this computer to single members.
+    /// The timeout for a direct connection to a member; short, since a firewall may drop this
+    /// computer's connections to single members.
     private static final Duration DIRECT_TIMEOUT = Duration.ofSeconds(1);
 
     private final ClusterSource source;
@@ -38,16 +40,18 @@ public final class FreshImage {
         this.timeout = timeout;
     }
 
-    /// Blocks until everything is read or has failed. A failure is no exception: the image lists
-    /// the part as unread, and has an interrupted link if that is the member list.
+    /// Reads the cluster's state, and blocks until everything is read or has failed. A failure is
+    /// not thrown: the result lists the part as unread, and has an interrupted link if that is the
+    /// member list.
     ///
     /// @param parts what to read besides the server, the members and the pools; the others stay
-    ///   pending
+    ///     pending
     /// @param timeout for each request to one member
     public static ClusterImage read(
             ServerApi api, Set<Part> parts, Duration timeout, InstantSource time)
             throws InterruptedException {
-        // a list that waits for a hung member would wait again at every other address
+        // Disables failover after the member list: a listing that waits for a hung member would
+        // wait again at every other address.
         return read(
                 new ClientSource(api),
                 () -> new ClientSource(api.only(api.firstEndpoint())),
@@ -56,6 +60,8 @@ public final class FreshImage {
                 time);
     }
 
+    /// Reads the member list from `first`, and then the other parts of the cluster's state.
+    ///
     /// @param answering gives the source for everything after the member list
     static ClusterImage read(
             ClusterSource first,
@@ -80,7 +86,8 @@ public final class FreshImage {
         }
     }
 
-    /// The client reports an interrupt as a failed request, which says nothing about the cluster.
+    /// Throws if the thread was interrupted: the client reports an interrupt as a failed request,
+    /// which must not count as a cluster failure.
     private static ClusterImage uninterrupted(ClusterImage image) throws InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException();
@@ -92,7 +99,8 @@ public final class FreshImage {
         var listedAt = board.time().instant();
         members.seen(listed, listedAt);
         board.change(draft -> draft.link(new Link.Connected(source.endpoint(), false)));
-        // how a member's load is read depends on these two
+        // Reads the server information and the pools first, since they decide how a member's load
+        // is read.
         read(Part.SERVER);
         read(Part.POOLS);
         var first = EnumSet.of(Part.SERVER, Part.POOLS, Part.MEMBERS);
@@ -117,7 +125,8 @@ public final class FreshImage {
         });
     }
 
-    /// Asks twice if the first request fails at once, as it can shortly after the member's restart.
+    /// Reads a member's load, and retries once if the request fails quickly, as it can shortly
+    /// after the member's restart.
     private void probe(LoadWatch load, String member) {
         var soon = board.time().instant().plus(timeout.dividedBy(2));
         load.read(member, true);
@@ -126,7 +135,8 @@ public final class FreshImage {
         }
     }
 
-    /// Asks twice if a member names another leader, since members also differ during an election.
+    /// Asks the members which leader they know, and asks again if one differs, since members also
+    /// disagree during an election.
     private void compareLeaders(List<ClusterMember> listed) {
         if (listed.size() > 1) {
             var watch = new DirectWatch(source, board, members, DIRECT_TIMEOUT);

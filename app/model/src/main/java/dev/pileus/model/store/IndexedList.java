@@ -28,7 +28,7 @@ final class IndexedList<E> extends AbstractList<E> implements RandomAccess {
                 : new IndexedList<>(elements, key);
     }
 
-    /// Returns the first element that has a key.
+    /// Returns the first element with the given key.
     Optional<E> find(Object wanted) {
         var known = index;
         if (known == null) {

@@ -19,7 +19,8 @@ import java.util.function.Consumer;
 final class InstanceReader {
     private static final int SINGLY = 8;
 
-    /// Scales the list interval: 20,000 instances, some 70 MB, are listed once a minute.
+    /// The time per instance between two full instance listings: 20,000 instances, some 70 MB, are
+    /// listed once a minute.
     private static final Duration PER_INSTANCE = Duration.ofMillis(3);
 
     private final ClusterSource source;
@@ -54,7 +55,8 @@ final class InstanceReader {
         all = true;
     }
 
-    /// Reads the instances named since the last read, or all, and returns the change to apply.
+    /// Reads the instances that events have named since the last read, or all instances, and
+    /// returns the change to apply to the cached state.
     Consumer<ClusterImageDraft> read() {
         var now = board.time().instant();
         var names = take(now);
@@ -64,7 +66,8 @@ final class InstanceReader {
         try {
             return singly(names);
         } catch (TroubleException ofOneMember) {
-            // an instance on a dead member cannot be read by itself, but is in the list
+            // Falls back to the full list: an instance on a dead member cannot be read
+            // individually, but is listed.
             return list();
         }
     }

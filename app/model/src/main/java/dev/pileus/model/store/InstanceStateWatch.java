@@ -15,13 +15,14 @@ import java.util.function.Function;
 import java.util.stream.Gatherers;
 
 /// Polls the addresses and the usage of the instances that are being displayed. They are not part
-/// of the live image: no event reports them, and a server has to enter each instance to read them.
-/// Thread-safe.
+/// of the cached cluster state: no event reports them, and a server has to enter each instance to
+/// read them. Thread-safe.
 public final class InstanceStateWatch implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(3);
     private static final Duration GAP = Duration.ofMillis(400);
 
-    /// Keeps repeated reads at five a second, however many instances are watched.
+    /// The time per watched instance between two reads of the same instance, which keeps repeated
+    /// reads at five a second in total.
     private static final Duration PER_INSTANCE = Duration.ofMillis(200);
 
     private static final int AT_ONCE = 4;
@@ -33,7 +34,7 @@ public final class InstanceStateWatch implements AutoCloseable {
     private final Consumer<Map<InstanceKey, InstanceState>> subscriber;
     private final Repeater repeater;
 
-    /// Oldest first. Accessed by the repeater's thread only.
+    /// The latest reading of each instance, oldest first. Accessed by the polling thread only.
     private final LinkedHashMap<InstanceKey, Reading> readings = new LinkedHashMap<>();
 
     private volatile Set<InstanceKey> watched = Set.of();
@@ -47,7 +48,9 @@ public final class InstanceStateWatch implements AutoCloseable {
     /// @param time when the answer arrived
     public record Reading(InstanceKey instance, Optional<InstanceState> state, Instant time) {}
 
-    /// @param reader blocks; returns empty if the state cannot be read
+    /// Creates a watch that polls nothing until it is started.
+    ///
+    /// @param reader reads one instance's state; blocks, and returns empty if it cannot be read
     InstanceStateWatch(
             Function<InstanceKey, Optional<InstanceState>> reader,
             InstantSource time,
@@ -70,7 +73,8 @@ public final class InstanceStateWatch implements AutoCloseable {
         }
     }
 
-    /// Reads these instances at every poll while they are watched, however many others are.
+    /// Sets the instances that are read at every poll while they are watched, however many others
+    /// are watched.
     public void favour(Set<InstanceKey> instances) {
         favoured = Set.copyOf(instances);
     }

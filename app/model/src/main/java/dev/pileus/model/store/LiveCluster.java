@@ -22,9 +22,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 
-/// The live image of one cluster: reads all parts, then updates them on events, and polls for
-/// changes that no event reports. A part that cannot be read keeps its last known values. Runs
-/// until it is closed, despite failures; closing it does not close the source. Thread-safe.
+/// Keeps a snapshot of one cluster's state current: reads all parts, then updates them on events,
+/// and polls for changes that no event reports. A part that cannot be read keeps its last known
+/// values. Runs until it is closed, despite failures; closing it does not close the source.
+/// Thread-safe.
 public final class LiveCluster implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LiveCluster.class);
 
@@ -48,24 +49,24 @@ public final class LiveCluster implements AutoCloseable {
         events = source.listen(new EventListener());
     }
 
-    /// Begins to read and returns at once.
+    /// Starts reading the cluster in the background, and returns at once.
     public static LiveCluster open(ClusterSource source, Intervals intervals, InstantSource time) {
         return new LiveCluster(source, intervals, time);
     }
 
-    /// The newest image.
+    /// Returns the newest snapshot of the cluster's state.
     public ClusterImage image() {
         return board.image();
     }
 
-    /// Delivers the current image, then every change, in order and on one thread. Subscribers
-    /// should return quickly, since a slow one delays the others.
+    /// Delivers the current cluster snapshot, then every change, in order and on one thread.
+    /// Subscribers should return quickly, since a slow one delays the others.
     public Subscription subscribe(Consumer<ClusterUpdate> subscriber) {
         return board.subscribe(subscriber);
     }
 
     /// Delivers every event received after this call. Events missed while the stream was
-    /// disconnected are not replayed; their effects appear in the images.
+    /// disconnected are not replayed; their effects appear in the cluster snapshots.
     public Subscription onEvent(Consumer<Event> subscriber) {
         eventSubscribers.add(subscriber);
         return () -> eventSubscribers.remove(subscriber);
@@ -85,8 +86,8 @@ public final class LiveCluster implements AutoCloseable {
         readers.askAll();
     }
 
-    /// Starts reading the other parts, which ends [Intervals#headStart]. Call it once the members
-    /// are displayed.
+    /// Starts reading everything besides the members, which ends [Intervals#headStart]. Call it
+    /// once the members are displayed.
     public void readRest() {
         readers.readRest();
     }
@@ -98,7 +99,7 @@ public final class LiveCluster implements AutoCloseable {
         return readers.awaitFirst(limit);
     }
 
-    /// Waits until an image satisfies the predicate.
+    /// Waits until a snapshot of the cluster's state satisfies the predicate.
     ///
     /// @return false on timeout
     public boolean awaitImage(Predicate<ClusterImage> wanted, Duration limit)
@@ -139,7 +140,8 @@ public final class LiveCluster implements AutoCloseable {
             readers.catchUp();
         }
 
-        /// Called for each attempt to connect that fails, too.
+        /// Rereads the members when the event stream is lost. Also called for each failed attempt
+        /// to reconnect, which causes no further read.
         @Override
         public void lost() {
             if (link.live(false)) {
@@ -224,6 +226,8 @@ public final class LiveCluster implements AutoCloseable {
         private volatile boolean live;
         private volatile Instant lastRead = Instant.EPOCH;
 
+        /// Creates a watch that publishes the connection state on the given board.
+        ///
         /// @param patience how long after the last successful read a failure is tolerated
         LinkWatch(ClusterSource source, Board board, Duration patience) {
             this.source = source;
@@ -250,10 +254,10 @@ public final class LiveCluster implements AutoCloseable {
             connected(draft);
         }
 
-        /// Records a failed read.
+        /// Records a failed read of the member list.
         ///
         /// @return false if the failure is still tolerated, so that the members should be read
-        ///   again soon
+        ///     again soon
         boolean unreadable(ClusterImageDraft draft, Trouble trouble) {
             var patient = board.time().instant().isBefore(lastRead.plus(patience));
             if (patient && draft.link() instanceof Link.Connected) {

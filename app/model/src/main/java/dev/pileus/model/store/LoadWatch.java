@@ -40,7 +40,8 @@ final class LoadWatch {
     /// map.
     private static final int AT_ONCE = 8;
 
-    /// How many members are read at every interval, besides the round over all of them.
+    /// The limit on critical members, such as voters and failing ones, that are polled at every
+    /// interval, in addition to the slower round over all members.
     private static final int MOST_CRITICAL = 40;
 
     private static final Resources UNKNOWN_HARDWARE =
@@ -61,6 +62,8 @@ final class LoadWatch {
     private final Map<String, Hardware> hardware = new ConcurrentHashMap<>();
     private Instant nextRound = Instant.MIN;
 
+    /// Creates a watch that records the members' load and reachability in `book`.
+    ///
     /// @param news called after each member's read, whether or not it succeeded
     LoadWatch(
             ClusterSource source,
@@ -100,8 +103,8 @@ final class LoadWatch {
         }
     }
 
-    /// Returns whether verdicts depend on a recent answer of the member, however large the cluster
-    /// is.
+    /// Returns whether a member is polled at every interval, however large the cluster is: a voter,
+    /// a stand-by, or a member that is failing or not Online.
     private boolean isCritical(ClusterMember member) {
         return member.isVoter()
                 || member.isStandby()
@@ -132,8 +135,10 @@ final class LoadWatch {
         }
     }
 
-    /// @param critical whether to ping first, so that a silent member costs one timeout instead of
-    ///   several
+    /// Reads one member's load and records whether it answers; blocks.
+    ///
+    /// @param critical whether to ping first, so that an unreachable member costs one timeout
+    ///     instead of several
     void read(String name, boolean critical) {
         if ((critical || book.isFailing(name)) && !ping(name)) {
             return;
@@ -146,8 +151,8 @@ final class LoadWatch {
         }
     }
 
-    /// Tells a member that does not answer from one that withholds its load or is slow to report
-    /// it.
+    /// Pings a member, to distinguish one that is unreachable from one that refuses or is slow to
+    /// report its load.
     ///
     /// @return false if the request has failed because of the member
     private boolean ping(String name) {
@@ -170,7 +175,8 @@ final class LoadWatch {
         }
     }
 
-    /// Returns false for failures between the console and the member that forwards its requests.
+    /// Returns whether a failed ping counts against the target member; false for a failure between
+    /// the console and the member that forwards its requests.
     private static boolean blamesMember(Trouble trouble) {
         return switch (trouble) {
             case Trouble.Refused(var status, _) -> status != HttpURLConnection.HTTP_NOT_FOUND;
@@ -250,7 +256,8 @@ final class LoadWatch {
         }
     }
 
-    /// Prefers the memory figures of the resources: the member state counts the page cache as used.
+    /// Builds a member's load from its state and its resources. Prefers the memory figures of the
+    /// resources, since the member state counts the page cache as used.
     private static MemberLoad combine(MemberState state, Resources resources) {
         var system = state.sysinfo();
         var averages = system.loadAverages();

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 /// Derives one member's [Reachability] from its status and from the probes of the console. Not
 /// thread-safe.
 final class MemberEvidence {
-    /// How long an answer counts for a member whose status hides whether it runs.
+    /// How long a successful probe proves that a member is reachable, if its status, such as
+    /// Evacuated, does not show it.
     private static final Duration ANSWER_AGE = Duration.ofMinutes(1);
 
     private MemberStatus status = MemberStatus.UNKNOWN;
@@ -66,7 +67,7 @@ final class MemberEvidence {
         }
     }
 
-    /// Records the result of a connection from this computer.
+    /// Records whether the member has accepted a direct connection from this computer.
     void connected(boolean accepted, Instant at) {
         if (accepted) {
             direct = Optional.of(Reachability.answers(Probe.DIRECT));
@@ -98,7 +99,8 @@ final class MemberEvidence {
         if (wasOffline) {
             return Reachability.silent(Probe.HEARTBEAT, Optional.of(since));
         }
-        // an Online member that requests do not reach may still be heard by the leader
+        // Never counts an Online member as down: the leader may still get its heartbeats although
+        // requests fail.
         return status == MemberStatus.ONLINE || now.isBefore(since.plus(threshold))
                 ? Reachability.failing(since)
                 : Reachability.silent(Probe.REQUEST, Optional.of(since));

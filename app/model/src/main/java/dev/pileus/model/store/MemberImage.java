@@ -38,7 +38,7 @@ public record MemberImage(
         loadHistory = List.copyOf(loadHistory);
     }
 
-    /// Creates the image of a member that is known to answer, unless its status is Offline.
+    /// Creates a member that counts as reachable, unless its status is Offline.
     public MemberImage(
             ClusterMember member,
             Optional<MemberLoad> load,
@@ -55,7 +55,7 @@ public record MemberImage(
                 Optional.empty());
     }
 
-    /// Returns a copy with other evidence on whether the member answers.
+    /// Returns a copy with the member's reachability replaced.
     public MemberImage with(Reachability other) {
         var since = other.since().filter(_ -> other.state() == Reachability.State.SILENT);
         return new MemberImage(member, load, loadHistory, since, other, otherLeader);
@@ -75,7 +75,7 @@ public record MemberImage(
         return member.serverName();
     }
 
-    /// Returns whether the member takes part in a Ceph that Pileus has set up.
+    /// Returns whether the member takes part in a Ceph cluster that Pileus has set up.
     public boolean hasManagedCeph() {
         return ServiceAddress.isMarked(member);
     }
@@ -117,7 +117,7 @@ public record MemberImage(
             }
             try {
                 var heard = OffsetDateTime.parse(time.group(1), FORM);
-                // year 1 is Go's zero time: the member never sent a heartbeat
+                // Returns empty for year 1, Go's zero time: the member never sent a heartbeat.
                 return heard.getYear() == 1 ? Optional.empty() : Optional.of(heard.toInstant());
             } catch (DateTimeException notATime) {
                 return Optional.empty();
@@ -125,7 +125,7 @@ public record MemberImage(
         }
     }
 
-    /// How busy a member is.
+    /// A member's processor load, memory use, uptime and storage pool usage.
     ///
     /// @param load one-minute load average; empty if the server does not report it (LXD 5.0)
     /// @param processors hardware threads; 0 while unknown
@@ -133,7 +133,7 @@ public record MemberImage(
     /// @param memoryTotal bytes
     /// @param uptime of the host, if the server reports it
     /// @param pools the usage of each storage pool in bytes, if the server reports it
-    /// @param report the documents from which these figures come
+    /// @param report the API responses from which these figures come
     public record MemberLoad(
             OptionalDouble load,
             int processors,
@@ -146,7 +146,7 @@ public record MemberImage(
             pools = Map.copyOf(pools);
         }
 
-        /// Creates figures without their documents.
+        /// Creates load figures without the API responses from which they come.
         public MemberLoad(
                 OptionalDouble load,
                 int processors,
@@ -157,7 +157,7 @@ public record MemberImage(
             this(load, processors, memoryUsed, memoryTotal, uptime, pools, MemberReport.NONE);
         }
 
-        /// Returns these figures with their documents.
+        /// Returns these load figures with the API responses from which they come.
         public MemberLoad with(MemberReport other) {
             return new MemberLoad(load, processors, memoryUsed, memoryTotal, uptime, pools, other);
         }
