@@ -207,8 +207,8 @@ public final class MaintenanceRun {
             }
         }
 
-        /// Returns whether the member answers a request, since a maintenance status such as
-        /// Evacuated hides that it is offline.
+        /// Returns false if the cluster refuses a request that targets the member. This probe is
+        /// needed since a maintenance status such as Evacuated hides that the member is offline.
         private boolean answers(String member) {
             try {
                 server.server().get(member);

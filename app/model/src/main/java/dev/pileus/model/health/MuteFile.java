@@ -22,7 +22,8 @@ import tools.jackson.databind.JsonNode;
 final class MuteFile {
     private static final int VERSION = 1;
 
-    /// A file lock belongs to the process, so its threads must take turns first.
+    /// The monitor that serialises this process's threads before they take the file lock, which
+    /// belongs to the whole process.
     private static final Object IN_PROCESS = new Object();
 
     private final Path file;
@@ -46,7 +47,7 @@ final class MuteFile {
         return setAside;
     }
 
-    /// Returns the mutes; none if the file is missing or damaged.
+    /// Reads the muted findings; returns none if the file is missing or damaged.
     List<Mute> read() throws IOException {
         try {
             var document = Json.mapper().readTree(Files.readAllBytes(file));
@@ -66,7 +67,7 @@ final class MuteFile {
         }
     }
 
-    /// Reads, changes and writes the mutes, while no other console does.
+    /// Reads, changes and writes the muted findings under a file lock that excludes other consoles.
     void change(UnaryOperator<List<Mute>> change) throws IOException {
         var lock = Path.of(file + ".lock");
         synchronized (IN_PROCESS) {

@@ -9,8 +9,9 @@ import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 
-/// Finds a database that has lost its quorum, or whose answering voters are a bare majority. With
-/// fewer than three voters they always are, which [FewVotersCheck] reports.
+/// Reports a cluster database that has lost its quorum, or whose answering voters are a bare
+/// majority. With fewer than three voters that is always so, and [FewVotersCheck] reports it
+/// instead.
 final class NoSpareVoteCheck implements HealthCheck {
     private static final long LOST = 1;
 

@@ -43,7 +43,8 @@ final class PoolFullCheck implements HealthCheck {
         }
     }
 
-    /// Prefers the figures of the image, which are newer than the survey and are those on the map.
+    /// Returns a pool's usage on a member. Prefers the values in the live cluster state, which are
+    /// newer than the survey's and match those on the map.
     private static Optional<PoolUsage> usage(CheckRun run, String name, String pool) {
         var member = run.image().member(name);
         if (Surveyor.hasFailed(run.image(), name)) {
@@ -63,6 +64,9 @@ final class PoolFullCheck implements HealthCheck {
                 .filter(usage -> usage.space().total() > 0);
     }
 
+    /// Records a warning if more than 80 % of a pool's space or inodes are used, and an error above
+    /// 90 %.
+    ///
     /// @param member empty for a shared pool or a standalone server
     private static void judge(CheckRun run, String pool, String member, PoolUsage usage) {
         var space = usage.space();
@@ -85,13 +89,15 @@ final class PoolFullCheck implements HealthCheck {
                 Remedy.show(Phrase.of("health.pool.advice"), new Entity.StoragePool(pool)));
     }
 
-    /// A warning counts as worse at every five percent, an error at every percent.
+    /// Returns the finding's magnitude, whose growth ends a mute: the used percentage, rounded down
+    /// to a multiple of five for a warning.
     private static long magnitude(double share) {
         long percent = (long) (share * 100);
         return share > ERROR ? percent : percent - percent % 5;
     }
 
-    /// File systems without a fixed number of inodes report a total of 0.
+    /// Returns the used fraction of space or inodes; 0 if the total is 0, as on file systems
+    /// without a fixed number of inodes.
     private static double share(Usage usage) {
         return usage.total() > 0 ? (double) usage.used() / usage.total() : 0;
     }

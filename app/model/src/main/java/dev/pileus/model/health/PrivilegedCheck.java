@@ -4,7 +4,7 @@ import dev.pileus.api.Flags;
 import dev.pileus.model.store.UnreadPart.Part;
 import dev.pileus.model.text.Phrase;
 
-/// Finds containers with `security.privileged`, whose root is the host's.
+/// Finds containers with `security.privileged`, in which root is also root on the host.
 final class PrivilegedCheck implements HealthCheck {
     private static final String KEY = "security.privileged";
 

@@ -6,17 +6,17 @@ import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
 import java.util.Locale;
 
-/// What to do about a finding.
+/// The advice on how to resolve a health finding, and a link that leads to the fix.
 ///
 /// @param advice whole sentences that stand by themselves, also on the command line
 /// @param label the text of the link that takes the step
 public record Remedy(Phrase advice, Phrase label, Step step) {
-    /// Where the link leads.
+    /// The action behind a finding's link: propose a change, select an entity, or open a view.
     public sealed interface Step {
-        /// Opens the plan of a change that ends the finding.
+        /// Opens the plan of a change that resolves the finding.
         record Propose(ChangeRequest request) implements Step {}
 
-        /// Selects the object on which to act.
+        /// Selects the entity, such as a member or a pool, on which the user should act.
         record Show(Entity entity) implements Step {}
 
         record Open(Page page) implements Step {}

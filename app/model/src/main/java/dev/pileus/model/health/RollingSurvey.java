@@ -12,16 +12,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Keeps a survey current for an open window, in small rounds: it asks a member again when its
-/// state has changed, and otherwise rarely. Not thread-safe.
+/// Keeps the health checks' member details and backup counts current, in rounds of limited size. A
+/// member is queried again when its state has changed, and otherwise rarely. Not thread-safe.
 final class RollingSurvey {
-    /// The most members, and the most instances, that one round asks.
+    /// The maximum number of members, and of instances, that one round of the survey queries.
     static final int PER_ROUND = 100;
 
-    /// How long an answer is kept.
+    /// How long a successful answer is kept before the member or instance is queried again.
     static final Duration AGE = Duration.ofMinutes(5);
 
-    /// How long a failure is kept.
+    /// How long after a failed query the member or instance is queried again.
     static final Duration RETRY = Duration.ofSeconds(30);
 
     private final Source source;
@@ -34,7 +34,7 @@ final class RollingSurvey {
         this.source = source;
     }
 
-    /// Sends the requests; see [Surveyor].
+    /// Reads the members' details and the instances' backup counts from the server; see [Surveyor].
     interface Source {
         Map<String, MemberFacts> members(ClusterImage image, Collection<String> names)
                 throws InterruptedException;
@@ -43,18 +43,22 @@ final class RollingSurvey {
                 throws InterruptedException;
     }
 
-    /// @param state what the member's facts may depend on
+    /// The state in which a member was last queried, and the time when its next query is due.
+    ///
+    /// @param state the values that the member's answers may depend on; a change makes the query
+    ///     due at once
     private record Asked(List<Object> state, Instant due) {}
 
-    /// Makes everything due; the answers stay until new ones arrive.
+    /// Marks all members and instances as due for a new query; the old answers stay until new ones
+    /// arrive.
     void outdate() {
         askedMembers.clear();
         backupsDue.clear();
     }
 
-    /// Asks what is due. Blocks.
+    /// Queries one batch of the members and instances that are due. Blocks.
     ///
-    /// @return whether more is due already
+    /// @return whether more queries are due already
     boolean round(ClusterImage image, Instant now) throws InterruptedException {
         boolean moreMembers = askMembers(image, now);
         return askBackups(image, now) || moreMembers;
@@ -119,7 +123,8 @@ final class RollingSurvey {
                                 !now.isBefore(
                                         backupsDue.getOrDefault(InstanceKey.of(one), Instant.MIN)))
                         .toList();
-        // one query answers for all, and a server that refuses it logs a warning each time
+        // Counts the backups of very many instances in one round: one database query covers them
+        // all, and a server that refuses it logs a warning each time.
         boolean atOnce = due.size() > Surveyor.MOST_INSTANCES;
         var round = atOnce ? due : due.subList(0, Math.min(PER_ROUND, due.size()));
         if (!round.isEmpty()) {

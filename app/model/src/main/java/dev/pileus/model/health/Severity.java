@@ -6,7 +6,7 @@ import java.util.Locale;
 
 /// How serious a finding is, in ascending order.
 public enum Severity {
-    /// Worth knowing; needs no action.
+    /// A finding that is only informative and needs no action.
     NOTE(Tone.ACCENT),
     WARNING(Tone.CAUTION),
     ERROR(Tone.DANGER);

@@ -7,7 +7,8 @@ import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.UnreadPart.Part;
 import dev.pileus.model.text.Phrase;
 
-/// Finds instances that are still where an evacuation moved them, although their member is online.
+/// Finds instances that are still where an evacuation moved them, although their original member is
+/// online again.
 final class StrandedCheck implements HealthCheck {
     @Override
     public void run(CheckRun run) {

@@ -29,10 +29,11 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Sends the requests of a [HealthSurvey]. A member that fails the first gets no other, so a hung
-/// one costs one timeout.
+/// Sends the requests of a [HealthSurvey]. A member that fails the first request gets no further
+/// ones, so a hung member costs only one timeout.
 final class Surveyor implements RollingSurvey.Source {
-    /// Beyond this many instances their backups are not asked for one by one.
+    /// The maximum number of instances whose backups are listed with one request each; for more,
+    /// the database is queried.
     static final int MOST_INSTANCES = 500;
 
     private static final Logger LOG = LoggerFactory.getLogger(Surveyor.class);
@@ -55,13 +56,15 @@ final class Surveyor implements RollingSurvey.Source {
         this.time = time;
     }
 
-    /// Returns a client without failover, since a timeout is the target member's fault.
+    /// Returns an API client that does not fail over to other endpoints, since a timeout is caused
+    /// by the target member.
     private ServerApi api() {
         return cluster.only(cluster.firstEndpoint())
                 .within(new Timeouts(timeout, timeout, timeout));
     }
 
-    /// Returns the facts of those members that are not known to be silent.
+    /// Reads the version, drivers, CPU vendor, clock offset and pool usage of the named members,
+    /// except those known to be unreachable.
     @Override
     public Map<String, MemberFacts> members(ClusterImage image, Collection<String> names)
             throws InterruptedException {
@@ -81,7 +84,8 @@ final class Surveyor implements RollingSurvey.Source {
         var asked = time.instant();
         var dated = attempt(() -> api().server().getDated(name));
         var answered = time.instant();
-        // some servers ignore the target of a restricted client
+        // Discards an answer from another member: some servers ignore the `target` parameter of a
+        // restricted client.
         var environment =
                 dated.map(one -> one.server().environment())
                         .filter(one -> name.isEmpty() || one.serverName().equals(name));
@@ -99,7 +103,8 @@ final class Surveyor implements RollingSurvey.Source {
                 pools(image, name));
     }
 
-    /// Pairs `lxc | qemu` with `6.0.4 | 10.0.2`.
+    /// Maps each instance driver to its version, given lists such as `lxc | qemu` and `6.0.4 |
+    /// 10.0.2`; empty if they do not match.
     static Optional<Map<String, String>> drivers(String names, String versions) {
         var keys = names.split(" \\| ", -1);
         var values = versions.split(" \\| ", -1);
@@ -128,7 +133,8 @@ final class Surveyor implements RollingSurvey.Source {
                 .filter(vendor -> !vendor.isEmpty());
     }
 
-    /// Returns what the image has already, which needs no request.
+    /// Returns the member's state and resources that the `ClusterImage` already holds, so that no
+    /// request is needed for them.
     private static MemberReport report(ClusterImage image, String member) {
         return image.member(member)
                 .flatMap(MemberImage::load)
@@ -136,7 +142,8 @@ final class Surveyor implements RollingSurvey.Source {
                 .orElse(MemberReport.NONE);
     }
 
-    /// Asks for each pool by itself where the member's state is missing: one broken pool fails it.
+    /// Returns the usage of each pool on a member. Requests separately each pool that the member's
+    /// state does not cover, since one broken pool fails the whole state request.
     private Map<String, PoolUsage> pools(ClusterImage image, String member) {
         var pools = new HashMap<String, PoolUsage>();
         if (!member.isEmpty() && image.tellsLoad()) {
@@ -154,8 +161,8 @@ final class Surveyor implements RollingSurvey.Source {
         return pools;
     }
 
-    /// Counts the backups of instances. No list has them, so each instance costs a request; for too
-    /// many it queries the database, which not every server allows.
+    /// Counts the backups of instances. No list request includes them, so each instance costs a
+    /// request; above 500 instances it queries the database instead, which not every server allows.
     @Override
     public Map<InstanceKey, Integer> backups(ClusterImage image, List<Instance> instances)
             throws InterruptedException {

@@ -17,7 +17,8 @@ final class TokenForeverCheck implements HealthCheck {
         if (!run.has() || !run.hasAdministrator() || !run.has(Part.OPERATIONS)) {
             return;
         }
-        // a token lives in the daemon that issued it
+        // Marks unreachable members as unchecked, since a token exists only in the daemon that
+        // issued it.
         run.image().members().stream()
                 .filter(member -> member.reachability().hasFailed())
                 .forEach(member -> run.couldNotAsk(member.name()));

@@ -22,8 +22,8 @@ final class VmNotLiveCheck implements HealthCheck {
         }
     }
 
-    /// Returns the virtual machines of a cluster in which they can move, and records why if there
-    /// are none.
+    /// Returns the virtual machines of a cluster with several members. If there are none, records
+    /// why the check does not apply.
     static List<Instance> machines(CheckRun run) {
         if (!run.hasSeveralMembers(Part.INSTANCES)) {
             return List.of();

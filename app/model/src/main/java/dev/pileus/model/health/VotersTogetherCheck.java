@@ -10,7 +10,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// Finds a failure domain, one of several, without which the voters have no majority.
+/// Warns if the cluster has several failure domains and the loss of one would leave the database
+/// voters without a majority.
 final class VotersTogetherCheck implements HealthCheck {
     @Override
     public void run(CheckRun run) {

@@ -9,13 +9,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 
-/// Finds the differences of one kind of object from image to image, and keeps its [KnownValues]
-/// current. The first image is compared with the file. Not thread-safe.
+/// Finds the differences in one kind of entity, such as profiles, between successive cluster
+/// states, and keeps its [KnownValues] current. The first state is compared with the history file.
+/// Not thread-safe.
 final class ChangeTracker<T> {
     private final SubjectValues<T> kind;
     private final Map<HistorySubject, T> known = new HashMap<>();
 
-    /// The stored values of objects whose present values the server does not know.
+    /// The values from the history file for entities whose current values the server has not
+    /// reported yet.
     private final Map<HistorySubject, Map<String, String>> stored = new HashMap<>();
 
     private List<T> last = List.of();
@@ -25,7 +27,7 @@ final class ChangeTracker<T> {
         this.kind = kind;
     }
 
-    /// Returns whether the file's values have been compared with the cluster's.
+    /// Returns whether the values in the history file have been compared with the cluster's yet.
     boolean hasBegun() {
         return begun;
     }
@@ -34,7 +36,8 @@ final class ChangeTracker<T> {
         return kind.kind();
     }
 
-    /// Returns the differences since the last call; none while this part cannot be read.
+    /// Returns the entities that were added, removed or changed since the last call, and stores
+    /// their values; none while this kind of entity cannot be read.
     List<SubjectDifference> look(Connection database, ClusterImage image) throws SQLException {
         var objects = kind.objects().apply(image);
         if (!image.isCurrent(kind.part()) || (begun && objects.equals(last))) {

@@ -17,14 +17,15 @@ public final class ClusterRecording implements AutoCloseable {
     private final LiveCluster cluster;
     private final InstantSource time;
 
-    /// Ends the period also when the process ends without closing the cluster.
+    /// The shutdown hook that ends the recording period if the process exits without closing the
+    /// cluster.
     private final Thread atExit = Thread.ofPlatform().name("history-exit").unstarted(this::stop);
 
     private @Nullable HistoryRecorder recorder;
     private volatile List<String> names = List.of();
     private boolean closed;
 
-    /// Starts nothing yet.
+    /// Creates the recording without starting it; see [#start].
     public ClusterRecording(
             HistoryFolder folder,
             ClusterConnection connection,
@@ -36,12 +37,13 @@ public final class ClusterRecording implements AutoCloseable {
         this.time = time;
     }
 
-    /// Returns whether enough of a cluster was read to start.
+    /// Returns whether all parts of the cluster's state have been requested and none is pending, so
+    /// that recording can start.
     public static boolean canStart(ClusterImage image) {
         return image.isRead() && image.pending().isEmpty();
     }
 
-    /// Starts the recorder, once [#canStart] holds.
+    /// Starts recording the cluster's history. Call it only when [#canStart] is true.
     ///
     /// @return empty if this is closed already
     public synchronized Optional<HistoryRecorder> start(List<Supplier<HistoryTrack>> tracks) {
@@ -62,14 +64,15 @@ public final class ClusterRecording implements AutoCloseable {
         return Optional.of(started);
     }
 
-    /// Writes the rest; nothing is written after it returns.
+    /// Writes the pending entries and stops recording; nothing is written after it returns.
     @Override
     public void close() {
         stop();
         try {
             Runtime.getRuntime().removeShutdownHook(atExit);
         } catch (IllegalStateException exiting) {
-            // the hook runs, and finds nothing left to do
+            // Ignores that the JVM is already exiting: the shutdown hook will run and find the
+            // recorder stopped.
         }
     }
 

@@ -18,38 +18,40 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Joins events, which name an author but no values, with differences between images, which have
-/// values but no author. Either may come first. A difference that several authors could have caused
-/// is attributed to none. Not thread-safe.
+/// Joins lifecycle events, which name an author but no values, with differences between cluster
+/// states, which have values but no author. Either may come first. A difference that several
+/// authors could have caused is attributed to none. Not thread-safe.
 final class EntryJoiner {
-    /// How long an event waits for its difference.
+    /// How long a lifecycle event stays open to be joined with the changed values that it caused.
     private static final Duration EVENT_WAITS = Duration.ofSeconds(30);
 
-    /// How long a difference waits for its event.
+    /// How long an observed change of values stays open to be joined with the lifecycle event that
+    /// explains it.
     private static final Duration DIFFERENCE_WAITS = Duration.ofSeconds(3);
 
-    /// How long a server may take from changing a profile to its next event about that.
+    /// How long after a profile change the `instance-updated` events are assumed to result from it.
     private static final Duration PROFILE_TAKES = Duration.ofMinutes(1);
 
     /// The longest time between the events that several members send for one change.
     private static final Duration ONE_CHANGE = Duration.ofSeconds(10);
 
-    /// Sent for each instance of a changed profile too, so it is stored only once it has a
-    /// difference of its own, or has waited in vain while no profile changed.
+    /// The `instance-updated` event. Servers also send it for each instance of a changed profile,
+    /// so it is stored only if the instance itself has changed, or if it times out while no profile
+    /// has changed.
     private static final Reported INSTANCE_UPDATED = new Reported("instance-updated");
 
     private final Map<HistorySubject, List<Open>> recent = new LinkedHashMap<>();
     private Instant profileUntil = Instant.MIN;
 
-    /// An entry that may still be completed.
+    /// A recent history entry that may still receive its author or its changed values.
     private static final class Open {
         private final Set<String> members = new HashSet<>();
         private RecordedEntry entry;
         private Instant waitsUntil;
         private boolean inherited;
 
-        /// Whether the event of a profile followed, which servers send after those of its
-        /// instances.
+        /// Whether a profile's update event followed this instance event; servers send it after the
+        /// events of the profile's instances.
         private boolean beforeProfile;
 
         Open(RecordedEntry entry, Duration waits) {
@@ -62,7 +64,8 @@ final class EntryJoiner {
         }
     }
 
-    /// Takes an event.
+    /// Records a lifecycle event, and merges it with a duplicate from another member or with an
+    /// observed change that it explains.
     ///
     /// @param subject the key under which differences name its subject
     /// @param member the member that sent it
@@ -110,7 +113,7 @@ final class EntryJoiner {
                 .anyMatch(open -> open.entry.content() instanceof Reported);
     }
 
-    /// Adds changes to the event that explains them.
+    /// Adds observed value changes to the recent lifecycle event that explains them.
     ///
     /// @return false if no event waits for them
     boolean explain(
@@ -131,7 +134,8 @@ final class EntryJoiner {
             first.entry = EntryTable.save(database, first.entry.with(all));
             first.waitsUntil = now;
         }
-        // the others are part of this difference, or of the very next one
+        // Shortens the wait of the other open events: their changes are part of this difference, or
+        // of the very next one.
         var soon = now.plus(DIFFERENCE_WAITS);
         waiting.stream().filter(open -> open.waits(soon)).forEach(open -> open.waitsUntil = soon);
         return true;
@@ -150,7 +154,8 @@ final class EntryJoiner {
                 : Author.UNKNOWN;
     }
 
-    /// Stores a change that no event explains so far.
+    /// Stores an observed change that no lifecycle event explains yet; an event that arrives
+    /// shortly after may still be joined to it.
     void observe(Connection database, HistorySubject subject, RecordedEntry change)
             throws SQLException {
         recent.computeIfAbsent(subject, _ -> new ArrayList<>())
@@ -165,7 +170,8 @@ final class EntryJoiner {
         }
     }
 
-    /// Forgets what has waited long enough, and stores the events that were held back.
+    /// Closes the entries whose wait for a matching event or difference has ended, and stores the
+    /// `instance-updated` events that were held back.
     void expire(Connection database, Instant now) throws SQLException {
         for (var list : recent.values()) {
             for (var each = list.iterator(); each.hasNext(); ) {
@@ -194,7 +200,8 @@ final class EntryJoiner {
                         .toList();
         boolean direct = all.stream().anyMatch(open -> !open.beforeProfile);
         var candidates = all.stream().filter(open -> !direct || !open.beforeProfile).toList();
-        // Incus names no author in the events that a changed profile causes for its instances
+        // Prefers events with a named author over those caused by a profile change, for which Incus
+        // names no author.
         boolean named = candidates.stream().anyMatch(open -> isClient(open.entry.author()));
         return candidates.stream()
                 .filter(open -> !named || !open.inherited || isClient(open.entry.author()));
@@ -212,7 +219,8 @@ final class EntryJoiner {
                         || action.equals("instance-restored"));
     }
 
-    /// A member reports a change once, except a creation: first as pending, then as done.
+    /// Returns whether an event repeats the change of an open entry. Each member reports a change
+    /// once, except a creation, which it reports first as pending and then as done.
     private static boolean repeats(Open open, RecordedEntry event, String member) {
         var first = open.entry;
         return event.content() instanceof Reported(var action)
@@ -226,7 +234,8 @@ final class EntryJoiner {
                         || first.author().identity().equals(event.author().identity()));
     }
 
-    /// Returns whether an author is known, and is not a member that notifies the others.
+    /// Returns whether an event's author is a known client, and not a member that only notifies the
+    /// other members.
     private static boolean isClient(Author author) {
         return !author.identity().isEmpty() && !author.protocol().equals("cluster");
     }

@@ -23,10 +23,12 @@ import java.util.Optional;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
-/// Makes entries without secrets from events and observations. Of an event's context, which holds
-/// the command of an exec, it takes only the old name of a renamed object. Not thread-safe.
+/// Creates history entries without secrets from lifecycle events and observed changes. Of an
+/// event's context, which may hold the command of an exec, it takes only the old name of a renamed
+/// entity. Not thread-safe.
 final class EntryMaker {
-    /// The kinds whose events name the member where they happened, not the one that was asked.
+    /// The kinds of entity whose lifecycle events name the member where the change happened, not
+    /// the member that received the request.
     private static final Set<Kind> LOCAL = Set.of(Kind.INSTANCE, Kind.VOLUME);
 
     /// The names of certificates by fingerprint, including those that were deleted since.
@@ -38,7 +40,7 @@ final class EntryMaker {
                 .forEach(one -> names.put(one.fingerprint(), one.name()));
     }
 
-    /// Returns a subject as users know it: a certificate by its name.
+    /// Returns an entry's subject for display: a certificate's fingerprint is replaced by its name.
     HistorySubject shown(HistorySubject subject) {
         return subject.kind() == Kind.CERTIFICATE
                 ? new HistorySubject(Kind.CERTIFICATE, "", name(subject.name()))
@@ -74,7 +76,8 @@ final class EntryMaker {
                         .toList());
     }
 
-    /// Returns empty for a link that is back, which the entry of the gap reports.
+    /// Converts an observed change, such as a new leader, to a history entry. Returns empty for a
+    /// restored connection, which the entry of the recording gap reports.
     Optional<RecordedEntry> notice(Instant at, Observer.Notice notice, ClusterImage image) {
         Optional<Content> content =
                 switch (notice.occurrence()) {

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/// The table of the [RecordedEntry]s. Times are milliseconds since the epoch.
+/// The SQLite table of the history's [RecordedEntry]s. Times are milliseconds since the epoch.
 final class EntryTable {
     private static final Map<String, Class<? extends Content>> TYPES =
             Map.of(
@@ -51,7 +51,8 @@ final class EntryTable {
         Sql.run(database, "CREATE INDEX entry_at ON entry (at)");
     }
 
-    /// Returns the stable name of a content's type.
+    /// Returns the stable name under which the type of an entry's content is stored and exported,
+    /// such as `event` or `gap`.
     static String type(Content content) {
         return TYPES.entrySet().stream()
                 .filter(type -> type.getValue().isInstance(content))
@@ -88,7 +89,8 @@ final class EntryTable {
                         Sql.json(entry.changes())));
     }
 
-    /// Returns the entries after `last` that match all of a query but its words, newest first.
+    /// Returns a page of the history entries that are older than `last` and match the query's
+    /// filters, newest first. Ignores the query's search words.
     static List<RecordedEntry> page(
             Connection database, HistoryQuery query, Optional<RecordedEntry> last, int most)
             throws SQLException {
@@ -132,7 +134,8 @@ final class EntryTable {
             throws SQLException {
         long width =
                 Math.max(1, (to.toEpochMilli() - from.toEpochMilli()) / Math.max(1, slots) + 1);
-        // SQLite takes the other columns from the row that has the maximum
+        // Selects the most severe entry of each time slot: with max(), SQLite takes the other
+        // columns from the row that has the maximum.
         return Sql.list(
                 database,
                 """

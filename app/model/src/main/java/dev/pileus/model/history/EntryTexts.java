@@ -16,14 +16,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/// Words the entries of a history.
+/// Builds the localised texts of history entries.
 public final class EntryTexts {
-    /// The most changes or counts that a summary names.
+    /// The maximum number of changes or counts that an entry's summary lists.
     private static final int NAMED = 3;
 
     private EntryTexts() {}
 
-    /// Returns what happened to what, e.g. "Changed profile default".
+    /// Returns a history entry's title, which names the action and its subject, e.g. "Changed
+    /// profile default".
     public static Phrase title(RecordedEntry entry) {
         var name = name(entry.subject());
         return switch (entry.content()) {
@@ -44,7 +45,8 @@ public final class EntryTexts {
         };
     }
 
-    /// Returns the first changes, the server's words or the net difference; may be empty.
+    /// Returns an entry's one-line summary: its first changed values, the server's message, or the
+    /// net changes during a recording gap; may be empty.
     public static Phrase summary(RecordedEntry entry) {
         var parts = parts(entry);
         var named = new ArrayList<>(parts.subList(0, Math.min(NAMED, parts.size())));
@@ -84,8 +86,8 @@ public final class EntryTexts {
         return lines;
     }
 
-    /// Returns the author's name; "unknown" if there is one that is not known, and nothing for what
-    /// the console only observes, such as a new leader.
+    /// Returns the name of an entry's author, or "unknown". Returns an empty text for entries that
+    /// have no author, such as a change of leader.
     public static Phrase author(RecordedEntry entry) {
         if (!entry.author().name().isEmpty()) {
             return Phrase.verbatim(entry.author().name());
@@ -97,7 +99,7 @@ public final class EntryTexts {
         };
     }
 
-    /// Returns the server's words, or nothing.
+    /// Returns an entry's status or error message from the server; empty if it has none.
     public static String message(RecordedEntry entry) {
         return switch (entry.content()) {
             case StatusChange(var _, var _, var message) -> message;
@@ -107,7 +109,7 @@ public final class EntryTexts {
         };
     }
 
-    /// Returns e.g. "Created instance web".
+    /// Describes that an entity was added, removed or changed, e.g. "Created instance web".
     public static Phrase difference(HistorySubject subject, SubjectDifference.Type type) {
         var verb =
                 switch (type) {
@@ -124,17 +126,17 @@ public final class EntryTexts {
         return event(noun + "-" + verb, name(subject));
     }
 
-    /// Returns the name of a kind in the plural, e.g. "Profiles".
+    /// Returns the plural display name of a kind of entity, e.g. "Profiles".
     public static Phrase kind(Kind kind) {
         return Phrase.of("history.kind." + code(kind));
     }
 
-    /// Returns a value, or "not set".
+    /// Returns a setting's value for display, or "not set" if it is empty.
     public static Phrase value(String value) {
         return value.isEmpty() ? Phrase.of("history.unset") : Phrase.verbatim(value);
     }
 
-    /// Returns the name of a constant as in keys and exports, e.g. `storage-pool`.
+    /// Returns an enum constant's name as used in message keys and exports, e.g. `storage-pool`.
     public static String code(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

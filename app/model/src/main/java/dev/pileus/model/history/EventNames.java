@@ -10,7 +10,8 @@ public final class EventNames {
     private static final Pattern DIGEST =
             Pattern.compile("(?<![0-9a-f])([0-9a-f]{12})[0-9a-f]{52}(?![0-9a-f])");
 
-    /// The actions that have a text of their own.
+    /// The lifecycle actions that have a message of their own, instead of one composed of a noun
+    /// and a verb.
     static final Set<String> WHOLE =
             Set.of(
                     "cluster-member-restored",

@@ -134,14 +134,14 @@ public final class History implements AutoCloseable {
         /// The severity of an entry.
         public enum Severity {
             INFO,
-            /// A recovery, or a member that has joined.
+            /// Good news, such as a member that has recovered or joined.
             GOOD,
             WARNING,
             ERROR
         }
     }
 
-    /// What kind of thing happened.
+    /// What a history entry reports: a lifecycle event, or a change that the console has observed.
     public sealed interface Occurrence {
         /// The server sent a lifecycle event.
         ///

@@ -18,15 +18,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Writes the entries that a query selects as JSON or CSV, newest first. Only the field `text`, and
-/// in CSV the lines of a gap, depend on the language. All methods block.
+/// Writes the history entries that a query selects as JSON or CSV, newest first. Only the field
+/// `text`, and in CSV the description of a recording gap, depend on the language. All methods
+/// block.
 public final class HistoryExport {
     private static final int VERSION = 1;
     private static final String HEADER =
             "time,id,type,action,severity,kind,project,name,member,author,protocol,address,text,"
                     + "key,before,after,message";
 
-    /// What a spreadsheet reads as a formula, a number, a date, a truth value or an error.
+    /// Matches the start of a cell that a spreadsheet would read as a formula, a number, a date, a
+    /// truth value or an error instead of text.
     private static final Pattern NOT_TEXT =
             Pattern.compile(
                     "[\\p{Cntrl}']|[\\s\\p{Z}]*(?:[=+\\-−@#.,(%\\p{Sc}\\p{Nd}]|(?:true|false)\\s*$"
@@ -34,10 +36,11 @@ public final class HistoryExport {
                             + "|[mtshr]\\d+[./-]\\d)",
                     Pattern.CASE_INSENSITIVE);
 
-    /// The start of a formula in a spreadsheet that splits at semicolons or tabs, not at commas.
+    /// Matches a semicolon, tab or line break within a cell that is followed by a formula, which a
+    /// spreadsheet that splits at those characters would evaluate.
     private static final Pattern INNER_FORMULA = Pattern.compile("([;\\t\\r\\n])(?=[ \"]*[=+@-])");
 
-    /// The formats.
+    /// The file formats in which history can be exported.
     public enum Format {
         JSON,
         CSV
@@ -53,7 +56,8 @@ public final class HistoryExport {
         this.messages = messages;
     }
 
-    /// Writes a file for its owner only, which appears when it is complete.
+    /// Exports the selected entries to a file that only its owner can read. The file appears only
+    /// when it is complete.
     ///
     /// @return the number of entries
     public long save(Format format, Path file) throws HistoryFault, IOException {
@@ -72,10 +76,11 @@ public final class HistoryExport {
 
     /// Writes at most `most` entries and returns their number.
     public long write(Format format, long most, Writer out) throws HistoryFault, IOException {
-        // a file that cannot be read then gives no output
+        // Reads the history file first, so that an unreadable one fails before any output is
+        // written.
         store.periods();
         if (format == Format.CSV) {
-            // without the byte order mark, Excel takes UTF-8 for the system's code page
+            // Writes a byte order mark, without which Excel reads UTF-8 in the system's code page.
             out.write("\ufeff" + HEADER + "\r\n");
             return store.forEach(query, most, (entry, _) -> out.write(csv(entry)));
         }
@@ -101,7 +106,7 @@ public final class HistoryExport {
                 + '"';
     }
 
-    /// Returns the fields that both formats have, in the order of the header.
+    /// Returns the fields of an entry that JSON and CSV share, in the order of the CSV header.
     private Map<String, Object> fields(RecordedEntry entry) {
         var fields = new LinkedHashMap<String, Object>();
         fields.put("type", EntryTable.type(entry.content()));
@@ -140,7 +145,7 @@ public final class HistoryExport {
         return json;
     }
 
-    /// Returns one row per changed value, or one row if there is none.
+    /// Formats an entry as CSV: one row per changed value, or a single row if it has none.
     private String csv(RecordedEntry entry) {
         var message =
                 entry.content() instanceof Gap

@@ -12,7 +12,7 @@ public final class HistoryFault extends Exception {
     private final String file;
     private final String words;
 
-    /// The reason, as far as it decides what to do.
+    /// Why the history file cannot be used, in the categories that need different handling.
     public enum Kind {
         DAMAGED,
         /// A later version of the console wrote the file.
@@ -35,7 +35,7 @@ public final class HistoryFault extends Exception {
         return kind;
     }
 
-    /// Returns what happened and what to do, for users.
+    /// Returns the user's message about the history file: what went wrong and what to do.
     public Phrase text() {
         return switch (kind) {
             case DAMAGED -> Phrase.of("history.fault.damaged", file);

@@ -27,7 +27,8 @@ final class HistoryFile {
 
     private static final int BUSY_MILLIS = 15_000;
 
-    /// The free bytes below which no period begins, since it would fail again at once.
+    /// The minimum free disk space in bytes for starting to record; with less, writing would fail
+    /// again at once.
     private static final long ROOM = 256 << 10;
 
     private final Path path;
@@ -49,7 +50,7 @@ final class HistoryFile {
         return Files.exists(path);
     }
 
-    /// Returns whether a read has met damage since the last call.
+    /// Returns whether a read has found the file damaged since the last call, and clears that flag.
     boolean takeDamage() {
         return foundDamaged.getAndSet(false);
     }
@@ -79,7 +80,8 @@ final class HistoryFile {
         return fault;
     }
 
-    /// Runs a transaction on a prepared file. Closing the connection undoes one that fails.
+    /// Runs a write transaction on a file that [#prepare] has set up. If it fails, closing the
+    /// connection rolls it back.
     <T> T write(Read<T> work) throws HistoryFault {
         try (var database = connect()) {
             Sql.run(database, "BEGIN IMMEDIATE");
@@ -123,7 +125,7 @@ final class HistoryFile {
     }
 
     private static void create(Connection database) throws SQLException {
-        // the file then shrinks with each deletion
+        // Enables auto-vacuum, so that the file shrinks with each deletion.
         Sql.run(database, "PRAGMA auto_vacuum = FULL");
         Sql.run(database, "BEGIN IMMEDIATE");
         Sql.run(database, "PRAGMA application_id = " + APPLICATION);
@@ -227,7 +229,7 @@ final class HistoryFile {
         config.setBusyTimeout(BUSY_MILLIS);
         config.setSynchronous(SQLiteConfig.SynchronousMode.NORMAL);
         config.setTempStore(SQLiteConfig.TempStore.MEMORY);
-        // as a URI, so that a question mark in the path starts no parameters
+        // Passes the path as a URI, so that a question mark in it does not start the parameters.
         return config.createConnection("jdbc:sqlite:" + path.toUri());
     }
 

@@ -17,15 +17,17 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Finds the history file of a cluster. A cluster is known by its certificate and, since that can
-/// be replaced, by the certificates of its members; a restricted client sees another cluster than
-/// an administrator, and has a file of its own. Small files in `names` map each of these, and the
-/// addresses of connections, to the history file. All methods block.
+/// Finds the history file of a cluster. A cluster is identified by its certificate and, since that
+/// can be replaced, by the certificates of its members; a restricted client sees less than an
+/// administrator, and has a file of its own. Small files in `names` map each of these identifiers,
+/// and the addresses of connections, to the history file. All methods block.
 public final class HistoryFolder {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryFolder.class);
 
     private final Path folder;
 
+    /// Creates the accessor for the `history` folder of the configuration directory.
+    ///
     /// @param configuration the console's configuration directory
     public HistoryFolder(Path configuration) {
         folder = configuration.resolve("history");
@@ -44,8 +46,9 @@ public final class HistoryFolder {
         return first(Stream.concat(addresses(connection), pinned.stream())).map(this::store);
     }
 
-    /// Notes the present names of a cluster and of its connection. A failure is only logged, since
-    /// the recorder reports a folder that cannot be written.
+    /// Maps the cluster's current identifiers (its certificates) and the connection's addresses to
+    /// the history file. A failure is only logged, since the recorder reports a folder that cannot
+    /// be written.
     public void remember(HistoryStore store, ClusterImage image, SavedConnection connection) {
         var id = String.valueOf(store.path().getFileName()).replace(".db", "");
         try {
@@ -64,8 +67,8 @@ public final class HistoryFolder {
         }
     }
 
-    /// Returns the names by which a cluster is recognised; they change with its certificate and its
-    /// members.
+    /// Returns the identifiers by which a cluster's history file is found; they change with the
+    /// cluster's certificate and its members.
     public static List<String> names(ClusterImage image) {
         var server = image.server();
         var client = image.isRestricted() ? server.authUserName() + " restricted" : "";

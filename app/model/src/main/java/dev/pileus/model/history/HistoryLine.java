@@ -22,7 +22,8 @@ public record HistoryLine(HistoryEntry entry, List<String> locations, List<Strin
         users = List.copyOf(users);
     }
 
-    /// Returns the lines of a history; both are ordered newest first.
+    /// Merges history entries that belong to one change into one line each. Both lists are ordered
+    /// newest first.
     public static List<HistoryLine> of(List<HistoryEntry> entries) {
         var changes = new ArrayList<List<HistoryEntry>>();
         var latest = new HashMap<HistorySubject, List<HistoryEntry>>();
@@ -38,7 +39,9 @@ public record HistoryLine(HistoryEntry entry, List<String> locations, List<Strin
         return changes.reversed().stream().map(HistoryLine::line).toList();
     }
 
-    /// A member reports a change once, except a creation: first as pending, then as done.
+    /// Returns whether an event belongs to the same change as the earlier events. Each member
+    /// reports a change once, except a creation, which it reports first as pending and then as
+    /// done.
     private static boolean continues(List<HistoryEntry> change, HistoryEntry next) {
         var first = change.getFirst();
         return next.occurrence() instanceof Occurrence.Told(var action)
@@ -69,7 +72,8 @@ public record HistoryLine(HistoryEntry entry, List<String> locations, List<Strin
                 first, isLocal(first.subject(), locations) ? locations : List.of(), users);
     }
 
-    /// The event of a cluster-wide change names only the member that took the request.
+    /// Returns whether the events' locations say where the change took effect. The event of a
+    /// cluster-wide change names only the member that received the request.
     private static boolean isLocal(HistorySubject subject, List<String> locations) {
         return switch (subject.kind()) {
             case INSTANCE, VOLUME, OTHER -> true;

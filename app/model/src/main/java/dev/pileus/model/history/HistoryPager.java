@@ -7,10 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/// Keeps the first pages of a query current. While the query stays the same it reads only the
-/// newest entries again, so that a search of a large file is not repeated. Thread-safe.
+/// Keeps the first pages of a history query's results current. While the query stays the same it
+/// reads only the newest entries again, so that a search of a large file is not repeated.
+/// Thread-safe.
 public final class HistoryPager {
-    /// How long after its time an entry may still be added or completed.
+    /// How long after its timestamp a history entry may still be added or updated, and must
+    /// therefore be read again.
     private static final Duration UNSETTLED = Duration.ofMinutes(2);
 
     private final List<RecordedEntry> entries = new ArrayList<>();
@@ -20,7 +22,7 @@ public final class HistoryPager {
     private Instant last = Instant.EPOCH;
     private boolean more;
 
-    /// What has been read.
+    /// The history entries that have been read for a query so far.
     ///
     /// @param entries newest first
     /// @param more whether older entries match too
@@ -32,7 +34,8 @@ public final class HistoryPager {
             throws HistoryFault {
         var periods = store.periods();
         var start = periods.isEmpty() ? Instant.EPOCH : periods.getFirst().start();
-        // another start means that the file was pruned or replaced
+        // Reuses the cached entries only if the history still begins at the same time; otherwise
+        // the file was pruned or replaced.
         boolean same = known.equals(Optional.of(query)) && start.equals(first);
         known = Optional.empty();
         if (!same) {
@@ -66,7 +69,8 @@ public final class HistoryPager {
                 List.copyOf(authors));
     }
 
-    /// Replaces the newest entries; false if there are too many to join them to the older ones.
+    /// Reads the newest entries again and replaces the cached ones. Returns false if there are more
+    /// than `wanted`, so that they may not connect to the older cached entries.
     private boolean renew(HistoryStore store, HistoryQuery query, int wanted) throws HistoryFault {
         var cut = last.minus(UNSETTLED);
         var since = query.since().filter(cut::isBefore).orElse(cut);

@@ -3,8 +3,8 @@ package dev.pileus.model.history;
 import java.time.Instant;
 import java.util.Optional;
 
-/// Selects entries of a history. Gaps pass the filters for kind, author and failures, since any
-/// such entry may be missing there.
+/// Selects entries of a history. Recording gaps always pass the filters for kind, author and
+/// failures, since a matching entry may have been missed during the gap.
 ///
 /// @param words all must occur in an entry's English or Japanese text, in any case; may be empty
 /// @param since inclusive

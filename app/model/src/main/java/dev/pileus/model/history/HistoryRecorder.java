@@ -20,17 +20,18 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Records a cluster in its history file. Images and events are only handed over; one background
-/// thread compares and writes them, in one transaction per batch. Of several consoles on one
-/// cluster only one records, and another takes over when it ends. Thread-safe.
+/// Records a cluster's changes in its history file. Callers only queue cluster states and events;
+/// one background thread compares and writes them, in one transaction per batch. Of several
+/// consoles on one cluster only one records, and another takes over when it ends. Thread-safe.
 public final class HistoryRecorder implements AutoCloseable {
-    /// The usual limit of a file's size, in bytes.
+    /// The default limit of a history file's size, in bytes.
     public static final long SIZE_LIMIT = 128L << 20;
 
     private static final Logger LOG = LoggerFactory.getLogger(HistoryRecorder.class);
     private static final Duration BATCH = Duration.ofMillis(250);
 
-    /// The most events that wait; more end the period.
+    /// The maximum number of events that wait to be written; an overflow ends the recording period
+    /// and leaves a gap.
     static final int QUEUED = 30_000;
 
     private final HistoryStore store;
@@ -53,7 +54,7 @@ public final class HistoryRecorder implements AutoCloseable {
         /// Another console records into the same file.
         ELSEWHERE,
         OFF,
-        /// The file cannot be written; this is tried again by itself.
+        /// The history file cannot be written; the recorder retries automatically.
         FAILING
     }
 
@@ -80,7 +81,8 @@ public final class HistoryRecorder implements AutoCloseable {
     public void start(LiveCluster cluster) {
         sources.add(cluster.onEvent(this::hear));
         sources.add(cluster.subscribe(update -> see(update.image())));
-        // native calls would pin the carrier of a virtual thread
+        // Uses a platform thread, since SQLite's native calls would pin the carrier of a virtual
+        // thread.
         Thread.ofPlatform().daemon().name("history-writer").start(this::writeUntilClosed);
     }
 
@@ -99,12 +101,12 @@ public final class HistoryRecorder implements AutoCloseable {
         return () -> subscribers.remove(subscriber);
     }
 
-    /// Takes the newest image. Never blocks.
+    /// Passes the newest cluster state to the writing thread. Never blocks.
     public void see(ClusterImage newest) {
         image = newest;
     }
 
-    /// Takes an event. Never blocks.
+    /// Queues a lifecycle event for recording, and ignores other events. Never blocks.
     public void hear(Event event) {
         if (event.type().equals(Event.LIFECYCLE)
                 && !events.offer(new Heard(time.instant(), event))) {
@@ -112,12 +114,14 @@ public final class HistoryRecorder implements AutoCloseable {
         }
     }
 
-    /// Writes what was handed over so far; blocks. A fault shows in [#state].
+    /// Writes the queued events and the newest cluster state to the history file; blocks. A failure
+    /// is reported by [#state].
     public synchronized void flush() {
         if (closed) {
             return;
         }
-        // the image first: the events that explain its changes are then in the batch
+        // Reads the cluster state before draining the events, so that the batch includes the events
+        // that explain its changes.
         var newest = image;
         var batch = new ArrayList<Heard>();
         events.drainTo(batch);
@@ -146,7 +150,7 @@ public final class HistoryRecorder implements AutoCloseable {
         subscribers.forEach(Runnable::run);
     }
 
-    /// Writes the rest and ends the period; blocks.
+    /// Writes the queued events and ends the recording period; blocks.
     @Override
     public synchronized void close() {
         sources.forEach(Subscription::close);

@@ -14,23 +14,24 @@ import java.util.Optional;
 /// Reads the history of one cluster. Each read has a connection of its own, so there is nothing to
 /// close. A file that does not exist reads as empty. All reads block. Thread-safe.
 public final class HistoryStore {
-    /// The most rows of one transaction, which keeps a search from delaying the recorder.
+    /// The maximum number of rows read in one transaction, which keeps a search from delaying the
+    /// recorder.
     private static final int CHUNK = 2000;
 
     private final HistoryFile file;
 
-    /// Touches no file yet.
+    /// Creates a reader for the history file at `path`, without accessing it.
     public HistoryStore(Path path) {
         file = new HistoryFile(path);
     }
 
-    /// A read within one transaction.
+    /// Database work that runs within one transaction on the history file.
     @FunctionalInterface
     public interface Read<T> {
         T from(Connection database) throws SQLException;
     }
 
-    /// The time and the tone of an entry.
+    /// A history entry's ID, time and severity colour, for a mark on the time slider.
     public record Mark(long id, Instant at, Tone tone) {}
 
     public Path path() {
@@ -41,21 +42,21 @@ public final class HistoryStore {
         return file;
     }
 
-    /// Runs a query on the tables of a [HistoryTrack]. The recorder waits meanwhile, so do only the
-    /// fetching here.
+    /// Runs a query on the tables of a [HistoryTrack]. It blocks the recorder's writes, so only
+    /// fetch the rows in it and process them afterwards.
     ///
     /// @return empty if nothing was ever recorded
     public <T> Optional<T> read(Read<T> query) throws HistoryFault {
         return file.read(query);
     }
 
-    /// Returns all periods, oldest first.
+    /// Returns all periods of uninterrupted recording, oldest first.
     public List<RecordedPeriod> periods() throws HistoryFault {
         return read(PeriodTable::all).orElse(List.of());
     }
 
-    /// Divides a span into equal slots, and returns for each its most severe entry, oldest first.
-    /// Gaps have no mark.
+    /// Divides a time span into equal slots, and returns a mark for the most severe history entry
+    /// in each, oldest first. Recording gaps get no mark.
     public List<Mark> marks(Instant from, Instant to, int slots) throws HistoryFault {
         return read(database -> EntryTable.marks(database, from, to, slots)).orElse(List.of());
     }

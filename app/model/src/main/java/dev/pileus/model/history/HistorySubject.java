@@ -56,8 +56,8 @@ public record HistorySubject(Kind kind, String project, String name) {
         return new HistorySubject(Kind.SERVER, "", "");
     }
 
-    /// Returns a subject in the one form in which events and images name it: with a project exactly
-    /// if its kind belongs to one.
+    /// Returns a subject in the normal form by which events and cluster states are matched: it has
+    /// a project if and only if its kind belongs to projects.
     static HistorySubject keyed(Kind kind, String project, String name) {
         return new HistorySubject(
                 kind,
@@ -69,13 +69,16 @@ public record HistorySubject(Kind kind, String project, String name) {
                 name);
     }
 
-    /// Returns the subject of a lifecycle event in that form.
+    /// Returns the subject of a lifecycle event, normalised to have a project if and only if its
+    /// kind belongs to projects.
     static HistorySubject keyed(String source, String project) {
         var named = PROJECT.matcher(source);
         var subject = of(source, named.find() ? named.group(1) : project);
         return keyed(subject.kind(), subject.project(), subject.name());
     }
 
+    /// Parses the entity that a lifecycle event is about from the event's source URL.
+    ///
     /// @param source URL of a lifecycle event
     static HistorySubject of(String source, String project) {
         var instance = InstanceKey.ofUrl(source, project);

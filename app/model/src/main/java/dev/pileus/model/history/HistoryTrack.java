@@ -22,13 +22,14 @@ public interface HistoryTrack {
     /// @param image has no pending parts, but may have unread ones
     void begin(Connection database, Instant at, ClusterImage image) throws SQLException;
 
-    /// Records a change. Images that follow each other within a quarter of a second are coalesced.
+    /// Records a change of the cluster's state. States that follow each other within a quarter of a
+    /// second are coalesced.
     ///
     /// @param update its delta is relative to the image of the previous call of this method or of
-    ///   [#begin], and is not empty; it may consist of load figures alone
+    ///     [#begin], and is not empty; it may consist of load figures alone
     void record(Connection database, Instant at, ClusterUpdate update) throws SQLException;
 
-    /// Deletes what is needed only for moments before `oldest`. Called, with a later time each
-    /// time, until the file is within its size limit.
+    /// Deletes the rows that are needed only for moments before `oldest`. Called repeatedly with
+    /// later times until the history file is within its size limit.
     void prune(Connection database, Instant oldest) throws SQLException;
 }

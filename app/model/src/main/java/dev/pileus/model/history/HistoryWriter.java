@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Begins and ends the periods of a history file, keeps it within its size, and recovers from its
-/// faults. Not thread-safe.
+/// Begins and ends the recording periods of a history file, keeps the file within its size limit,
+/// and recovers from its faults. Not thread-safe.
 final class HistoryWriter {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryWriter.class);
     private static final Duration RETRY = Duration.ofSeconds(10);
 
-    /// The longest step back of the clock that does not end a period.
+    /// The largest backward jump of the clock that does not end a recording period.
     private static final Duration SLACK = Duration.ofSeconds(2);
 
     private final HistoryFile file;
@@ -42,7 +42,7 @@ final class HistoryWriter {
     private boolean verified;
     private String stamp = "";
 
-    /// The period whose ending could not be written; 0 for none.
+    /// The ID of the recording period whose end could not be written; 0 for none.
     private long unended;
 
     HistoryWriter(HistoryFile file, List<HistoryTrack> tracks, long sizeLimit) {
@@ -56,9 +56,10 @@ final class HistoryWriter {
         return new State(status, status == Status.FAILING ? fault : Optional.empty(), setAside);
     }
 
-    /// Writes a batch, if this console can and may.
+    /// Writes a batch of events and the cluster state, if recording is on, the cluster is readable
+    /// and this console holds the writer lock.
     ///
-    /// @return whether the file has changed since the last call, by whatever console
+    /// @return whether this or another console has changed the file since the last call
     boolean write(Instant clock, ClusterImage image, List<Heard> events, boolean overflowed) {
         boolean jumped =
                 clock.isBefore(lastPass.minus(SLACK))
@@ -94,7 +95,8 @@ final class HistoryWriter {
         return !stamp.equals(before) || !events.isEmpty() || !written.equals(lastWrite);
     }
 
-    /// Drops the running period, whose file is gone.
+    /// Discards the current recording period without ending it, because its history file was
+    /// deleted or replaced.
     void forget() {
         period = null;
         unended = 0;
@@ -127,7 +129,7 @@ final class HistoryWriter {
             status = Status.ELSEWHERE;
             return;
         }
-        // the other console has recorded these
+        // Drops the queued events when taking over from another console, which has recorded them.
         var news = status == Status.ELSEWHERE ? List.<Heard>of() : events;
         file.prepare(!verified || file.takeDamage());
         verified = true;
@@ -156,7 +158,8 @@ final class HistoryWriter {
                         return false;
                     }
                     running.write(database, now, image, events);
-                    // an image with new load figures alone costs no write to the disk
+                    // Extends the period only if rows were written or the heartbeat is due, so that
+                    // new load figures alone cause no write to the disk.
                     if (due || Sql.number(database, "SELECT total_changes()") > 0) {
                         PeriodTable.extend(database, running.id(), now, Ending.NONE);
                         prune(database, now);
@@ -187,7 +190,7 @@ final class HistoryWriter {
         }
     }
 
-    /// Leaves the file to a console that can record.
+    /// Sets an idle status and releases the writer lock, so that another console can record.
     private void rest(Status reason) {
         status = reason;
         lock.release();
@@ -219,7 +222,8 @@ final class HistoryWriter {
         rest(Status.FAILING);
     }
 
-    /// Deletes the oldest tenth of the recorded time until nine tenths of the limit are left.
+    /// If the file exceeds its size limit, repeatedly deletes the oldest tenth of the recorded time
+    /// until it uses at most 90 % of the limit.
     private boolean prune(Connection database, Instant now) throws SQLException {
         if (used(database) <= sizeLimit) {
             return false;

@@ -8,8 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import tools.jackson.core.type.TypeReference;
 
-/// The table with the last known values of each object, from which the net difference across a gap
-/// is computed. It holds no secret, nor a digest of one.
+/// The SQLite table with the last known settings of each entity, from which the net changes during
+/// a recording gap are computed. It holds no secret, nor a digest of one.
 final class KnownValues {
     private static final TypeReference<Map<String, String>> VALUES = new TypeReference<>() {};
 
@@ -45,6 +45,8 @@ final class KnownValues {
         return Sql.number(database, sql, kind.name()) > 0;
     }
 
+    /// Stores the settings of entities, and replaces their earlier ones.
+    ///
     /// @param values have passed [SecretFilter#storable]
     static void put(Connection database, Map<HistorySubject, Map<String, String>> values)
             throws SQLException {

@@ -19,7 +19,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Detects changes that no lifecycle event reports, by comparing cluster images. Not thread-safe.
+/// Detects changes that no lifecycle event reports, such as a new leader or an offline member, by
+/// comparing successive cluster states. Not thread-safe.
 final class Observer {
     private final Set<String> failedOperations = new HashSet<>();
     private Optional<String> leader = Optional.empty();

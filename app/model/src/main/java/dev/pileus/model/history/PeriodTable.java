@@ -32,7 +32,7 @@ final class PeriodTable {
                 .findFirst();
     }
 
-    /// Returns the new period's ID.
+    /// Inserts a new recording period that begins at `at`, and returns its ID.
     static long begin(Connection database, Instant at) throws SQLException {
         return Sql.number(
                 database,
@@ -45,7 +45,8 @@ final class PeriodTable {
         return Sql.number(database, sql, id) > 0;
     }
 
-    /// Moves the end of a period that has not ended.
+    /// Updates the end time of a recording period that is still open, and closes it unless `ending`
+    /// is `NONE`.
     ///
     /// @return false if the file has no such period: it was replaced
     static boolean extend(Connection database, long id, Instant end, Ending ending)

@@ -21,15 +21,17 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Writes the entries of one [RecordedPeriod]. It is discarded when a transaction fails, since its
-/// memory is then ahead of the file. Not thread-safe.
+/// in-memory state then no longer matches the file. Not thread-safe.
 final class PeriodWriter {
-    /// How long the image may take to catch up after events were missed.
+    /// How long the console's copy of the cluster state may take to catch up after lifecycle events
+    /// were missed.
     private static final Duration CATCHING_UP = Duration.ofSeconds(30);
 
-    /// A shorter gap without a difference, as when another console takes over, gets no entry.
+    /// A recording gap shorter than this gets no entry unless something changed in it; such gaps
+    /// occur when another console takes over.
     private static final Duration SHORTEST_GAP = Duration.ofSeconds(2);
 
-    /// The most differences that the entry of a gap lists.
+    /// The maximum number of differences that the entry of a recording gap lists.
     private static final int LISTED = 200;
 
     private final List<HistoryTrack> tracks;
@@ -56,19 +58,21 @@ final class PeriodWriter {
         return id;
     }
 
-    /// Returns the image that was written last.
+    /// Returns the cluster state that was recorded last.
     ClusterImage image() {
         return image;
     }
 
-    /// Begins the period, and describes the gap since the previous one.
+    /// Begins a recording period, and stores an entry for the gap since the previous one with what
+    /// changed in it.
     ///
     /// @param afterFault whether a fault of the file has prolonged the gap
     void begin(Connection database, boolean afterFault) throws SQLException {
         var previous = PeriodTable.last(database);
         id = PeriodTable.begin(database, start);
         maker.learnNames(image);
-        // takes note of the leader, and of failures that the previous period may hold
+        // Primes the observer with the current leader and the failed operations, which the previous
+        // period may have recorded already.
         observer.look(new ClusterUpdate(image, ClusterDelta.between(image, image)));
         for (var tracker : trackers) {
             var differences = tracker.look(database, image);
@@ -126,7 +130,7 @@ final class PeriodWriter {
         joiner.expire(database, now);
     }
 
-    /// Stores the events that still wait for a difference.
+    /// Stores the lifecycle events that are still held back to be joined with changed values.
     void end(Connection database) throws SQLException {
         joiner.expire(database, Instant.MAX);
     }
@@ -155,8 +159,9 @@ final class PeriodWriter {
         }
     }
 
-    /// Events tell of new and deleted objects and of an instance's status; such differences are
-    /// stored only if events were missed.
+    /// Stores a difference between two cluster states. A creation, a deletion or a change of an
+    /// instance's status is stored only if events were missed, since lifecycle events normally
+    /// report those.
     private void record(Connection database, Instant now, SubjectDifference difference)
             throws SQLException {
         var subject = difference.subject();

@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.List;
 
 /// One entry of a history file. It holds no secret and no text in a particular language;
-/// [EntryTexts] words it.
+/// [EntryTexts] builds its texts.
 ///
 /// @param id unique within the file; 0 until it is stored
 /// @param at by the console's clock, like the periods; for a gap, its end
@@ -63,7 +63,8 @@ public record RecordedEntry(
     /// @param hidden whether the values may be secret; both are then empty
     public record ValueChange(String key, String before, String after, boolean hidden) {}
 
-    /// What happened.
+    /// What a history entry reports: a lifecycle event, an observed change, a failure or a
+    /// recording gap.
     public sealed interface Content {}
 
     /// The server sent a lifecycle event.
@@ -71,14 +72,15 @@ public record RecordedEntry(
     /// @param action e.g. `instance-migrated`
     public record Reported(String action) implements Content {}
 
-    /// The console saw a difference that no event of a single author explains.
+    /// The console observed a change that it cannot attribute to a lifecycle event of a single
+    /// author.
     public record Observed(SubjectDifference.Type type) implements Content {}
 
     /// A member's status changed.
     public record StatusChange(MemberStatus before, MemberStatus after, String message)
             implements Content {}
 
-    /// The subject became the database leader.
+    /// The member that the entry is about became the database leader in place of `before`.
     public record LeaderChange(String before) implements Content {}
 
     /// An operation failed.
@@ -109,12 +111,14 @@ public record RecordedEntry(
             counts = List.copyOf(counts);
         }
 
-        /// Returns the number of all net differences.
+        /// Returns the total number of net differences across the recording gap, including those
+        /// that are not listed.
         public int total() {
             return counts.stream().mapToInt(Count::number).sum();
         }
 
-        /// The number of objects of one kind that differ in one way.
+        /// The number of entities of one kind that were added, removed or changed during a
+        /// recording gap.
         public record Count(HistorySubject.Kind kind, SubjectDifference.Type type, int number) {}
     }
 }

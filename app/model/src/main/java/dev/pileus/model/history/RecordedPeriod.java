@@ -3,11 +3,13 @@ package dev.pileus.model.history;
 import java.time.Duration;
 import java.time.Instant;
 
-/// A time in which a console recorded without interruption. The time between two periods is a gap.
+/// A time span in which a console recorded the cluster's history without interruption. The time
+/// between two periods is a gap.
 ///
 /// @param end the last heartbeat, so that a console that is killed leaves a gap too
 public record RecordedPeriod(Instant start, Instant end, Ending ending) {
-    /// The interval of the heartbeat.
+    /// The interval at which a recording console writes a heartbeat, which extends the period's
+    /// end.
     public static final Duration HEARTBEAT = Duration.ofSeconds(10);
 
     /// The time without a heartbeat after which a period counts as ended.
@@ -15,11 +17,12 @@ public record RecordedPeriod(Instant start, Instant end, Ending ending) {
 
     /// Why a period ended.
     public enum Ending {
-        /// It is still running, or its console was killed.
+        /// The period is still running, or its console was killed.
         NONE,
         CLOSED,
         LINK_LOST,
-        /// The computer slept, the process was stopped, or the clock was set.
+        /// The period ended because the computer slept, the process was stopped, or the clock was
+        /// set.
         SUSPENDED,
         UNWRITABLE,
         /// Events arrived faster than they could be written.
