@@ -85,6 +85,22 @@ public final class SampleCluster {
         return of(image.link(), members, image.warnings(), image.certificates(), image.unread());
     }
 
+    /// Returns the cluster as it is listed while its leader records no heartbeats.
+    public static ClusterImage withoutHeartbeats() {
+        var image = image();
+        var members = new ArrayList<MemberImage>();
+        for (var one : image.members()) {
+            var json = Json.mapper().<ObjectNode>valueToTree(one.member()).put("status", "Offline");
+            members.add(
+                    new MemberImage(
+                            Json.mapper().treeToValue(json, ClusterMember.class),
+                            Optional.empty(),
+                            List.of(),
+                            Optional.of(SILENT_SINCE)));
+        }
+        return of(image.link(), members, image.warnings(), image.certificates(), image.unread());
+    }
+
     /// Returns the cluster with a Ceph that Pileus has set up on all members.
     public static ClusterImage withCeph() {
         var image = image();

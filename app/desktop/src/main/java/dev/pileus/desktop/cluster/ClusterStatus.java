@@ -92,7 +92,8 @@ public final class ClusterStatus {
                         : Optional.of(Quorum.of(image).state())
                                 .filter(Quorum.State.LOST::equals)
                                 .<Object>map(state -> state)
-                                .or(() -> split(image));
+                                .or(() -> split(image))
+                                .or(() -> Doubt.aboutHeartbeats(image));
         if (met.equals(trouble)) {
             return;
         }
@@ -115,7 +116,10 @@ public final class ClusterStatus {
             return WindowNotice.of(
                     Tone.DANGER, Phrase.of("status.split", DoubtTexts.of(split.get())));
         }
-
+        var stalled = Doubt.aboutHeartbeats(image);
+        if (stalled.isPresent()) {
+            return WindowNotice.of(Tone.DANGER, DoubtTexts.of(stalled.get()));
+        }
         if (!(image.link() instanceof Link.Interrupted lost)) {
             var quorum = Quorum.of(image);
             var text = Phrase.of("status.quorum.lost.notice", quorum.online(), quorum.voters());

@@ -64,6 +64,16 @@ class ClusterStatusIT {
     }
 
     @Test
+    void namesALeaderWithoutHeartbeatsInsteadOfALostQuorum() {
+        console.show(SampleCluster.withoutHeartbeats());
+        console.photograph("no-heartbeats");
+
+        assertThat(console.says("records no heartbeats")).isTrue();
+        assertThat(console.says("Quorum lost")).isFalse();
+        assertThat(console.says("has no quorum")).isFalse();
+    }
+
+    @Test
     void keepsTheRequestOfASilentClusterForTheDetails() {
         var trouble = new Trouble.NoAnswer("no answer in time · GET /1.0/cluster/members");
 

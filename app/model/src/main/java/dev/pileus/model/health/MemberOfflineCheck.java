@@ -1,6 +1,7 @@
 package dev.pileus.model.health;
 
 import dev.pileus.api.MemberStatus;
+import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
 
@@ -9,6 +10,19 @@ final class MemberOfflineCheck implements HealthCheck {
     @Override
     public void run(CheckRun run) {
         if (!run.hasCluster()) {
+            return;
+        }
+        var stalled = Doubt.aboutHeartbeats(run.image());
+        if (stalled.isPresent()) {
+            var leader = stalled.get().leader();
+            run.found(
+                    Severity.ERROR,
+                    Finding.CLUSTER,
+                    Phrase.of("health.heartbeats", leader),
+                    Phrase.of("health.heartbeats.evidence"),
+                    Remedy.show(
+                            Phrase.of("health.heartbeats.advice", leader),
+                            new Entity.Member(leader)));
             return;
         }
         for (var member : run.image().members()) {

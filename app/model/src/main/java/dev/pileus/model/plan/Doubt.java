@@ -29,6 +29,11 @@ public sealed interface Doubt {
     /// A member names another leader than the member list, as in a cluster that is split in two.
     record OtherLeader(String member, String named, String listed) implements Doubt {}
 
+    /// The database works, but its leader records no heartbeats, so that it is listed as Offline
+    /// with all other members. Incus and LXD do this when the leader's daemon has started with an
+    /// outdated record of its own database role.
+    record StalledHeartbeats(String leader) implements Doubt {}
+
     /// A member has stopped answering, but not for long enough to count as offline.
     record JustSilent(String member, Instant since) implements Doubt {}
 
@@ -82,9 +87,25 @@ public sealed interface Doubt {
         if (image.members().isEmpty()) {
             return List.of();
         }
+        var stalled = aboutHeartbeats(image);
+        if (stalled.isPresent()) {
+            return List.of(stalled.get());
+        }
         return image.leader()
                 .map(leader -> otherLeaders(image, leader.name()))
                 .orElse(List.of(new NoLeader()));
+    }
+
+    /// Returns the doubt about a member list in which no member is Online and the leader is
+    /// Offline, although a member has served it; otherwise empty.
+    static Optional<StalledHeartbeats> aboutHeartbeats(ClusterImage image) {
+        return image.leader()
+                .filter(leader -> leader.condition() == MemberStatus.OFFLINE)
+                .filter(_ -> image.link() instanceof Link.Connected)
+                .filter(_ ->
+                        image.members().stream()
+                                .noneMatch(one -> one.condition() == MemberStatus.ONLINE))
+                .map(leader -> new StalledHeartbeats(leader.name()));
     }
 
     private static boolean isOutdated(MemberImage member) {

@@ -47,7 +47,9 @@ final class QuorumReader {
                                         one.answers()
                                                 && one.reachability().probe()
                                                         == Reachability.Probe.DIRECT);
-        return reaches && VoterCount.of(image, Set.of()).quorum().state() == Quorum.State.LOST;
+        return reaches
+                && Doubt.aboutHeartbeats(image).isEmpty()
+                && VoterCount.of(image, Set.of()).quorum().state() == Quorum.State.LOST;
     }
 
     /// Predicts the quorum after a member is evacuated, and after it then goes down.

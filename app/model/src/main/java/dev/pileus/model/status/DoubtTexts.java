@@ -25,6 +25,8 @@ public final class DoubtTexts {
             case Doubt.NoLeader() -> Phrase.of("status.doubt.noLeader");
             case Doubt.OtherLeader(var member, var named, var listed) ->
                     Phrase.of("status.doubt.otherLeader", member, named, listed);
+            case Doubt.StalledHeartbeats(var leader) ->
+                    Phrase.of("status.doubt.heartbeats", leader);
             case Doubt.JustSilent(var member, var since) ->
                     Phrase.of("status.doubt.justSilent", member, since);
             case Doubt.Unprobed(var member) -> Phrase.of("status.doubt.unprobed", member);

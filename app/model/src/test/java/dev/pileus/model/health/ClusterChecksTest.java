@@ -41,6 +41,15 @@ class ClusterChecksTest {
     }
 
     @Test
+    void anOfflineLeaderThatServesTheListIsNoLostQuorum() {
+        cluster.scene.status("Offline", "m1", "m2").status("Evacuated", "m3");
+        assertThat(cluster.outcome(CheckCode.MEMBER_OFFLINE)).isEqualTo("error cluster");
+        assertThat(said(cluster.finding(CheckCode.MEMBER_OFFLINE).remedy().advice()))
+                .contains("restart the daemon on m1");
+        assertThat(cluster.outcome(CheckCode.NO_SPARE_VOTE)).isEqualTo("unchecked");
+    }
+
+    @Test
     void memberSilent() {
         var code = CheckCode.MEMBER_SILENT;
         assertThat(cluster.outcome(code)).isEqualTo("passed");

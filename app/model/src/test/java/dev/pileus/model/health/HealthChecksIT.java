@@ -164,6 +164,37 @@ class HealthChecksIT {
         }
     }
 
+    /// Daemons that stop at the same time can keep an outdated role, as the patch does here.
+    @Test
+    @RealIncus
+    void findsALeaderThatRecordsNoHeartbeats() throws Exception {
+        try (var cluster = IncusCluster.start(ClusterOptions.size(3));
+                var api = Peers.overSocket(cluster, "m1")) {
+            cluster.killDaemon("m3");
+            cluster.client("profile", "create", "newer");
+            cluster.killDaemon("m2");
+            cluster.killDaemon("m1");
+            Files.writeString(
+                    cluster.member("m1").stateDir().resolve("database/patch.local.sql"),
+                    "UPDATE raft_nodes SET role = 1 WHERE name = 'm1';");
+            // m3 lacks the last entry, so only m1 can be elected
+            cluster.launchDaemon("m1");
+            cluster.startDaemon("m3");
+            cluster.startDaemon("m2");
+            await().atMost(NOTICED)
+                    .during(ClusterOptions.SHORTEST_OFFLINE_THRESHOLD)
+                    .pollInterval(Duration.ofSeconds(1))
+                    .untilAsserted(() ->
+                            assertThat(lines(check(api)))
+                                    .filteredOn(line -> line.contains(" error "))
+                                    .containsExactly("MEMBER_OFFLINE error cluster"));
+
+            cluster.stopDaemon("m1");
+            cluster.startDaemon("m1");
+            cluster.awaitOnline();
+        }
+    }
+
     @Test
     @RealIncus
     void findsCertificatesThatMatchNoMember() throws Exception {
