@@ -79,7 +79,8 @@ class RollingIT {
     void upgradesFiveMembersAndRestartsThemWithoutLosingQuorum() throws IOException {
         try (var cluster = Incus6Cluster.start(ClusterOptions.size(5));
                 var hosts = new LoopbackHosts(cluster);
-                var connection = overNetwork(cluster)) {
+                var connection = overNetwork(cluster);
+                var _ = new StalledLeaderRestarts(cluster, connection.api())) {
             cluster.launch("web", "m2");
             cluster.launch("db", "m4", "-c", "cluster.evacuate=stop");
             cluster.launch("cache", "m5");
