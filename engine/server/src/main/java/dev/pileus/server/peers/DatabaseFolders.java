@@ -67,15 +67,22 @@ public final class DatabaseFolders {
         delete(leaving);
     }
 
-    /// Undoes a join by replacing the current database with the backup taken before the join.
+    /// Replaces the current database with the backup. Does nothing without a backup, since the
+    /// current database is then the only one.
     public void bringBack() {
-        delete(current);
-        move(before, current);
+        if (Files.exists(before)) {
+            delete(current);
+            move(before, current);
+        }
     }
 
-    /// Deletes the backup after a successful join.
+    /// Deletes the backup after a successful join. It is renamed first, so that a daemon exit
+    /// cannot leave half a backup for the next start to restore.
     public void forgetOld() {
-        delete(before);
+        var discarded = before.resolveSibling("global.discarded");
+        delete(discarded);
+        move(before, discarded);
+        delete(discarded);
     }
 
     public void deleteCurrent() {
