@@ -66,6 +66,7 @@ public final class OutgoingCopies {
                 sendAhead(outgoing, volume, parts);
             }
             shutdown.run();
+            volume.expectRename();
             outgoing.send(volume, VolumeDriver.CURRENT, parts.last());
         }
     }

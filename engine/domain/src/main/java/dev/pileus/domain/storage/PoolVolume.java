@@ -201,6 +201,11 @@ public final class PoolVolume {
         driver.unmount(name);
     }
 
+    /// Announces a rename of this volume; see [VolumeDriver#expectRename].
+    public void expectRename() {
+        driver.expectRename(name);
+    }
+
     public void fence() {
         driver.fence(name);
     }

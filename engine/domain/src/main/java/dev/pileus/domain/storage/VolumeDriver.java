@@ -100,6 +100,10 @@ public interface VolumeDriver {
     /// mount it. Does nothing if it is not mounted, or if its files are visible without a mount.
     void unmount(VolumeName volume);
 
+    /// Announces a [#rename], so that the driver can begin in the background the writes that the
+    /// rename would wait for. Has no other effect, and never fails.
+    default void expectRename(VolumeName volume) {}
+
     /// Permanently revokes the access of any other member that has a volume of a shared pool
     /// mounted. Does nothing if there is none, or if the volume does not exist. The fenced member
     /// can still [#unmount] the volume, losing its unwritten data, and mount it anew once it is

@@ -30,6 +30,7 @@ public final class BtrfsDirectory implements AutoCloseable {
     private static final long TREE_SEARCH = 0xD0009411L;
     private static final long INO_LOOKUP = 0xD0009412L;
     private static final long SNAP_CREATE_V2 = 0x50009417L;
+    private static final long START_SYNC = 0x80089418L;
     private static final long SUBVOL_GETFLAGS = 0x80089419L;
     private static final long SUBVOL_SETFLAGS = 0x4008941AL;
     private static final long FS_INFO = 0x8400941FL;
@@ -200,6 +201,11 @@ public final class BtrfsDirectory implements AutoCloseable {
 
     public void setReadOnly(boolean readOnly) throws IOException {
         change(SUBVOL_SETFLAGS, flags -> flags.set(JAVA_LONG, 0, readOnly ? READ_ONLY : 0));
+    }
+
+    /// Starts committing the file system's current transaction, without waiting for the disk.
+    public void startCommit() throws IOException {
+        change(START_SYNC, _ -> {});
     }
 
     /// Enables quotas on the whole file system unless they are enabled, which starts a scan.

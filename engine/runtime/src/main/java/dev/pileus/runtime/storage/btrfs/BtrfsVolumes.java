@@ -128,6 +128,16 @@ final class BtrfsVolumes extends DirVolumes {
         syncName(path(to));
     }
 
+    /// Starts a commit, since syncing a subvolume's new name commits the whole transaction.
+    @Override
+    public void expectRename(VolumeName volume) {
+        try (var root = BtrfsDirectory.at(pool)) {
+            root.startCommit();
+        } catch (IOException e) {
+            LOG.debug("Cannot start a commit of {}: {}", pool, e.getMessage());
+        }
+    }
+
     @Override
     public void renameSnapshot(VolumeName volume, String from, String to) {
         // Uses ATOMIC_MOVE, without which Java refuses to move a read-only directory.
