@@ -55,7 +55,7 @@ final class RunFollower {
     /// Creates a follower that prints the progress of the runner's maintenance run.
     ///
     /// @param waits whether, without a terminal, to wait through pauses that can end without an
-    ///     answer
+    ///   answer
     RunFollower(RollingControl runner, Invocation invocation, boolean waits) {
         this.runner = runner;
         this.invocation = invocation;

@@ -80,7 +80,7 @@ final class OpenCluster implements AutoCloseable {
     ///
     /// @param services used to connect to other servers, e.g. those that are to join
     /// @param remote the cluster's remote name in the `incus` or `lxc` client, for commands; may be
-    ///     empty
+    ///   empty
     OpenCluster(
             Shell shell,
             ShownCluster shown,

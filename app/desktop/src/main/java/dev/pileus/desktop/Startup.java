@@ -25,7 +25,7 @@ final class Startup {
         /// The startup result when the console is connected and the server trusts it.
         ///
         /// @param remote the cluster's remote name in the `incus` or `lxc` client; empty if it has
-        ///     none
+        ///   none
         record Connected(ClusterConnection connection, String remote) implements Start {}
 
         /// The user must verify a fingerprint or enter a token, password or passphrase in the

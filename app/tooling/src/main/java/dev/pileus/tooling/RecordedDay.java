@@ -46,7 +46,7 @@ public final class RecordedDay {
     /// Records a simulated day of history, or turns the history off.
     ///
     /// @param arguments the configuration directory with the connection `large`; `on`, or `off` to
-    ///     turn the history off instead
+    ///   turn the history off instead
     public static void main(String[] arguments)
             throws IOException, InterruptedException, HistoryFault {
         var folder = Path.of(arguments[0]);

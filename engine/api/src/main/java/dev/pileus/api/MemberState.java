@@ -45,8 +45,8 @@ public record MemberState(SystemInfo sysinfo, Map<String, PoolUsage> storagePool
     ///
     /// @param action `evacuate` or `restore`
     /// @param mode for an evacuation: empty to use each instance's `cluster.evacuate`, or `auto`,
-    ///     `migrate`, `live-migrate`, `stop` and, with `clustering_evacuation_stop_options`,
-    ///     `stateful-stop`, `force-stop`. For a restore: empty or `skip`.
+    ///   `migrate`, `live-migrate`, `stop` and, with `clustering_evacuation_stop_options`,
+    ///   `stateful-stop`, `force-stop`. For a restore: empty or `skip`.
     public record MemberStateChange(String action, String mode) {
         public MemberStateChange {
             action = Absent.text(action);

@@ -92,7 +92,7 @@ public final class LargeCluster {
     /// Starts the simulated cluster's HTTPS server, which runs until the process is killed.
     ///
     /// @param arguments the console's configuration directory, where a connection `large` is saved;
-    ///     the number of members; the number of instances
+    ///   the number of members; the number of instances
     public static void main(String[] arguments)
             throws IOException, GeneralSecurityException, InterruptedException {
 

@@ -121,7 +121,7 @@ public final class BackupCalls {
     /// to `progress`.
     ///
     /// @param member the member to create the volume on; empty for the member that receives the
-    ///     upload
+    ///   upload
     public Accepted importVolume(
             String project,
             String pool,

@@ -81,10 +81,10 @@ public final class ClusterCalls {
     /// @param serverAddress `host:port` under which the others will reach it; no wildcard
     /// @param clusterAddress `host:port` of a member of the cluster
     /// @param clusterCertificate PEM of the certificate that the cluster presents, compared with
-    ///     the token's fingerprint
+    ///   the token's fingerprint
     /// @param secret the join token, or the trust password of an LXD up to 5; never log it
     /// @param memberConfig the member-specific keys listed by [dev.pileus.api.Cluster], with their
-    ///     values filled in
+    ///   values filled in
     public record ClusterJoin(
             String memberName,
             String serverAddress,

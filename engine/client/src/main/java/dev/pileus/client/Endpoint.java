@@ -20,7 +20,7 @@ public sealed interface Endpoint {
     ///
     /// @param host as in [HostAddress]
     /// @param path the URL-encoded prefix under which a reverse proxy serves the API, such as
-    ///     `/incus`; usually empty
+    ///   `/incus`; usually empty
     record Https(String host, int port, String path) implements Endpoint {
         private static final Pattern URL =
                 Pattern.compile("(?i:https://)?([^/?#]*)(/[^?#\\s]*)?([?#]\\S*)?");

@@ -39,7 +39,7 @@ public final class InstanceCalls {
     /// earlier list, so that two lists need not fit in memory.
     ///
     /// @param canonical gets each instance as it arrives, on another thread; returns it or an equal
-    ///     one
+    ///   one
     public List<Instance> list(UnaryOperator<Instance> canonical) {
         return list("1", new ListReader<>(Instance.class, canonical));
     }

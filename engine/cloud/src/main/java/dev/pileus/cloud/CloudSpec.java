@@ -56,7 +56,7 @@ public record CloudSpec(
     /// @param address the IP address at which the other members reach it
     /// @param failureDomain empty for `default`
     /// @param local the disk of the local pool; empty for a loop file of the daemon's choice, or a
-    ///     directory
+    ///   directory
     /// @param osds the disks for Ceph, one OSD each
     /// @param uplink the parent interface, for [Network.Kind#MACVLAN]
     public record Member(

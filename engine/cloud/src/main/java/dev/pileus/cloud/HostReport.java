@@ -55,7 +55,7 @@ public record HostReport(
     /// @param fingerprint of the certificate that it presents, which is the cluster's on a member
     /// @param listensOn `core.https_address`; empty if unset
     /// @param holdings what a join would erase or collide with, such as `instance c1` or `storage
-    ///     pool default`
+    ///   pool default`
     public record Daemon(
             Product product,
             String version,

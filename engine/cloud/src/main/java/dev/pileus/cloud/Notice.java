@@ -10,7 +10,7 @@ import java.util.ResourceBundle;
 /// localized only where it is displayed.
 ///
 /// @param key names a pattern in a bundle of this package; the part before the first dot is the
-///     bundle's name
+///   bundle's name
 /// @param arguments strings and numbers, as [MessageFormat] takes them
 /// @param subject the server that the message is about, if its text does not name it; else empty
 public record Notice(Level level, String key, List<Object> arguments, String subject) {

@@ -19,7 +19,7 @@ final class RecordValue implements StructuredValue {
     /// Creates a Starlark value for an API record with the given type and field names.
     ///
     /// @param fields returns a field's value by name; must return the same value on every call for
-    ///     that name
+    ///   that name
     RecordValue(String type, Set<String> names, Function<String, Value> fields) {
         this.type = type;
         this.names = names;

@@ -24,7 +24,7 @@ public final class ScriptletThreads {
     ///
     /// @param limit counts from the start of the task, not while it waits for a free thread
     /// @throws ScriptletException if the time is up or the calling thread is interrupted; the task
-    ///     is then interrupted
+    ///   is then interrupted
     public static <T> T call(Duration limit, Supplier<T> task) {
         var future = new FutureTask<>(task::get);
         try {

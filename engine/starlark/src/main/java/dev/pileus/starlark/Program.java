@@ -58,7 +58,7 @@ public final class Program {
     ///
     /// @param predeclared the host's values; reading a name that is missing here fails the run
     /// @throws StarlarkException if the program fails or exceeds the budget, or if the thread is
-    ///     interrupted, in which case it stays so
+    ///   interrupted, in which case it stays so
     public Map<String, Value> run(Map<String, Value> predeclared, RunBudget budget) {
         return budget.run(() -> ModuleRun.execute(statements, bindings, predeclared));
     }

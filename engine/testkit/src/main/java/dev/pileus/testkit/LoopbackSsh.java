@@ -25,8 +25,8 @@ public final class LoopbackSsh implements AutoCloseable {
     ///
     /// @param directory an empty directory that only its owner can access
     /// @param members the members whose hosts are simulated at `127.0.0.1`, `127.0.0.2` and so on.
-    ///     In a command sent to one of these addresses, the first member's name after a `/` or `-`
-    ///     is replaced with the name of that address's member.
+    ///   In a command sent to one of these addresses, the first member's name after a `/` or `-` is
+    ///   replaced with the name of that address's member.
     public LoopbackSsh(Path directory, String... members) throws IOException {
         assumeTrue(
                 Files.isExecutable(PROGRAM) || "true".equals(System.getenv("CI")),

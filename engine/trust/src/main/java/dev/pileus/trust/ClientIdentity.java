@@ -22,7 +22,7 @@ public record ClientIdentity(List<X509Certificate> chain, PrivateKey key) {
     /// Checks that the private key belongs to the first certificate of the chain.
     ///
     /// @throws IllegalArgumentException if the chain is empty or the key belongs to another
-    ///     certificate
+    ///   certificate
     public ClientIdentity {
         chain = List.copyOf(chain);
         if (chain.isEmpty()) {

@@ -71,7 +71,7 @@ final class PrivateKeyFile {
     /// Parses an unencrypted private key from PEM text.
     ///
     /// @throws IllegalArgumentException if the text holds no PEM private key, or one protected by a
-    ///     passphrase
+    ///   passphrase
     static PrivateKey parse(String pem) {
         var nowhere = Path.of("");
         try {

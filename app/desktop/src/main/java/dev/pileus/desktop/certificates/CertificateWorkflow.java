@@ -79,7 +79,7 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
         /// @param presented which certificate each member presents, by member name
         /// @param remotes the local `incus` and `lxc` remotes that still pin the old certificate
         /// @param unsaved the error from updating this console's saved connections; empty on
-        ///     success
+        ///   success
         record Done(
                 ClientIdentity next,
                 Map<String, Presented> presented,

@@ -34,7 +34,7 @@ final class BuildPage {
     /// Builds the page with the progress of each server.
     ///
     /// @param session supplies the passphrase, which is shown again after a failure so that a
-    ///     restarted server can rejoin
+    ///   restarted server can rejoin
     Node draw(
             ObjectProperty<BuildProgress> progress,
             BooleanProperty running,

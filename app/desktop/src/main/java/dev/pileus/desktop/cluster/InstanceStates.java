@@ -40,7 +40,7 @@ public final class InstanceStates {
     /// Creates a view of the cluster state that includes the polled instance states.
     ///
     /// @param membersInSight receives the names of the visible members whenever they may have
-    ///     changed
+    ///   changed
     InstanceStates(ObservableValue<ClusterImage> source, Consumer<Set<String>> membersInSight) {
         this.source = source;
         this.membersInSight = membersInSight;

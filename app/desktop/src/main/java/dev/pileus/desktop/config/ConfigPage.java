@@ -78,7 +78,7 @@ final class ConfigPage {
     /// Builds the YAML editor page between a header and a footer row.
     ///
     /// @param prefix the prefix of the node IDs, since the inspector's and the dialog's page can be
-    ///     in the scene at once
+    ///   in the scene at once
     private VBox page(String prefix, HBox head, HBox foot) {
         mine.setId(prefix + "text");
         mine.textProperty()

@@ -24,7 +24,7 @@ import java.util.function.Function;
 /// The services shared by the features of a connected cluster. Confined to the FX thread.
 ///
 /// @param remote the cluster's remote name in the `incus` or `lxc` client, for commands; may be
-///     empty
+///   empty
 /// @param lifetime the lifetime of the connection
 public record ClusterContext(
         Shell shell,

@@ -57,7 +57,7 @@ public final class HistoryView {
     /// Registers the History view and its actions, until the connection ends.
     ///
     /// @param opened when the connection was opened; the activity pane gets the recorded entries
-    ///     before that time
+    ///   before that time
     public void offer(ActivityFeed feed, Instant opened) {
         shell.views()
                 .add(

@@ -35,7 +35,7 @@ final class PageBook {
     /// Creates the inspector's page switcher, with no page open.
     ///
     /// @param openTab the ID of the tab that the user opened last; it is reopened for other
-    ///     entities
+    ///   entities
     PageBook(
             Shell shell,
             Messages messages,

@@ -29,7 +29,7 @@ final class FileTransfer {
     /// Creates a transfer helper for the files of one instance.
     ///
     /// @param progress given a file's name and size, returns the listener for the number of bytes
-    ///     transferred so far
+    ///   transferred so far
     FileTransfer(FileCalls files, BiFunction<String, OptionalLong, LongConsumer> progress) {
         this.files = files;
         this.progress = progress;

@@ -28,7 +28,7 @@ final class TerminalKeys {
     /// Creates a key encoder for one terminal.
     ///
     /// @param specialKeys returns the sequence for a key code in the terminal's current mode, or
-    ///     null
+    ///   null
     TerminalKeys(IntFunction<byte @Nullable []> specialKeys) {
         this.specialKeys = specialKeys;
     }

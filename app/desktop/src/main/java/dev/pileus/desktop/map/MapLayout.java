@@ -111,7 +111,7 @@ record MapLayout(
     /// Computes the map layout, with the members arranged by failure domain, group or Raft role.
     ///
     /// @param cards all members; those in maintenance are placed only in the Raft view, but their
-    ///     lanes remain as drop targets for restoring them
+    ///   lanes remain as drop targets for restoring them
     /// @param expected the servers expected to join; not shown in the Raft view
     /// @param laneNames the lanes to show even when empty
     /// @param view the area that the lanes fill

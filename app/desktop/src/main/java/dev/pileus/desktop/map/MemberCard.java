@@ -76,7 +76,7 @@ final class MemberCard extends Pane {
     /// unchanged.
     ///
     /// @param newDuty the description of the member's database role, which replaces its instances
-    ///     and load; empty outside the Raft view
+    ///   and load; empty outside the Raft view
     void show(CardContent newContent, String newDuty, Detail newDetail) {
         if (newContent.equals(content) && newDuty.equals(duty) && newDetail == detail) {
             return;

@@ -11,7 +11,7 @@ import javafx.scene.control.Label;
 /// A member's role as a badge on its card in the cluster map.
 ///
 /// @param role the usual name of the role (`leader`, `voter`, `stand-by`, `event-hub`, …); an
-///     unknown role keeps the server's name
+///   unknown role keeps the server's name
 record RoleBadge(Kind kind, String role) {
     enum Kind {
         LEADER,

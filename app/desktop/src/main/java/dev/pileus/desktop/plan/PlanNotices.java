@@ -29,7 +29,7 @@ final class PlanNotices {
     /// Creates the outcome reporter for one connection.
     ///
     /// @param lifetime ends when the cluster is no longer shown; the notices' buttons then do
-    ///     nothing
+    ///   nothing
     PlanNotices(Shell shell, RunningPlans running, Lifetime lifetime) {
         this.shell = shell;
         this.running = running;

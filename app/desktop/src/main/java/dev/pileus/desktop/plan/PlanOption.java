@@ -20,10 +20,9 @@ import java.util.function.Supplier;
 /// One variant of a change that the plan dialog offers, such as an evacuation mode.
 ///
 /// @param planner captures the latest cluster state on the FX thread, and returns the computation
-///     of the change; with a source, that may run on any thread
+///   of the change; with a source, that may run on any thread
 /// @param again retries after a failure where the cluster state does not show what is left to do,
-///     and receives the change as shown and its rows already done; if empty, the change is
-///     recomputed
+///   and receives the change as shown and its rows already done; if empty, the change is recomputed
 /// @param next returns the extra action to offer when the change has ended
 /// @param source the request behind the plan; empty for an undo or a repair, which cannot be saved
 record PlanOption(

@@ -11,6 +11,6 @@ public interface PlanSaver {
     /// Asks the user for a file name, and saves the request's plan there.
     ///
     /// @param result receives where the plan is, or why it was not saved; nothing if the user
-    ///     cancels
+    ///   cancels
     void save(ChangeRequest request, PlanningContext context, Consumer<Remark> result);
 }

@@ -31,7 +31,7 @@ final class PlanTable {
     /// Sets up the table of the plan dialog.
     ///
     /// @param columns the columns for the affected entity, the action, the place, the effect
-    ///     meanwhile and the reason, in this order
+    ///   meanwhile and the reason, in this order
     PlanTable(
             TableView<PlanSheet.Row> table,
             List<TableColumn<PlanSheet.Row, PlanSheet.Row>> columns,

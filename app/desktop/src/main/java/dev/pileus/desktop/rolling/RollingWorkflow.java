@@ -38,7 +38,7 @@ final class RollingWorkflow extends WizardWorkflow<RollingWorkflow.Page> {
         /// The wizard page that shows the rolling plan for confirmation.
         ///
         /// @param unreached the problems found by the test of the hosts, which runs only if the
-        ///     plan has no obstacles
+        ///   plan has no obstacles
         record Checks(RollingPlan plan, List<Remark> unreached) implements Page {}
     }
 

@@ -92,7 +92,7 @@ public final class ConfigDraft {
     /// Blocks.
     ///
     /// @return a draft of the saved version; or, on a conflict, a draft with this text, which
-    ///     overwrites the other change if it is applied again
+    ///   overwrites the other change if it is applied again
     public <T extends Record> ConfigDraft apply(YamlDocument<T> document)
             throws MalformedException {
         // Parses the text before volatile keys are added, so that an error has the line numbers

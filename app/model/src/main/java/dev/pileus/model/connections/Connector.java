@@ -168,7 +168,7 @@ public final class Connector {
     /// the connection.
     ///
     /// @param candidate the certificate authority that replaces the pinned fingerprint if it has
-    ///     issued the server's certificate
+    ///   issued the server's certificate
     private Opening addToTrustStore(
             SavedConnection connection,
             Authority candidate,

@@ -17,7 +17,7 @@ import java.util.stream.Gatherers;
 ///
 /// @param shares the state of an unfinished pool or network on each member that answered
 /// @param devices the members' disks and interfaces, if the wizard opens on the page of the
-///     member-specific settings
+///   member-specific settings
 public record DefinitionSurvey(
         DefinitionKeys keys,
         Map<String, Share> shares,

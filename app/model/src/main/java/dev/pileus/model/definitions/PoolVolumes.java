@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /// where the server cannot list them in one request.
 ///
 /// @param image the snapshot of the cluster's state, which supplies the projects and the server's
-///     capabilities
+///   capabilities
 public record PoolVolumes(ServerApi server, ClusterImage image) {
     /// Returns the custom volumes of a pool; blocks.
     ///

@@ -47,7 +47,7 @@ final class TarScanner {
     /// entries that were read; the result is absent if the stream is not a backup.
     ///
     /// @param entries how many to read at most; with [Long#MAX_VALUE] the index does not end the
-    ///     scan
+    ///   scan
     /// @throws EOFException if the stream is cut off
     /// @throws StreamCorruptedException if a header is malformed
     Optional<String> index(long entries) throws IOException {

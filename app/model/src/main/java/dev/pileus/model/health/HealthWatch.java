@@ -64,7 +64,7 @@ public final class HealthWatch implements AutoCloseable {
         /// The health checks have produced a report.
         ///
         /// @param settled false while the first reads are under way, which leave some checks
-        ///     unchecked
+        ///   unchecked
         /// @param notice what is wrong with the file that stores the muted findings
         record Checked(HealthReport report, boolean settled, Optional<Phrase> notice)
                 implements State {}

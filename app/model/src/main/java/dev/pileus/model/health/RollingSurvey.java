@@ -46,7 +46,7 @@ final class RollingSurvey {
     /// The state in which a member was last queried, and the time when its next query is due.
     ///
     /// @param state the values that the member's answers may depend on; a change makes the query
-    ///     due at once
+    ///   due at once
     private record Asked(List<Object> state, Instant due) {}
 
     /// Marks all members and instances as due for a new query; the old answers stay until new ones

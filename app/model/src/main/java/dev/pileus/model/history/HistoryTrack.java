@@ -26,7 +26,7 @@ public interface HistoryTrack {
     /// second are coalesced.
     ///
     /// @param update its delta is relative to the image of the previous call of this method or of
-    ///     [#begin], and is not empty; it may consist of load figures alone
+    ///   [#begin], and is not empty; it may consist of load figures alone
     void record(Connection database, Instant at, ClusterUpdate update) throws SQLException;
 
     /// Deletes the rows that are needed only for moments before `oldest`. Called repeatedly with

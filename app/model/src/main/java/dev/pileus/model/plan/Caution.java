@@ -98,7 +98,7 @@ public sealed interface Caution {
     /// @param doubt why it may not fail after all; empty if the failure is certain
     /// @param othersMove whether the server still migrates the remaining instances
     /// @param stoppedByFailure instances that end up stopped on the member and must be started
-    ///     manually
+    ///   manually
     record ScriptletFailure(
             List<InstanceKey> instances,
             ScriptletResult result,

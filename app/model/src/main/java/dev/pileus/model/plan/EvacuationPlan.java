@@ -16,7 +16,7 @@ import java.util.SequencedMap;
 ///
 /// @param instances the member's instances, in the order in which the server handles them
 /// @param counts the instance counts of every member, in the server's order; an instance with
-///     several possible targets is counted at the first, one with an unpredictable target nowhere
+///   several possible targets is counted at the first, one with an unpredictable target nowhere
 public record EvacuationPlan(
         String member,
         EvacuationMode mode,

@@ -71,7 +71,7 @@ record RebootReader(ClusterImage image, String name, QuorumForecast quorum) {
     /// Returns the missing or contradictory data that prevents assessing a member's reboot.
     ///
     /// @param quorumHolds whether the quorum is known to hold, so that doubts about single voters
-    ///     do not matter
+    ///   do not matter
     private List<Doubt> doubts(MemberImage member, boolean quorumHolds) {
         var instances = Underway.on(image, member) ? List.<Instance>of() : image.instancesOn(name);
         return Stream.of(

@@ -11,7 +11,7 @@ import java.util.List;
 /// @param address where the connection led, as `--connect` takes it
 /// @param certificate the fingerprint of the certificate that all members present
 /// @param members some members' names and URLs, which tell a replaced certificate from another
-///     cluster
+///   cluster
 public record PlannedCluster(
         String name, String address, String certificate, List<String> members) {
     private static final int MEMBERS_KEPT = 5;

@@ -40,7 +40,7 @@ public sealed interface ClusterRequest extends ChangeRequest {
         /// Validates the new certificate and its key.
         ///
         /// @throws IllegalArgumentException if the certificate or the key is malformed, or they do
-        ///     not match
+        ///   not match
         public ReplaceCertificate {
             var _ = next.identity();
         }

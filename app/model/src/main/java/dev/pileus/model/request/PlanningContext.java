@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 ///
 /// @param remote the cluster's name in the stock client; may be empty
 /// @param volumes the custom volumes and buckets by pool name, which the cached state lacks; empty
-///     if they are not known
+///   if they are not known
 /// @param imageSources the other clusters from which images can be copied
 /// @param certificateListener receives the certificate of a newly formed cluster as PEM
 /// @param certificateClient follows a replacement of the cluster certificate

@@ -35,7 +35,7 @@ final class CapacityRules {
     /// A warning about an evacuation or a restore that the administrator can accept.
     ///
     /// @param keys the keys that record its acceptance: one for each instance or member that it
-    ///     names
+    ///   names
     /// @param passing whether it may go away by itself
     record Warning(Remark remark, Set<String> keys, boolean passing) {}
 

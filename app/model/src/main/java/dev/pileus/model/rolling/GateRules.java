@@ -26,7 +26,7 @@ final class GateRules {
     /// Creates the rules that add their results to `gates`.
     ///
     /// @param members the run's members; one with an unproven reboot counts as down for the quorum,
-    ///     since it may go down at any time
+    ///   since it may go down at any time
     GateRules(Gates gates, List<MemberRun> members) {
         this.gates = gates;
         survey = gates.survey();

@@ -27,7 +27,7 @@ public record HostAccess(Host usual, Map<String, Host> exceptions) {
     /// The access method and the SSH destination of one host.
     ///
     /// @param destination as `ssh` takes it, options included, such as `-p 2222 admin@{address}`;
-    ///     `{address}` and `{member}` are replaced. Empty unless the method is SSH.
+    ///   `{address}` and `{member}` are replaced. Empty unless the method is SSH.
     public record Host(Way way, String destination) {
         public static final Host THIS_COMPUTER = new Host(Way.THIS_COMPUTER, "");
         public static final Host BY_HAND = new Host(Way.BY_HAND, "");

@@ -58,7 +58,7 @@ record HostCheck(RunContext context) {
     /// Returns why each failed or unidentified host cannot be used, by member name.
     ///
     /// @param waived whether the administrator has accepted that a member's host cannot be
-    ///     identified
+    ///   identified
     static Map<String, Phrase> troubles(
             Map<MemberRun, HostRunner.Reply> replies, Predicate<MemberRun> waived) {
         var troubles = new LinkedHashMap<String, Phrase>();

@@ -73,7 +73,7 @@ public record MemberRun(
     /// @param attempt counts from 1; for a command, only the administrator's `RETRY` raises it
     /// @param acknowledged whether the host has reported the start of the command
     /// @param note the proof of the reboot, the failure or the end of the output; may be an empty
-    ///     text
+    ///   text
     public record StepState(
             Status status,
             Optional<Instant> began,

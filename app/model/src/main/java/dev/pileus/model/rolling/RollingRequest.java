@@ -89,7 +89,7 @@ public record RollingRequest(
     ///
     /// @param gate for the conditions before and after a member's turn
     /// @param reboot from the reboot command until the member answers again, and from the end of
-    ///     the update until all members serve one version
+    ///   the update until all members serve one version
     /// @param command for a command on a host
     /// @param settle how long all checks must keep passing after a member's turn
     /// @param poll the time between two readings of the cluster

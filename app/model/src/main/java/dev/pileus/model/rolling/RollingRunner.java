@@ -92,7 +92,7 @@ public final class RollingRunner implements RollingControl {
     /// status `ELSEWHERE` if another console executes it, else `INTERRUPTED`.
     ///
     /// @throws RefusedException if the file is of a newer version, cannot be read, or was damaged
-    ///     and has now been set aside
+    ///   and has now been set aside
     @Override
     public synchronized Optional<RunState> load() {
         if (!isDriving()) {
@@ -138,7 +138,7 @@ public final class RollingRunner implements RollingControl {
     ///
     /// @param production whether the administrator has confirmed that a production cluster is meant
     /// @throws RefusedException if the plan has obstacles, the connection's read-only or production
-    ///     mark forbids it, or another run has not ended
+    ///   mark forbids it, or another run has not ended
     @Override
     public synchronized void start(RollingPlan plan, boolean production) {
         if (!plan.canStart()) {
@@ -278,7 +278,7 @@ public final class RollingRunner implements RollingControl {
     /// nothing if the marker belongs to another run by now.
     ///
     /// @throws RefusedException if the connection's read-only or production mark, or the server,
-    ///     forbids it
+    ///   forbids it
     @Override
     public void release(RunMarker seen, boolean production) {
         cluster.release(seen.run(), production);

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /// An immutable snapshot of a rolling maintenance.
 ///
 /// @param members the finished members, then the members being maintained, then the others in the
-///     currently expected order
+///   currently expected order
 /// @param turn the members being maintained; empty between turns and in other phases
 /// @param waiting the preconditions that the run waits for
 /// @param hold present exactly while the status is `PAUSED`

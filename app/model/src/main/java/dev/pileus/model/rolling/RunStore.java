@@ -42,7 +42,7 @@ final class RunStore {
     /// Creates the store whose files are named after the key `cluster`.
     ///
     /// @param alias a file in which the key is recorded, so that it can be found by the
-    ///     connection's address
+    ///   connection's address
     RunStore(Path folder, String cluster, Optional<Path> alias) {
         this.folder = folder.toAbsolutePath().normalize();
         this.cluster = cluster;

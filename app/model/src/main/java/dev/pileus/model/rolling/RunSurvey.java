@@ -30,7 +30,7 @@ import java.util.TreeMap;
 ///
 /// @param errors the health errors, by their key in a [RunBaseline]
 /// @param unchecked the checks that could find an error but have not run, by their key in a
-///     [RunBaseline]
+///   [RunBaseline]
 /// @param probed whether each member was sent a request, so that a heartbeat alone does not count
 record RunSurvey(
         ClusterImage image,

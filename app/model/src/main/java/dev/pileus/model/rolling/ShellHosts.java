@@ -36,7 +36,7 @@ final class ShellHosts implements HostRunner {
     /// Creates a runner that gives up on a shell command after `patience`.
     ///
     /// @param shells returns the shell for an SSH destination; the empty destination is this
-    ///     computer
+    ///   computer
     ShellHosts(Function<String, CommandShell> shells, Duration patience) {
         this.shells = shells;
         this.patience = patience;

@@ -53,7 +53,7 @@ public final class ScriptletSession {
     /// The result of one simulated scriptlet run, with its target, its inputs and its log.
     ///
     /// @param target where the server then puts the instance; empty if the run has failed or not
-    ///     ended, or there is no member to take
+    ///   ended, or there is no member to take
     public record Run(
             ScriptletResult result, Optional<String> target, Set<Basis> basis, List<LogLine> log) {
         public Run {

@@ -5,17 +5,17 @@ import java.time.Duration;
 /// The polling intervals and timeouts with which [LiveCluster] keeps the cluster's state current.
 ///
 /// @param members interval for the member list; no event reports that a member went offline or came
-///     back
+///   back
 /// @param load interval for each member's load
 /// @param instances minimum interval for the full instance list, which also makes up for missed
-///     events
+///   events
 /// @param rest interval for all other parts, such as server, groups, operations, warnings and
-///     certificates
+///   certificates
 /// @param gap the minimum time between two reads of one part, however many events arrive
 /// @param loadTimeout the timeout for reading one member's load or one instance's state
 /// @param finished how long a finished operation stays visible
 /// @param headStart how long only the members are read at first, unless [LiveCluster#readRest] ends
-///     it: reading thousands of instances would delay drawing the members
+///   it: reading thousands of instances would delay drawing the members
 public record Intervals(
         Duration members,
         Duration load,

@@ -257,7 +257,7 @@ public final class LiveCluster implements AutoCloseable {
         /// Records a failed read of the member list.
         ///
         /// @return false if the failure is still tolerated, so that the members should be read
-        ///     again soon
+        ///   again soon
         boolean unreadable(ClusterImageDraft draft, Trouble trouble) {
             var patient = board.time().instant().isBefore(lastRead.plus(patience));
             if (patient && draft.link() instanceof Link.Connected) {

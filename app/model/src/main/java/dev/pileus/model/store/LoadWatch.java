@@ -138,7 +138,7 @@ final class LoadWatch {
     /// Reads one member's load and records whether it answers; blocks.
     ///
     /// @param critical whether to ping first, so that an unreachable member costs one timeout
-    ///     instead of several
+    ///   instead of several
     void read(String name, boolean critical) {
         if ((critical || book.isFailing(name)) && !ping(name)) {
             return;

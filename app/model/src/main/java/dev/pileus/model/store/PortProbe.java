@@ -53,7 +53,7 @@ public record PortProbe(Result result, Optional<Fingerprint> certificate) {
     /// Probes the port through the proxy, if there is one, and directly if that fails.
     ///
     /// @param contact fetches the certificate with the given proxy settings, or throws
-    ///     [ClientException]
+    ///   [ClientException]
     static PortProbe of(ProxySettings proxy, Function<ProxySettings, Fingerprint> contact) {
         var doubt = Optional.<Result>empty();
         if (!proxy.equals(ProxySettings.NONE)) {

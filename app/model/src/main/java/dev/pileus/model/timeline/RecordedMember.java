@@ -19,7 +19,7 @@ import java.util.Optional;
 /// @param roles sorted
 /// @param groups sorted
 /// @param disputed whether the member is listed as the leader while another member names a
-///     different one
+///   different one
 public record RecordedMember(
         String name,
         String url,

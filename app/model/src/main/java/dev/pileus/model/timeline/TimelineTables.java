@@ -37,7 +37,7 @@ final class TimelineTables {
     /// A row of `timeline_spans`: an interval in which the cluster map was recorded without a gap.
     ///
     /// @param ended the latest possible end; the recording period that contains the span may have
-    ///     ended earlier
+    ///   ended earlier
     /// @param difference the net change across the preceding gap, if that is known
     record StoredSpan(long began, Optional<Long> ended, Optional<ChangeSummary> difference) {}
 

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /// The computer on which `cloud init` runs.
 ///
 /// @param self its host report; it has no daemon if this computer only directs the set-up of other
-///     servers
+///   servers
 record Initiator(CloudHost host, HostReport self, CephServices services, PendingAddition pending) {
     /// Returns whether a set-up that this computer takes part in has begun and has not ended.
     private boolean isUnfinished() {

@@ -170,7 +170,7 @@ final class ClusterSetup {
         /// answers.
         ///
         /// @throws CommandException if none answers, or one presents a certificate that does not
-        ///     match the token
+        ///   match the token
         static TargetMember of(JoinToken token) {
             var problems = new ArrayList<String>();
             for (var address : token.addresses()) {

@@ -57,7 +57,7 @@ final class ImageSearch {
     /// match so far by architecture or else by date.
     ///
     /// @param itsRank the position of the product's architecture among the acceptable ones;
-    ///     negative if it is not acceptable
+    ///   negative if it is not acceptable
     private void addNamed(Product product, int itsRank) {
         namesVirtualMachine |= product.hasVirtualMachines();
         var newest = product.newest();

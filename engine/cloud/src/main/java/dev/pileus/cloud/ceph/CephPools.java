@@ -77,7 +77,7 @@ final class CephPools {
     /// Raises the replica count of the existing pools of Pileus and of Ceph's manager to `copies`.
     ///
     /// @param first whether this is the first call, before which the manager may have created its
-    ///     pool with more copies than there are members
+    ///   pool with more copies than there are members
     private void resizeAll(int copies, boolean first) {
         var sizes = new TreeMap<>(OsdMap.read(ceph).copies());
         sizes.keySet().removeIf(pool -> !OURS.contains(pool) && !MANAGERS.contains(pool));

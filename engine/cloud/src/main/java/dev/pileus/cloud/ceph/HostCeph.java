@@ -35,7 +35,7 @@ public final class HostCeph implements CephSetup {
     /// Creates the Ceph set-up for this computer, without changing anything on it.
     ///
     /// @param serveCommand the command line that starts `cloud serve`, beginning with an absolute
-    ///     path
+    ///   path
     public HostCeph(Programs programs, List<String> serveCommand) {
         this(programs, serveCommand, new CephFiles(Path.of("/")), UUID::randomUUID);
     }

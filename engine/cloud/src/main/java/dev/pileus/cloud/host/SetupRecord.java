@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 /// The state that a server stores about the last cluster set-up that it took part in.
 ///
 /// @param ownsCeph whether the server had no Ceph when this set-up chose it, so that all of Ceph's
-///     files are the set-up's
+///   files are the set-up's
 record SetupRecord(CloudSpec spec, List<Claim> claims, boolean ownsCeph, boolean finished) {
     SetupRecord {
         Objects.requireNonNull(spec);

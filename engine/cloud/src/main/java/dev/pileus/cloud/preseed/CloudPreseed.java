@@ -166,7 +166,7 @@ public record CloudPreseed(
     /// The Ceph settings in the preseed's `ceph` section.
     ///
     /// @param healAfter seconds after which a dead member's instances restart elsewhere; 0 for
-    ///     never
+    ///   never
     public record Ceph(
             Optional<Boolean> cephfs,
             String publicNetwork,

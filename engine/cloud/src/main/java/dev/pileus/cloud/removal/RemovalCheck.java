@@ -8,7 +8,7 @@ import java.util.List;
 ///
 /// @param notices an error forbids the removal
 /// @param steps in order; empty if the member's config has no Ceph marker, or Ceph could not be
-///     asked
+///   asked
 /// @param successors the members that get a monitor, a manager and a metadata server
 /// @param osds the number of the member's OSDs
 public record RemovalCheck(

@@ -146,7 +146,7 @@ public final class JoinAgent implements AutoCloseable {
     ///
     /// @param local this server; it is not closed
     /// @param listener is told, on various threads, where the agent listens, of connections and
-    ///     refusals, and of each changing call and its failure; not of the [Outcome]
+    ///   refusals, and of each changing call and its failure; not of the [Outcome]
     /// @throws CloudException if the port is taken or a setting is malformed
     public static JoinAgent start(Settings settings, CloudHost local, Consumer<Notice> listener) {
         return start(settings, local, listener, GuessBudget.ofJoiner());

@@ -17,7 +17,7 @@ final class ServiceHandshake {
     /// The client's request for admission to `cloud serve`.
     ///
     /// @param target the member that a client of the unix socket wants; empty for the one that
-    ///     answers
+    ///   answers
     record Request(int protocol, Optional<Target> target) {}
 
     record Target(String member, ServiceAddress address) {}

@@ -29,7 +29,7 @@ final class ApplyGroup {
     /// Adds a log entry to the transaction.
     ///
     /// @param old whether the SQLite file already contains the entry: Ratis replays the log from
-    ///     the last snapshot
+    ///   the last snapshot
     void add(TermIndex at, Entry entry, boolean old) {
         if (old) {
             places.add(new Place.Known(NOTHING));

@@ -57,7 +57,7 @@ public final class ExportService {
     /// the archive.
     ///
     /// @throws ApiException 400 for a request that this server cannot fulfil, 403 if the project
-    ///     forbids backups
+    ///   forbids backups
     Export prepare(BackupOwner owner, NewBackup wanted) {
         var project = database.read(reader -> Projects.known(reader, owner.project()));
         Restrictions.of(project).checkBackups();

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// The target does not trust it.
 ///
 /// @param withSnapshots false if the source leaves its snapshots out, so that a refresh keeps the
-///     target's
+///   target's
 /// @param instance null for a custom volume
 /// @param volumeSnapshots those of a custom volume, oldest first
 record CopyOffer(
@@ -45,7 +45,7 @@ record CopyOffer(
     /// Receives and validates the source server's offer.
     ///
     /// @throws ApiException 400 if it offers a volume where an instance is expected or the reverse,
-    ///     or lists a snapshot twice
+    ///   or lists a snapshot twice
     static CopyOffer receive(CopyLink link, boolean ofInstance) throws InterruptedException {
         var offer = link.receive(CopyOffer.class);
         if (ofInstance != (offer.instance() != null)) {

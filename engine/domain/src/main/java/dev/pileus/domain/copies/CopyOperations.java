@@ -77,7 +77,7 @@ public final class CopyOperations {
     ///
     /// @param remote empty to wait for a connection
     /// @throws ApiException 400 if the remote operation is incomplete, 403 if the project does not
-    ///     allow its server
+    ///   allow its server
     Operation start(CopySubject subject, Optional<RemoteOperation> remote, CopyJob job) {
         var project = database.readLatest(reader -> Projects.known(reader, subject.project()));
         if (remote.isEmpty()) {

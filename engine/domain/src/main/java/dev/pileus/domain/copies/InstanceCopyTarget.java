@@ -51,7 +51,7 @@ public final class InstanceCopyTarget {
     /// @param target a member, `@GROUP`, or empty
     /// @param existing the instance of this member to refresh, if any
     /// @throws ApiException 400 for a virtual machine, a live or stateful migration, or a request
-    ///     to start the copy at once
+    ///   to start the copy at once
     public Operation receive(
             String project,
             NewInstance wanted,

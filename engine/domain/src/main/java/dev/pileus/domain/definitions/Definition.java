@@ -17,7 +17,7 @@ import java.util.TreeMap;
 /// @param type driver of a pool, type of a network
 /// @param config the global keys, which are the same on all members
 /// @param parts its state and member-specific keys on each member where it is defined, ordered by
-///     member id
+///   member id
 /// @param revision grows with every change
 public record Definition(
         long id,

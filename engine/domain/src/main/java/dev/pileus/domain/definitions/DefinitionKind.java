@@ -63,7 +63,7 @@ public interface DefinitionKind {
     /// The names of the database tables and columns of either storage pools or networks.
     ///
     /// @param table such as `storage_pools`; the suffixes `_nodes` (the state on each member) and
-    ///     `_config` give its child tables
+    ///   `_config` give its child tables
     /// @param reference the foreign key column of the child tables
     /// @param type the column that holds the driver or type
     public record DefinitionTables(String table, String reference, String type) {

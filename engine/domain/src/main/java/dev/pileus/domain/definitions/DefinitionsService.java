@@ -69,7 +69,7 @@ public final class DefinitionsService {
     /// Returns a pool's or network's state and keys on the named member.
     ///
     /// @throws dev.pileus.api.ApiException 404 if the member is unknown, or the pool or network is
-    ///     not defined on it
+    ///   not defined on it
     public DefinitionPart part(Reader reader, Definition definition, String member) {
         var known = MembersReader.known(reader, member);
         return definition.on(known.id()).orElseThrow(() -> kind.words().notFound());

@@ -119,7 +119,7 @@ public final class Evacuation {
     /// On failure it becomes available again.
     ///
     /// @param check sees each planned step before the plan is carried out, and may throw to refuse
-    ///     it
+    ///   it
     private void run(InstanceEvacuationMode mode, Progress progress, Consumer<EvacuationStep> check)
             throws InterruptedException {
         maintenance.beginEvacuation(here.name());

@@ -42,7 +42,7 @@ public final class RemoteImages {
         ///
         /// @param architectures the architectures that an alias may resolve to, best first
         /// @throws ApiException 404 if the server answers that it has no such image, 500 if it
-        ///     fails or is unreachable
+        ///   fails or is unreachable
         Offer find(NewImage.Source source, List<String> architectures);
     }
 

@@ -70,7 +70,7 @@ public final class BridgedNics {
     /// Checks the addresses of a new instance's NICs, including those from its profiles.
     ///
     /// @param isCopy whether the instance is a copy, which may share addresses with its source
-    ///     until it is started
+    ///   until it is started
     /// @throws ApiException 400 if a network cannot serve a NIC, 409 if an address is taken
     static void checkNew(
             Reader reader, String project, long member, Expansion wanted, boolean isCopy) {
@@ -122,7 +122,7 @@ public final class BridgedNics {
     ///
     /// @param own all NICs of the instance that is checked
     /// @param counts selects which other instances of the member count as conflicts; called only
-    ///     for those that share an address
+    ///   for those that share an address
     private static void demandDistinct(
             Reader reader,
             long member,

@@ -24,7 +24,7 @@ public final class DiskSources {
     /// Creates a resolver for disk sources that mounts custom volumes directly on this member.
     ///
     /// @param exists tests whether a path (second argument) exists in a host directory (first
-    ///     argument) that symbolic links must not leave
+    ///   argument) that symbolic links must not leave
     public DiskSources(Database database, InstanceVolumes volumes, BiPredicate<Path, Path> exists) {
         this(database, volumes, exists, PoolVolume::mount);
     }

@@ -20,7 +20,7 @@ public interface ImageSource {
     ///
     /// @param wanted names the remote server and the image
     /// @param architectures the architectures that an alias may resolve to, best first; empty for
-    ///     the default
+    ///   the default
     /// @return a source that names the local copy
     /// @throws dev.pileus.api.ApiException if the download fails
     InstanceSource fetch(

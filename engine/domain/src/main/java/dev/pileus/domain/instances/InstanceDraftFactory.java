@@ -45,7 +45,7 @@ public final class InstanceDraftFactory {
     /// generating a name if the request has none.
     ///
     /// @param architectures supplies the candidate architectures for an instance without a source,
-    ///     best first
+    ///   best first
     InstanceDraft of(
             Reader reader,
             String project,

@@ -297,7 +297,7 @@ public final class InstanceImport {
     /// pool.
     ///
     /// @param isCopy whether to replace the snapshot's UUID and MAC addresses with the instance's,
-    ///     since a restore would bring the old ones back
+    ///   since a restore would bring the old ones back
     private static Batch insert(
             StoredInstance instance, ImportedSnapshot snapshot, boolean isCopy) {
         var config = new TreeMap<>(snapshot.content().config());

@@ -46,9 +46,9 @@ public final class InstanceRelocation {
     /// changing anything.
     ///
     /// @param staying false if the instance goes to another member afterwards, so that this member
-    ///     need not have the sources of its disks
+    ///   need not have the sources of its disks
     /// @throws ApiException 400 if the result is invalid, 403 if the project or the caller's trust
-    ///     forbids it, 404 if the project does not exist, 409 if the name is taken
+    ///   forbids it, 404 if the project does not exist, 409 if the name is taken
     public StoredInstance plan(StoredInstance instance, InstancePost wanted, boolean staying) {
         return database.readLatest(
                         reader -> plan(reader, Instances.latest(reader, instance), wanted, staying))

@@ -60,7 +60,7 @@ final class InstanceReservation {
     /// Validates a new instance, chooses its member and stores it as incomplete.
     ///
     /// @param asked the request as the client sent it, before a remote image source was replaced by
-    ///     the downloaded local image
+    ///   the downloaded local image
     PlacedInstance place(String project, NewInstance asked, NewInstance wanted, String target) {
         return place(project, asked, wanted, target, false);
     }

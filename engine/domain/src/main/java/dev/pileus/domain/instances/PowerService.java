@@ -122,7 +122,7 @@ public final class PowerService {
     /// Stops an instance for a client request, and deletes it if it is ephemeral.
     ///
     /// @param hurried whether it was already killed while another operation held its lock; nothing
-    ///     is done then
+    ///   is done then
     private void stop(
             Held held, StoredInstance instance, InstanceStateChange change, boolean hurried)
             throws InterruptedException {

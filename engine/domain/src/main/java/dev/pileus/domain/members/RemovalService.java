@@ -26,9 +26,9 @@ public final class RemovalService {
     /// to other members where possible.
     ///
     /// @param force whether to accept the loss of the member's data; the last member still cannot
-    ///     be removed
+    ///   be removed
     /// @throws ApiException 400 if the server is not clustered, or the member is not empty, is part
-    ///     of Ceph or is the last one; 404 if there is no such member
+    ///   of Ceph or is the last one; 404 if there is no such member
     public Member check(String name, boolean force) {
         if (!force) {
             database.readLatest(reader -> MembersRepository.find(reader, name))

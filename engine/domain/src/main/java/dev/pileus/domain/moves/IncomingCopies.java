@@ -82,7 +82,7 @@ public final class IncomingCopies {
     /// snapshot or of the instance, as a difference from the previous part.
     ///
     /// @param snapshot the snapshot's name; empty for the instance itself, which follows its
-    ///     snapshots and is sent repeatedly if it runs
+    ///   snapshots and is sent repeatedly if it runs
     /// @param first whether no other part of this migration has been sent
     /// @param last whether no other part follows
     public record ReceiveFiles(String attempt, String snapshot, boolean first, boolean last)

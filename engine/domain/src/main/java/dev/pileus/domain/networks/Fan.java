@@ -23,7 +23,7 @@ public record Fan(Prefix underlay, Prefix overlay) {
     /// Validates the sizes of the underlay and overlay subnets.
     ///
     /// @throws ApiException 400 if a prefix length is unsupported, the subnets overlap, or the
-    ///     overlay has no /24 for each address of the underlay
+    ///   overlay has no /24 for each address of the underlay
     public Fan {
         if (!underlay.isUnderlaySize()) {
             throw new ApiException(400, "Only /16 or /24 underlays are supported at this time");

@@ -49,7 +49,7 @@ public final class ForwardsService {
     /// Returns the forward for a listen address.
     ///
     /// @param member the member that has the forward; may be empty if only one member has a forward
-    ///     for the address
+    ///   for the address
     public NetworkForward get(String project, String network, String address, String member) {
         var found = matching(list(project, network), address, member);
         if (found.size() > 1) {

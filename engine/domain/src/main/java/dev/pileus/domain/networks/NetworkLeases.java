@@ -76,7 +76,7 @@ public final class NetworkLeases {
     /// addresses of the original, so each address goes to the first NIC that claims it.
     ///
     /// @param starting the MAC address of the NIC that is being attached, which takes precedence;
-    ///     may be empty
+    ///   may be empty
     private void assign(NetworkDriver driver, String network, String starting) {
         var servesAll = networks.setup().sharesHost();
         var claimed = new HashSet<String>();

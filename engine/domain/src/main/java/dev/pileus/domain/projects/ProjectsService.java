@@ -42,7 +42,7 @@ public final class ProjectsService {
     /// Creates the service that manages projects.
     ///
     /// @param tenants one for each kind of resource that projects contain, such as instances or
-    ///     profiles
+    ///   profiles
     public ProjectsService(Database database, List<ProjectContents> tenants, EventHub events) {
         this.database = database;
         this.tenants = List.copyOf(tenants);

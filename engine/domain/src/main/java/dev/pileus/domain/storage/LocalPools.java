@@ -8,7 +8,7 @@ public interface LocalPools {
     /// Returns the driver for the volumes of a storage pool on this member.
     ///
     /// @throws ApiException 404 if there is no such pool, 400 if it is not created on this member,
-    ///     500 if it cannot be activated
+    ///   500 if it cannot be activated
     VolumeDriver volumes(String pool);
 
     /// Returns a pool's `volume.size` in bytes; 0 if it has none.

@@ -102,8 +102,8 @@ public final class VolumeMoves {
         }
     }
 
-    /// Deletes the database row and the files of a custom volume. The volume gets a
-    /// temporary name before the row is deleted, so a new volume of the same name is not affected.
+    /// Deletes the database row and the files of a custom volume. The volume gets a temporary name
+    /// before the row is deleted, so a new volume of the same name is not affected.
     ///
     /// @param deletion deletes the row
     public void remove(Held held, PoolVolume volume, Function<Reader, Batch> deletion) {

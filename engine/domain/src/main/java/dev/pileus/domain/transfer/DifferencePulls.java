@@ -62,7 +62,7 @@ public final class DifferencePulls {
     /// The source volume of a pull, identified by database row IDs, which survive a rename.
     ///
     /// @param parts its snapshots, oldest first, and then the one that becomes the receiver's own
-    ///     files; [#OWN_FILES] for the volume itself
+    ///   files; [#OWN_FILES] for the volume itself
     public record Origin(long member, VolumeName.Kind kind, long row, List<Long> parts) {
         public Origin {
             parts = List.copyOf(parts);

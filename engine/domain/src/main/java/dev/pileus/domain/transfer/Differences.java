@@ -31,7 +31,7 @@ public interface Differences {
     /// the directory keeps its own owner and mode, which shield the files from the host's users.
     ///
     /// @throws dev.pileus.api.ApiException as [#apply] does, and 400 if `rootfs` is no directory
-    ///     afterwards
+    ///   afterwards
     void applyToInstance(Path folder, InputStream difference) throws InterruptedException;
 
     /// The kinds of transfer pass, which differ in whether the source tree is read again later.

@@ -166,7 +166,7 @@ final class BackupCheck implements TarCheck.Visitor {
     /// Removes a leading `./` and a trailing slash from a tar entry's path.
     ///
     /// @throws ApiException 400 for an absolute path or any other redundant component, with which
-    ///     the entry would be assigned to the wrong directory
+    ///   the entry would be assigned to the wrong directory
     private static String plain(String path) {
         var name = path.substring(path.startsWith("./") ? 2 : 0);
         name = name.endsWith("/") ? name.substring(0, name.length() - 1) : name;

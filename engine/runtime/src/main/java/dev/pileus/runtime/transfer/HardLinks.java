@@ -25,7 +25,7 @@ final class HardLinks implements AutoCloseable {
     /// The first path under which a transfer pass found a file with several hard links.
     ///
     /// @param created whether the receiver got a new file in this pass, to which it has no links
-    ///     yet
+    ///   yet
     record FirstName(String path, boolean created) {}
 
     Optional<FirstName> find(Version file) {

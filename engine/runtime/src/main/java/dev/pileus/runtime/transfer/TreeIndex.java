@@ -35,7 +35,7 @@ final class TreeIndex {
     ///
     /// @param digest of the [EntryMetadata], or of the first name's path for a [Kind#LINK]
     /// @param version the device, inode and ctime, which prove the file unchanged while they stay
-    ///     the same; may be [#UNKNOWN]
+    ///   the same; may be [#UNKNOWN]
     record Entry(Kind kind, String name, Digest128 digest, Version version) {}
 
     /// The position and digest of one chunk of a file's data. Holes are not listed.

@@ -97,7 +97,7 @@ public final class UpgradeGate implements AutoCloseable {
     ///
     /// @throws ApiException 503 with the reason if it may not serve
     /// @throws DatabaseException if this member is a spare, without a replica, and cannot read the
-    ///     schema
+    ///   schema
     public void demandOpen() {
         if (!open) {
             update();

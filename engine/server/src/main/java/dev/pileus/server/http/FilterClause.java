@@ -33,7 +33,7 @@ final class FilterClause implements Filter {
     /// Creates a comparison of the field at a dotted path with a value.
     ///
     /// @throws ApiException 400 if the path is too long, the operator unknown or the pattern too
-    ///     complex
+    ///   complex
     FilterClause(String path, String operator, String value) {
         if (path.length() > LONGEST_PATH) {
             throw Filter.refusal("the name of a field is too long");

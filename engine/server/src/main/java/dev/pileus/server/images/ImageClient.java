@@ -30,7 +30,7 @@ public final class ImageClient implements RemoteImages.Servers {
     ///
     /// @param settings returns the value of a cluster-wide key
     /// @param environment the daemon's environment variables, whose `HTTPS_PROXY` and `NO_PROXY`
-    ///     apply where the proxy keys are unset
+    ///   apply where the proxy keys are unset
     public ImageClient(UnaryOperator<String> settings, Map<String, String> environment) {
         this.settings = settings;
         this.inherited = ProxySettings.from(environment);

@@ -225,7 +225,7 @@ public final class EventMesh implements AutoCloseable {
     ///
     /// @param sources the streams that must be open
     /// @param there the streams that may stay open during an overlap, as their member, address and
-    ///     trust are still current
+    ///   trust are still current
     private record Wanted(Set<Source> sources, Set<Source> there) {
         boolean allows(Source source) {
             return there.contains(source);

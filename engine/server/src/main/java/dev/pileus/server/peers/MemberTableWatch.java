@@ -33,8 +33,8 @@ final class MemberTableWatch implements AutoCloseable {
     /// Starts watching the tables `nodes` and `nodes_roles`.
     ///
     /// @param delay how long to wait before reporting a cosmetic edit, such as a new description.
-    ///     It is still reported, since a listener may have read an intermediate state that this
-    ///     class has missed
+    ///   It is still reported, since a listener may have read an intermediate state that this class
+    ///   has missed
     MemberTableWatch(Database database, Duration delay) {
         this.database = database;
         this.delay = delay;

@@ -60,7 +60,7 @@ public final class SftpSession {
     /// Creates a session that serves a file tree over a client's streams.
     ///
     /// @param changed called after each request that may modify a file; throws if the change may be
-    ///     lost, which fails the request
+    ///   lost, which fails the request
     public SftpSession(InputStream in, OutputStream out, FileTree tree, Runnable changed) {
         this.in = new DataInputStream(new BufferedInputStream(in));
         this.out = out;

@@ -14,7 +14,7 @@ public final class BoundArguments {
     /// Creates the arguments of one call of a built-in function.
     ///
     /// @param names the parameter names for error messages; empty if the parameters are only
-    ///     positional, and so are reported by number
+    ///   positional, and so are reported by number
     BoundArguments(String function, List<String> names, Map<Integer, Value> values) {
         this.function = function;
         this.names = names;

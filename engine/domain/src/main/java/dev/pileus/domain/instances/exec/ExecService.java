@@ -73,7 +73,7 @@ public final class ExecService {
     /// command starts once the client has connected.
     ///
     /// @param withControl whether the client is known to connect the optional control channel, so
-    ///     that the command briefly waits for it too
+    ///   that the command briefly waits for it too
     /// @throws ApiException 400 if the request is invalid, or the instance is stopped or frozen
     public Operation start(HostedInstance guest, InstanceExec wanted, boolean withControl) {
         var first = pids.pid(guest.handle());

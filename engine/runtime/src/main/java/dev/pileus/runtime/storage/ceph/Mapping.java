@@ -88,7 +88,7 @@ final class Mapping {
     /// Connects to the RBD image and takes its lock.
     ///
     /// @throws ApiException 409 if another member has the lock, or another client has the image
-    ///     open
+    ///   open
     void hold() {
         var id = images.known(image).id();
         // Retries for longer than the 30 s for which Ceph lists a dead client as a watcher.

@@ -24,7 +24,7 @@ final class RecentUsage {
     /// Returns the cached pool usage if it is recent, and otherwise reads it again.
     ///
     /// @throws ApiException if the read fails; failures are cached too, so that waiting callers do
-    ///     not each wait for an unresponsive Ceph
+    ///   not each wait for an unresponsive Ceph
     synchronized PoolUsage get(Supplier<PoolUsage> read) {
         var age = Duration.between(readAt, clock.instant());
         if (outcome == null || age.isNegative() || age.compareTo(MAX_AGE) > 0) {

@@ -34,7 +34,7 @@ final class ZfsVolumes extends LabelledVolumes {
     /// Creates the volume driver of one ZFS pool without accessing the host.
     ///
     /// @param cloneCopies whether copies of instances and custom volumes share blocks with their
-    ///     origin
+    ///   origin
     ZfsVolumes(LabelledPool pool, ZfsStore store, boolean cloneCopies) {
         super(pool);
         this.store = store;
