@@ -96,8 +96,8 @@ public sealed interface Doubt {
                 .orElse(List.of(new NoLeader()));
     }
 
-    /// Returns the doubt about a member list in which no member is Online and the leader is
-    /// Offline, although a member has served it; otherwise empty.
+    /// Returns the doubt about a member list that contradicts itself: it names a leader, but shows
+    /// that leader as Offline, no member as Online, and no majority of answering voters.
     static Optional<StalledHeartbeats> aboutHeartbeats(ClusterImage image) {
         return image.leader()
                 .filter(leader -> leader.condition() == MemberStatus.OFFLINE)
@@ -105,6 +105,7 @@ public sealed interface Doubt {
                 .filter(_ ->
                         image.members().stream()
                                 .noneMatch(one -> one.condition() == MemberStatus.ONLINE))
+                .filter(_ -> !VoterCount.of(image, List.of()).quorum().holds())
                 .map(leader -> new StalledHeartbeats(leader.name()));
     }
 
