@@ -126,6 +126,7 @@ public abstract sealed class CloudTarget {
         @Override
         Optional<String> save(ClusterFacts cluster) throws IOException {
             var pin = Optional.of(new Fingerprint(cluster.fingerprint()));
+            book.reload();
             var known =
                     book.connections().stream()
                             .filter(saved ->

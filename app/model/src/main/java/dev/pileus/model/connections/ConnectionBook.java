@@ -93,9 +93,33 @@ public final class ConnectionBook {
         write(document);
     }
 
-    /// Saves a connection with all member addresses, under a name that no other cluster uses.
+    /// Reads the file again, so that the queries show what another console has changed.
+    public synchronized void reload() throws IOException {
+        load();
+    }
+
+    /// Saves a connection under its default name; see [#remember(ClusterConnection, String)].
     public void remember(ClusterConnection cluster) throws IOException {
-        save(cluster.withLearnedAddresses().renamed(new ConnectionNames(this).proposed(cluster)));
+        remember(cluster, ConnectionNames.obvious(cluster));
+    }
+
+    /// Saves a connection with all member addresses. Appends a number to the name if another
+    /// cluster has it. If the entry that it replaces is marked, keeps that mark and applies it to
+    /// the open connection.
+    ///
+    /// @return the connection as saved
+    public synchronized SavedConnection remember(ClusterConnection cluster, String wanted)
+            throws IOException {
+        var document = load();
+        var name = new ConnectionNames(this).free(wanted, cluster.connection());
+        named(name)
+                .map(SavedConnection::mark)
+                .filter(mark -> !mark.equals(ConnectionMark.NONE))
+                .ifPresent(cluster::mark);
+        var connection = cluster.withLearnedAddresses().renamed(name);
+        ConnectionEntry.write(connection, entry(document, name));
+        write(document);
+        return connection;
     }
 
     /// Saves what an open connection has learned: the addresses of the current members, and the
@@ -143,18 +167,24 @@ public final class ConnectionBook {
     ///
     /// @param now the new certificate, followed by those of its issuers
     /// @param open the connection to the cluster that presents it
-    public void expect(Fingerprint before, List<X509Certificate> now, ClusterConnection open)
+    public synchronized void expect(
+            Fingerprint before, List<X509Certificate> now, ClusterConnection open)
             throws IOException {
         boolean vouched = open.replacedBy(now);
-        for (var saved : connections()) {
+        var document = load();
+        var unchanged = document.deepCopy();
+        for (var saved : connections) {
             boolean isOpen =
                     saved.name().equals(open.connection().name())
                             && saved.endpoints().stream()
                                     .filter(Endpoint.Https.class::isInstance)
                                     .anyMatch(open.api().endpoints()::contains);
             if (saved.pin().equals(Optional.of(before)) || (isOpen && !vouched)) {
-                save(saved.expecting(now));
+                ConnectionEntry.write(saved.expecting(now), entry(document, saved.name()));
             }
+        }
+        if (!document.equals(unchanged)) {
+            write(document);
         }
     }
 

@@ -20,12 +20,15 @@ public final class ConnectionNames {
     /// Returns the default name, with a numeric suffix if another cluster has it. A cluster that is
     /// already saved keeps its name.
     public String proposed(ClusterConnection cluster) {
-        var connection = cluster.connection();
-        var obvious = obvious(cluster);
+        return free(obvious(cluster), cluster.connection());
+    }
+
+    /// Returns a name, with a numeric suffix if another cluster has it.
+    String free(String wanted, SavedConnection connection) {
         return Stream.concat(
-                        Stream.of(obvious),
+                        Stream.of(wanted),
                         IntStream.iterate(2, number -> number + 1)
-                                .mapToObj(number -> obvious + "-" + number))
+                                .mapToObj(number -> wanted + "-" + number))
                 .filter(name -> takenBy(name, connection).isEmpty())
                 .findFirst()
                 .orElseThrow();

@@ -63,7 +63,7 @@ class CloudTargetTest {
                         Optional.empty(),
                         new IdentityChoice.Own(),
                         "");
-        book.save(other);
+        ConnectionBook.in(book.directory()).save(other);
         var outcome = target.build(review, true, progress::add);
         assertThat(lan.calls).contains("a trust");
         assertThat(target.finish(outcome).connection()).contains("a-2");

@@ -55,6 +55,7 @@ public record ConnectServices(
     /// connection it changes nothing else, since the pinned certificate may have been replaced
     /// after it was opened.
     public void rememberMark(ClusterConnection cluster) throws IOException {
+        book.reload();
         if (!book.mark(new ConnectionNames(book).proposed(cluster), cluster.mark())) {
             remember(cluster);
         }

@@ -389,11 +389,7 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
         var name = inputs.name.get().strip();
         await(
                 Phrase.of("connect.wait.save"),
-                () -> {
-                    var connection = cluster.withLearnedAddresses().renamed(name);
-                    services.book().save(connection);
-                    return connection;
-                },
+                () -> services.book().remember(cluster, name),
                 saved -> handOver(new Result(cluster, saved)));
     }
 
