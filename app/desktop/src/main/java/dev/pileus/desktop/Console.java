@@ -31,6 +31,7 @@ import dev.pileus.model.text.Tone;
 import java.time.Clock;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import javafx.application.Platform;
 import javafx.stage.Stage;
 
@@ -198,9 +199,10 @@ final class Console {
     /// the system's setting applies.
     record RememberedLook(String theme, String language) {
         private static final String SECTION = "look";
+        private static final RememberedLook NONE = new RememberedLook("", "");
 
         static RememberedLook in(Settings settings) {
-            return settings.read(SECTION, RememberedLook.class, new RememberedLook("", ""));
+            return settings.read(SECTION, RememberedLook.class, NONE);
         }
 
         Optional<Theme> shown() {
@@ -216,11 +218,12 @@ final class Console {
         static void keep(Shell shell, Settings settings, Lifetime lifetime) {
             var look = shell.look();
             var theme =
-                    look.theme().subscribe((_, now) -> remember(settings, in(settings).with(now)));
+                    look.theme()
+                            .subscribe((_, now) -> remember(settings, saved -> saved.with(now)));
             var language =
                     shell.messages()
                             .subscribe((_, now) ->
-                                    remember(settings, in(settings).with(now.language())));
+                                    remember(settings, saved -> saved.with(now.language())));
             lifetime.atEnd(theme::unsubscribe);
             lifetime.atEnd(language::unsubscribe);
         }
@@ -233,8 +236,8 @@ final class Console {
             return new RememberedLook(theme, chosen.code());
         }
 
-        private static void remember(Settings settings, RememberedLook look) {
-            settings.write(SECTION, look);
+        private static void remember(Settings settings, UnaryOperator<RememberedLook> edit) {
+            settings.update(SECTION, RememberedLook.class, NONE, edit);
             settings.save();
         }
     }

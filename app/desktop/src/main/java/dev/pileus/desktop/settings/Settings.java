@@ -5,7 +5,11 @@ import dev.pileus.trust.files.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
@@ -16,6 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// Stores settings in one JSON file with a section per feature, each mapped to a record of that
 /// feature. An unreadable file is moved aside, so it neither prevents the start nor is overwritten.
+/// The file is read again before each save, so that two consoles do not undo each other.
 /// Thread-safe.
 public final class Settings {
     private static final Logger LOG = LoggerFactory.getLogger(Settings.class);
@@ -26,8 +31,9 @@ public final class Settings {
                     .build();
 
     private final Path file;
-    private final ObjectNode sections;
-    private final Optional<Path> setAside;
+    private final List<Runnable> unsaved = new ArrayList<>();
+    private ObjectNode sections;
+    private Optional<Path> setAside;
 
     private Settings(Path file, ObjectNode sections, Optional<Path> setAside) {
         this.file = file;
@@ -46,7 +52,7 @@ public final class Settings {
     }
 
     /// Returns the path to which an unreadable settings file was moved; empty if none was moved.
-    public Optional<Path> setAside() {
+    public synchronized Optional<Path> setAside() {
         return setAside;
     }
 
@@ -66,13 +72,37 @@ public final class Settings {
 
     /// Replaces a section in memory; [#save()] writes it to the file.
     public synchronized void write(String section, Object value) {
-        sections.set(section, json.valueToTree(value));
+        change(section, () -> value);
     }
 
-    /// Writes the file atomically. A failure is logged, not thrown.
+    /// Changes a part of a section in memory. [#save()] applies the change again to the section as
+    /// the file then has it.
+    ///
+    /// @param edit must be idempotent and free of side effects
+    public synchronized <T> void update(
+            String section, Class<T> shape, T otherwise, UnaryOperator<T> edit) {
+        change(section, () -> edit.apply(read(section, shape, otherwise)));
+    }
+
+    private void change(String section, Supplier<?> value) {
+        Runnable change = () -> sections.set(section, json.valueToTree(value.get()));
+        change.run();
+        unsaved.add(change);
+    }
+
+    /// Applies the unsaved changes to the file's current content, and writes it atomically. A
+    /// failure is logged, not thrown.
     public synchronized void save() {
+        var current = load(file);
+        if (current.isPresent()) {
+            sections = current.get();
+            unsaved.forEach(Runnable::run);
+        } else {
+            setAside = moveAside(file);
+        }
         try {
             AtomicFile.write(file, json.writeValueAsString(sections));
+            unsaved.clear();
         } catch (IOException unwritable) {
             LOG.warn("Settings were not saved to {}: {}", file, unwritable.toString());
         }

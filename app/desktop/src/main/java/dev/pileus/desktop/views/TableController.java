@@ -219,6 +219,7 @@ final class TableController<T> {
     /// The column settings that are saved, by table name and column ID.
     record ColumnMemory(Map<String, Map<String, State>> tables) {
         private static final String SECTION = "columns";
+        private static final ColumnMemory NONE = new ColumnMemory(Map.of());
 
         /// The width and visibility of one column.
         ///
@@ -237,17 +238,19 @@ final class TableController<T> {
         }
 
         static Map<String, State> read(Settings settings, String table) {
-            return in(settings).tables().getOrDefault(table, Map.of());
+            return settings.read(SECTION, ColumnMemory.class, NONE)
+                    .tables()
+                    .getOrDefault(table, Map.of());
         }
 
         static void remember(Settings settings, String table, Map<String, State> columns) {
-            var tables = new HashMap<>(in(settings).tables());
-            tables.put(table, columns);
-            settings.write(SECTION, new ColumnMemory(tables));
+            settings.update(SECTION, ColumnMemory.class, NONE, saved -> saved.with(table, columns));
         }
 
-        private static ColumnMemory in(Settings settings) {
-            return settings.read(SECTION, ColumnMemory.class, new ColumnMemory(Map.of()));
+        private ColumnMemory with(String table, Map<String, State> columns) {
+            var all = new HashMap<>(tables);
+            all.put(table, columns);
+            return new ColumnMemory(all);
         }
     }
 

@@ -85,4 +85,41 @@ class SettingsTest {
             assertThat(files).containsExactly(directory.resolve("settings.json"));
         }
     }
+
+    @Test
+    void keepsWhatAnotherConsoleSaved() {
+        var mine = Settings.in(directory);
+        mine.write("map", USUAL);
+        mine.save();
+        var theirs = Settings.in(directory);
+        theirs.write("map", new Zoom(2, "groups"));
+        theirs.save();
+        mine.write("other", USUAL);
+        mine.save();
+
+        assertThat(Settings.in(directory).read("map", Zoom.class, USUAL))
+                .isEqualTo(new Zoom(2, "groups"));
+    }
+
+    @Test
+    void keepsACopyOfAFileThatWasDamagedMeanwhile() throws IOException {
+        var settings = Settings.in(directory);
+        Files.writeString(directory.resolve("settings.json"), "{,}");
+        settings.save();
+
+        assertThat(settings.setAside().orElseThrow()).hasContent("{,}");
+    }
+
+    @Test
+    void keepsWhatAnotherConsoleChangedInTheSameSection() {
+        var mine = Settings.in(directory);
+        var theirs = Settings.in(directory);
+        mine.update("map", Zoom.class, USUAL, zoom -> new Zoom(2, zoom.lanes()));
+        theirs.update("map", Zoom.class, USUAL, zoom -> new Zoom(zoom.factor(), "groups"));
+        theirs.save();
+        mine.save();
+
+        assertThat(Settings.in(directory).read("map", Zoom.class, USUAL))
+                .isEqualTo(new Zoom(2, "groups"));
+    }
 }
