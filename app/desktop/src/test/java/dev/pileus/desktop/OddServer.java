@@ -29,20 +29,21 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
 /// Answers over HTTPS what no real Incus or LXD does. Trusts everybody, sends no events.
-final class OddServer implements AutoCloseable {
+public final class OddServer implements AutoCloseable {
     private static final char[] NO_PASSWORD = {};
 
     private final HttpServer server;
     private final ClientIdentity identity;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final Map<String, String> metadata = new ConcurrentHashMap<>();
+    private final Map<String, byte[]> contents = new ConcurrentHashMap<>();
 
     private OddServer(HttpsServer server, ClientIdentity identity) {
         this.server = server;
         this.identity = identity;
     }
 
-    static OddServer start() throws IOException, GeneralSecurityException {
+    public static OddServer start() throws IOException, GeneralSecurityException {
         var identity =
                 new ClientCertificates(InstantSource.system(), new SecureRandom()).create("odd");
         var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
@@ -76,8 +77,13 @@ final class OddServer implements AutoCloseable {
         return this;
     }
 
+    /// Answers downloads from a path with these bytes, until an upload replaces them.
+    public void holds(String path, byte[] content) {
+        contents.put(path, content);
+    }
+
     /// How to reach it, its certificate pinned.
-    SavedConnection connection() {
+    public SavedConnection connection() {
         var endpoint = new Endpoint.Https("127.0.0.1", server.getAddress().getPort());
         return new SavedConnection(
                 "odd",
@@ -89,7 +95,13 @@ final class OddServer implements AutoCloseable {
 
     /// What nobody has said is a page for people.
     private void answer(HttpExchange exchange) throws IOException {
-        var told = metadata.get(exchange.getRequestURI().getPath());
+        var path = exchange.getRequestURI().getPath();
+        var content = contents.get(path);
+        if (content != null) {
+            transfer(exchange, path, content);
+            return;
+        }
+        var told = metadata.get(path);
         var body =
                 told == null
                         ? "<html><body>It works!</body></html>"
@@ -99,6 +111,23 @@ final class OddServer implements AutoCloseable {
         exchange.sendResponseHeaders(200, bytes.length);
         try (var output = exchange.getResponseBody()) {
             output.write(bytes);
+        }
+    }
+
+    private void transfer(HttpExchange exchange, String path, byte[] content) throws IOException {
+        try (exchange) {
+            switch (exchange.getRequestMethod()) {
+                case "GET" -> {
+                    exchange.sendResponseHeaders(200, content.length);
+                    exchange.getResponseBody().write(content);
+                }
+                case "POST" -> {
+                    contents.put(path, exchange.getRequestBody().readAllBytes());
+                    exchange.sendResponseHeaders(200, 0);
+                    exchange.getResponseBody().write("{\"type\":\"sync\"}".getBytes(UTF_8));
+                }
+                default -> exchange.sendResponseHeaders(200, -1);
+            }
         }
     }
 

@@ -3,6 +3,7 @@ package dev.pileus.desktop.instances;
 import dev.pileus.client.FileCalls;
 import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.Tasks;
+import dev.pileus.desktop.instances.TextFile.Content;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.Optional;
@@ -20,7 +21,7 @@ final class FileEditing {
     private Optional<TextEditor> editor = Optional.empty();
 
     /// The content of the edited file as last read or written, used to detect concurrent changes.
-    private String known = "";
+    private Content known = new Content.Text("");
 
     /// The controls and callbacks of the files tab that the text editor uses.
     ///
@@ -64,7 +65,7 @@ final class FileEditing {
                         close();
                     }
                 };
-        known = text;
+        known = new Content.Text(text);
         page.question().dismiss();
         Runnable save = () -> editor.ifPresent(open -> save(path, known, open.text()));
         editor =
@@ -90,7 +91,7 @@ final class FileEditing {
 
     /// Returns whether the open text differs from the file.
     boolean isUnsaved() {
-        return editor.filter(open -> !open.text().equals(known)).isPresent();
+        return editor.filter(open -> !known.equals(new Content.Text(open.text()))).isPresent();
     }
 
     private void close() {
@@ -101,7 +102,7 @@ final class FileEditing {
 
     /// Saves the text. If the file was changed concurrently, only warns; saving again overwrites
     /// it.
-    private void save(String path, String before, String text) {
+    private void save(String path, Content before, String text) {
         tasks.start(
                 "write a file",
                 shown,
@@ -118,7 +119,7 @@ final class FileEditing {
 
     /// Closes the editor after a save, unless the user edited the text during the upload.
     private void saved(String text) {
-        known = text;
+        known = new Content.Text(text);
         if (!isUnsaved()) {
             close();
         }

@@ -14,6 +14,14 @@ final class TextFile {
 
     private TextFile() {}
 
+    /// What a file contains, as far as the editor can tell.
+    sealed interface Content {
+        record Text(String text) implements Content {}
+
+        /// Any data that is larger than 1 MiB or not valid UTF-8.
+        record NoText() implements Content {}
+    }
+
     /// Reads a file; empty if it is larger than 1 MiB or not valid UTF-8.
     static Optional<String> read(FileCalls files, String path) throws IOException {
         var copy = Files.createTempFile("pileus-", ".txt");
@@ -37,9 +45,9 @@ final class TextFile {
     /// Writes a text unless the file's content differs from `before`.
     ///
     /// @return the current content if it differs; empty if the text was written
-    static Optional<String> replace(FileCalls files, String path, String before, String text)
+    static Optional<Content> replace(FileCalls files, String path, Content before, String text)
             throws IOException {
-        var present = presentText(files, path);
+        var present = content(files, path);
         if (!present.equals(before)) {
             return Optional.of(present);
         }
@@ -47,14 +55,13 @@ final class TextFile {
         return Optional.empty();
     }
 
-    /// Returns the current content, or an empty string if the file is missing, too large or not
-    /// text.
-    private static String presentText(FileCalls files, String path) throws IOException {
+    /// Returns the current content, which is an empty text if the file is missing.
+    private static Content content(FileCalls files, String path) throws IOException {
         try {
-            return read(files, path).orElse("");
+            return read(files, path).<Content>map(Content.Text::new).orElseGet(Content.NoText::new);
         } catch (ClientException refusal) {
             if (refusal.isNotFound()) {
-                return "";
+                return new Content.Text("");
             }
             throw refusal;
         }
