@@ -293,10 +293,13 @@ final class MapStage extends Region {
     /// of an unchanged card, since a button that is replaced while pressed does not fire.
     private void drawExpected() {
         var before = List.copyOf(expectedLayer.getChildren());
+        // Reuses each node once: a server in several groups has an identical card in each lane.
+        var unused = new ArrayList<>(before);
         var cards = new ArrayList<Node>();
         for (var place : layout.expected()) {
             var fresh = newExpected.apply(place.member());
-            var card = before.stream().filter(fresh::isLike).findFirst().orElse(fresh);
+            var card = unused.stream().filter(fresh::isLike).findFirst().orElse(fresh);
+            unused.remove(card);
             card.relocate(place.bounds().getMinX(), place.bounds().getMinY());
             cards.add(card);
         }

@@ -2,7 +2,9 @@ package dev.pileus.desktop.map;
 
 import dev.pileus.api.Json;
 import dev.pileus.api.Operation;
+import dev.pileus.api.Server;
 import dev.pileus.desktop.SampleCluster;
+import dev.pileus.model.join.JoinPlacement;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.MemberImage.MemberLoad;
@@ -14,6 +16,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Variations of the sample cluster.
 final class MapSamples {
@@ -68,15 +71,39 @@ final class MapSamples {
         return copy(image, image.members(), List.of(operation), Set.of());
     }
 
+    /// Returns the sample cluster with a server that is invited into cluster groups.
+    static ClusterImage expectingIn(String name, List<String> groups) {
+        var image = expecting(name);
+        var expiry = SampleCluster.NOW.plusSeconds(10_000);
+        var placement = new JoinPlacement(name, "default", groups, expiry, List.of(), List.of());
+        ObjectNode server = Json.mapper().valueToTree(image.server());
+        server.withObjectProperty("config").put(JoinPlacement.key(name), placement.value());
+        return copy(
+                image,
+                Json.mapper().treeToValue(server, Server.class),
+                image.members(),
+                image.operations(),
+                Set.of());
+    }
+
     private static ClusterImage copy(
             ClusterImage image,
+            List<MemberImage> members,
+            List<Operation> operations,
+            Set<Part> pending) {
+        return copy(image, image.server(), members, operations, pending);
+    }
+
+    private static ClusterImage copy(
+            ClusterImage image,
+            Server server,
             List<MemberImage> members,
             List<Operation> operations,
             Set<Part> pending) {
         return new ClusterImage(
                 image.takenAt(),
                 image.link(),
-                image.server(),
+                server,
                 image.cluster(),
                 members,
                 image.groups(),

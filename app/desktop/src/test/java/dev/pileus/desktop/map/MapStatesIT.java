@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.pileus.desktop.Desktop;
+import dev.pileus.desktop.FxThread;
 import dev.pileus.desktop.SampleCluster;
 import dev.pileus.desktop.SceneRobot;
 import dev.pileus.desktop.actions.Action;
@@ -199,6 +200,22 @@ class MapStatesIT {
             assertThat(window.asked()).containsExactly("Copy token", "Show steps", "Revoke");
             assertThat(window.bounds("#expected-node7").getWidth())
                     .isCloseTo(window.bounds("#card-node1").getWidth(), within(0.5));
+        }
+    }
+
+    @Test
+    void anExpectedMemberKeepsACardInEachOfItsGroups() {
+        try (var window = new MapWindow()) {
+            var image = MapSamples.expectingIn("node7", List.of("edge", "gpu"));
+            Desktop.act(() -> window.lanes.set(LaneMode.GROUPS));
+            window.show(image);
+            var cards = FxThread.ask(() -> window.scene().getRoot().lookupAll(".expected-card"));
+
+            window.show(image);
+
+            assertThat(FxThread.ask(() -> window.scene().getRoot().lookupAll(".expected-card")))
+                    .hasSize(2)
+                    .isEqualTo(cards);
         }
     }
 }
