@@ -1,5 +1,6 @@
 package dev.pileus.desktop.definitions;
 
+import dev.pileus.api.Flags;
 import dev.pileus.desktop.Lifetime;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.wizards.Form.Note;
@@ -125,7 +126,7 @@ final class MemberGrid {
     private Optional<MemberValue> check(GridRow row, String key) {
         var value =
                 MemberValue.check(
-                        type, key, row.value(key), row.devices(), row.value(WIPE).equals(ON));
+                        type, key, row.value(key), row.devices(), Flags.isOn(row.value(WIPE)));
         // Only warns about a source that another pool uses: device names may have changed since
         // that pool was created.
         return key.equals(SOURCE)
@@ -281,7 +282,7 @@ final class MemberGrid {
             if (column.isSwitch()) {
                 var box = new CheckBox();
                 box.setId(id);
-                drawn.follow(value, now -> box.setSelected(now.equals(ON)));
+                drawn.follow(value, now -> box.setSelected(Flags.isOn(now)));
                 box.setOnAction(_ -> value.set(box.isSelected() ? ON : ""));
                 GridColumn.size(box, column);
                 return box;

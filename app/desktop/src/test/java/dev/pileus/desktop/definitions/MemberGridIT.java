@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import javafx.geometry.Bounds;
+import javafx.scene.control.CheckBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.junit.jupiter.api.Test;
@@ -57,5 +58,25 @@ class MemberGridIT {
     private static Bounds bounds(SampleConsole console, String selector) {
         var node = console.node(selector);
         return FxThread.ask(() -> node.localToScene(node.getLayoutBounds()));
+    }
+
+    @Test
+    void ticksASwitchThatTheServerSpellsOtherwise() {
+        var keys =
+                ConfigOptions.of(new ConfigKeys(Map.of()), "storage", "lvm").stream()
+                        .filter(ConfigOption::perMember)
+                        .toList();
+        var grid =
+                new MemberGrid(
+                        "lvm", keys, SampleCluster.image().members().subList(0, 3), Map.of());
+        grid.restore(Map.of("node1", Map.of("source.wipe", "yes")));
+        Content page = (messages, shown) -> new VBox(grid.draw(messages, shown));
+        try (var console = SampleConsole.usual(settings)) {
+            Desktop.act(() -> console.shell().dialog().set(Optional.of(page)));
+            console.awaitClickable("#source-wipe-node1");
+
+            var wipe = (CheckBox) console.node("#source-wipe-node1");
+            assertThat(FxThread.ask(wipe::isSelected)).isTrue();
+        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.pileus.model.access;
 
+import dev.pileus.api.Flags;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.plan.StockCommands;
@@ -51,9 +52,7 @@ public record ClientRevocation(
     /// that it loses: `core.trust_ca_certificates` and `core.trust_password`.
     static List<Remark> bypasses(ClusterImage image, boolean losesAccess) {
         var bypasses = new ArrayList<Remark>();
-        if (losesAccess
-                && ServerKeys.valueIn(image, "core.trust_ca_certificates")
-                        .matches("(?i)true|1|yes|on")) {
+        if (losesAccess && Flags.isOn(ServerKeys.valueIn(image, "core.trust_ca_certificates"))) {
             bypasses.add(AccessTexts.remark(Tone.CAUTION, "authority"));
         }
         if (losesAccess && !ServerKeys.valueIn(image, "core.trust_password").isEmpty()) {

@@ -1,6 +1,7 @@
 package dev.pileus.model.access;
 
 import dev.pileus.api.Certificate;
+import dev.pileus.api.Flags;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.text.Phrase;
@@ -71,7 +72,7 @@ public record ClientScope(boolean restricted, List<String> projects) {
         return image.definitions()
                 .project(name)
                 .map(project -> project.config().getOrDefault("restricted", ""))
-                .filter(flag -> flag.matches("(?i)true|1|yes|on"))
+                .filter(Flags::isOn)
                 .isPresent();
     }
 }

@@ -1,5 +1,6 @@
 package dev.pileus.model.members;
 
+import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceState;
 import dev.pileus.api.InstanceState.InstanceStateChange;
@@ -261,7 +262,7 @@ public record InstanceMove(
         if (!instance.isUp()) {
             return Manner.STOPPED;
         }
-        return instance.isVirtualMachine() && instance.setting(STATEFUL).equals("true")
+        return instance.isVirtualMachine() && Flags.isOn(instance.setting(STATEFUL))
                 ? Manner.LIVE
                 : Manner.RESTARTS;
     }

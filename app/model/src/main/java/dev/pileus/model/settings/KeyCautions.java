@@ -23,7 +23,7 @@ final class KeyCautions {
                     lockOut("core\\.https_trusted_proxy", "proxy"),
                     lockOut("acme\\..*", "acme"),
                     caution("core\\.trust_password", SET, "password"),
-                    caution("core\\.metrics_authentication", "false|0|no|off", "metrics"),
+                    caution("core\\.metrics_authentication", "(?i)false|0|no|off", "metrics"),
                     caution("core\\.debug_address", SET, "debug"),
                     caution("storage\\.\\w+_volume", ANY, "volume"),
                     caution("network\\.ov[ns]\\..*|storage\\.linstor\\..*", ANY, "backend"),

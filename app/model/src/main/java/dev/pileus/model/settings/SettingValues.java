@@ -3,7 +3,6 @@ package dev.pileus.model.settings;
 import static java.util.Map.entry;
 
 import dev.pileus.model.text.Phrase;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -24,7 +23,7 @@ public final class SettingValues {
 
     private static final Rule FLAG =
             new Rule(
-                    List.of("true", "false", "1", "0", "yes", "no", "on", "off")::contains,
+                    value -> value.matches("(?i)true|false|1|0|yes|no|on|off"),
                     Phrase.of("settings.invalid.flag"));
     private static final Rule INTEGER =
             new Rule(value -> value.matches("-?\\d{1,18}"), Phrase.of("settings.invalid.integer"));

@@ -173,4 +173,12 @@ class InstanceMoveTest {
         assertThat(there.followUp(Set.of(there.steps().getFirst()))).isPresent();
         assertThat(there.followUp(Set.of())).isEmpty();
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"true", "True", "1", "yes", "on"})
+    void migratesLiveWithEverySpellingOfTrue(String on) {
+        var machine = Guest.running("vm").vm().with("migration.stateful", on).instance();
+
+        assertThat(Move.of(machine, "node4").manner()).isEqualTo(InstanceMove.Manner.LIVE);
+    }
 }
