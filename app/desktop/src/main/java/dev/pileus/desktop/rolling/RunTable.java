@@ -44,6 +44,7 @@ final class RunTable extends VBox {
     /// The number of rows that stay visible even in a low window.
     private static final int FEWEST_ROWS = 5;
 
+    /// The maximum number of rows that are shown at once.
     private static final int MOST_ROWS = 12;
 
     private final Messages messages;

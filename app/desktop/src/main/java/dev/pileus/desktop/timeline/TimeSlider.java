@@ -40,6 +40,7 @@ public final class TimeSlider {
     /// The height of the slider's bar in pixels while the map shows the present.
     private static final double HEIGHT = 34;
 
+    /// The space above the slider's bar, in pixels.
     private static final double MARGIN = 6;
 
     private final Shell shell;

@@ -32,6 +32,7 @@ final class WizardController<P> {
     /// The width in pixels of a wizard dialog with a side panel or a wide page.
     private static final int WIDE = 960;
 
+    /// The width in pixels of a wizard dialog with neither a side panel nor a wide page.
     private static final int NARROW = 640;
 
     /// Minimum height in pixels, which keeps the buttons in place from one short page to the next.

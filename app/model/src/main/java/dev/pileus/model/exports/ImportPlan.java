@@ -44,6 +44,7 @@ public record ImportPlan(
     /// begins.
     private static final double CHECKED = 0.2;
 
+    /// The overall progress (0 to 1) once the archive has been uploaded.
     private static final double SENT = 0.8;
 
     public ImportPlan {
