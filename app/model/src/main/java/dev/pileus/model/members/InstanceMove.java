@@ -3,11 +3,6 @@ package dev.pileus.model.members;
 import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceState;
-import dev.pileus.api.InstanceState.InstanceStateChange;
-import dev.pileus.api.UpgradeWait;
-import dev.pileus.client.ClientException;
-import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.plan.InstancePrediction;
 import dev.pileus.model.plan.StockCommands;
@@ -19,7 +14,6 @@ import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -150,7 +144,7 @@ public record InstanceMove(
     /// A reason why a move cannot run: the suffix of a message key, and the member or instance
     /// concerned.
     public record Hindrance(String kind, String subject) {
-        private static final String EPHEMERAL = "ephemeral";
+        static final String EPHEMERAL = "ephemeral";
 
         /// Returns whether the instance itself is the cause, so that no other target would help.
         public boolean isOfInstance() {
@@ -225,37 +219,8 @@ public record InstanceMove(
             List<String> targets,
             StockCommands commands,
             List<Move> undone) {
-        var hindrances = new LinkedHashSet<Hindrance>();
-        for (var move : moves) {
-            if (move.manner() == Manner.RESTARTS
-                    && image.instance(move.instance()).filter(Instance::ephemeral).isPresent()) {
-                hindrances.add(new Hindrance(Hindrance.EPHEMERAL, move.instance().title()));
-            }
-            if (!move.manner().isRescue() && isSilent(image, move.from())) {
-                hindrances.add(new Hindrance("silent", move.from()));
-            }
-        }
-        for (var target : targets) {
-            if (isSilent(image, target)) {
-                hindrances.add(new Hindrance("silent", target));
-            } else if (image.member(target)
-                    .filter(member -> member.condition().inMaintenance())
-                    .isPresent()) {
-                hindrances.add(new Hindrance("maintenance", target));
-            }
-        }
-        Stream.concat(moves.stream().map(Move::from), targets.stream())
-                .filter(name ->
-                        image.member(name)
-                                .map(MemberImage::member)
-                                .filter(UpgradeWait::isWaiting)
-                                .isPresent())
-                .forEach(name -> hindrances.add(new Hindrance("upgrading", name)));
-        return new InstanceMove(moves, targets, List.copyOf(hindrances), commands, undone);
-    }
-
-    private static boolean isSilent(ClusterImage image, String member) {
-        return image.member(member).filter(MemberImage::answers).isEmpty();
+        var hindrances = MoveHindrances.of(image, moves, targets);
+        return new InstanceMove(moves, targets, hindrances, commands, undone);
     }
 
     private static Manner manner(Instance instance) {
@@ -374,7 +339,7 @@ public record InstanceMove(
                                 Phrase.of("members.move.step", move.from(), move.target()),
                                 move.pause(),
                                 command(move),
-                                new Carry(move)))
+                                new InstanceMoveTask(move)))
                 .toList();
     }
 
@@ -388,95 +353,5 @@ public record InstanceMove(
             case RESCUED_AND_STARTED -> carry + "\n" + start;
             case STOPPED, LIVE, RESCUED -> carry;
         };
-    }
-
-    /// Moves one instance. If it is stopped for the move, it is started again even if the move
-    /// fails.
-    private record Carry(Move move) implements Task {
-        private static final Duration TIMEOUT = Duration.ofHours(6);
-        private static final int SECONDS_TO_STOP = 30;
-
-        @Override
-        public void run(ServerApi server) {
-            if (move.manner() != Manner.RESTARTS) {
-                move(server);
-                if (move.manner() == Manner.RESCUED_AND_STARTED) {
-                    startOnTarget(server);
-                }
-                return;
-            }
-            stop(server);
-            try {
-                move(server);
-            } catch (ClientException | FailedException failure) {
-                throw startedAgain(server, failure);
-            }
-            startOnTarget(server);
-        }
-
-        private void startOnTarget(ServerApi server) {
-            try {
-                start(server);
-            } catch (ClientException | FailedException failure) {
-                throw new FailedException(
-                        Phrase.of(
-                                "members.move.notStarted", move.instance().title(), move.target()),
-                        FailedException.wordsOf(failure));
-            }
-        }
-
-        /// Starts the instance even if the user has cancelled, since it would otherwise stay
-        /// stopped.
-        private void start(ServerApi server) {
-            ScopedValue.where(STOPPED, () -> false).run(() -> change(server, "start", false));
-        }
-
-        /// Starts the instance on its source after a failed move and returns the exception to
-        /// throw, which also reports a failed start.
-        private RuntimeException startedAgain(ServerApi server, RuntimeException failure) {
-            try {
-                start(server);
-                return failure;
-            } catch (ClientException | FailedException stopped) {
-                stopped.addSuppressed(failure);
-                return new FailedException(
-                        Phrase.of(
-                                "members.move.leftStopped",
-                                move.instance().title(),
-                                FailedException.wordsOf(failure)));
-            }
-        }
-
-        private void move(ServerApi server) {
-            var instance = move.instance();
-            var accepted =
-                    server.instances()
-                            .move(
-                                    instance.project(),
-                                    instance.name(),
-                                    move.target(),
-                                    move.manner() == Manner.LIVE);
-            OperationWaiter.finish(server, accepted, TIMEOUT);
-        }
-
-        /// Stops the instance, by force if a clean shutdown fails or times out, as an evacuation
-        /// does.
-        private void stop(ServerApi server) {
-            try {
-                change(server, "stop", false);
-            } catch (ClientException | FailedException stubborn) {
-                if (Task.isStopped()) {
-                    throw stubborn;
-                }
-                change(server, "stop", true);
-            }
-        }
-
-        private void change(ServerApi server, String action, boolean force) {
-            var instance = move.instance();
-            var change = new InstanceStateChange(action, SECONDS_TO_STOP, force, false);
-            var accepted = server.instances().change(instance.project(), instance.name(), change);
-            OperationWaiter.finish(server, accepted, TIMEOUT);
-        }
     }
 }

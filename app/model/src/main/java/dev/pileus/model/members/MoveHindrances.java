@@ -1,0 +1,52 @@
+package dev.pileus.model.members;
+
+import dev.pileus.api.Instance;
+import dev.pileus.api.UpgradeWait;
+import dev.pileus.model.members.InstanceMove.Hindrance;
+import dev.pileus.model.members.InstanceMove.Manner;
+import dev.pileus.model.members.InstanceMove.Move;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.MemberImage;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Finds the reasons why instance moves cannot run.
+final class MoveHindrances {
+    private MoveHindrances() {}
+
+    /// Returns each hindrance of the instances, their sources and the targets once.
+    static List<Hindrance> of(ClusterImage image, List<Move> moves, List<String> targets) {
+        var hindrances = new LinkedHashSet<Hindrance>();
+        for (var move : moves) {
+            if (move.manner() == Manner.RESTARTS
+                    && image.instance(move.instance()).filter(Instance::ephemeral).isPresent()) {
+                hindrances.add(new Hindrance(Hindrance.EPHEMERAL, move.instance().title()));
+            }
+            if (!move.manner().isRescue() && isSilent(image, move.from())) {
+                hindrances.add(new Hindrance("silent", move.from()));
+            }
+        }
+        for (var target : targets) {
+            if (isSilent(image, target)) {
+                hindrances.add(new Hindrance("silent", target));
+            } else if (image.member(target)
+                    .filter(member -> member.condition().inMaintenance())
+                    .isPresent()) {
+                hindrances.add(new Hindrance("maintenance", target));
+            }
+        }
+        Stream.concat(moves.stream().map(Move::from), targets.stream())
+                .filter(name ->
+                        image.member(name)
+                                .map(MemberImage::member)
+                                .filter(UpgradeWait::isWaiting)
+                                .isPresent())
+                .forEach(name -> hindrances.add(new Hindrance("upgrading", name)));
+        return List.copyOf(hindrances);
+    }
+
+    private static boolean isSilent(ClusterImage image, String member) {
+        return image.member(member).filter(MemberImage::answers).isEmpty();
+    }
+}
