@@ -8,6 +8,7 @@ import dev.pileus.api.Json;
 import dev.pileus.domain.Parallel;
 import dev.pileus.runtime.HostProgram;
 import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -127,18 +129,29 @@ final class ProcessInterfaces {
         record Pair(int here, int there) {}
 
         static VethPairs read() {
+            return read(INTERFACES);
+        }
+
+        /// Reads the interfaces in a directory that is laid out like `/sys/class/net`.
+        static VethPairs read(Path directory) {
             var names = new HashMap<Pair, String>();
-            try (var interfaces = Files.newDirectoryStream(INTERFACES)) {
+            try (var interfaces = Files.newDirectoryStream(directory)) {
                 for (var found : interfaces) {
-                    names.put(
-                            new Pair(number(found, "ifindex"), number(found, "iflink")),
-                            found.getFileName().toString());
+                    pair(found).ifPresent(pair -> names.put(pair, found.getFileName().toString()));
                 }
-            } catch (IOException e) {
-                // an interface was removed meanwhile: return those read so far
-                return new VethPairs(names);
+            } catch (IOException | DirectoryIteratorException unreadable) {
+                // Returns the interfaces read so far.
             }
             return new VethPairs(names);
+        }
+
+        /// Returns empty for a removed interface, and for a plain file such as `bonding_masters`.
+        private static Optional<Pair> pair(Path found) {
+            try {
+                return Optional.of(new Pair(number(found, "ifindex"), number(found, "iflink")));
+            } catch (IOException noInterface) {
+                return Optional.empty();
+            }
         }
 
         private static int number(Path found, String file) throws IOException {

@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.InstanceState.Address;
 import dev.pileus.runtime.lxc.ProcessInterfaces.VethPairs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ProcessInterfacesTest {
     private static final String JSON =
@@ -28,5 +32,21 @@ class ProcessInterfacesTest {
         assertThat(card.hwaddr()).isEqualTo("10:66:6a:00:00:01");
         assertThat(card.state()).isEqualTo("down");
         assertThat(card.mtu()).isEqualTo(1500);
+    }
+
+    @Test
+    void skipsEntriesThatAreNoInterfaces(@TempDir Path directory) throws IOException {
+        // Creates many of each, since the order of a directory's entries is unspecified.
+        for (var index = 0; index < 10; index++) {
+            Files.writeString(directory.resolve("bonding_masters" + index), "");
+            var veth = Files.createDirectory(directory.resolve("veth" + index));
+            Files.writeString(veth.resolve("ifindex"), index + "\n");
+            Files.writeString(veth.resolve("iflink"), "2\n");
+        }
+
+        var pairs = VethPairs.read(directory);
+
+        assertThat(pairs.names()).hasSize(10);
+        assertThat(pairs.of(7, 2)).isEqualTo("veth7");
     }
 }
