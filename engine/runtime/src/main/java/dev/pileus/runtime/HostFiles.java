@@ -1,6 +1,7 @@
 package dev.pileus.runtime;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,7 +65,7 @@ public final class HostFiles {
     public List<String> names(String directory) {
         try (var entries = Files.list(at(directory))) {
             return entries.map(entry -> entry.getFileName().toString()).sorted().toList();
-        } catch (IOException | SecurityException missing) {
+        } catch (IOException | UncheckedIOException | SecurityException missing) {
             return List.of();
         }
     }

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// Accesses the cgroups of this member's containers. They share one parent group per member, so
@@ -73,19 +74,11 @@ final class ControlGroups {
 
     /// Returns the handles of the containers with at least one process.
     List<String> populated() {
-        var folder = folder("freezer");
-        if (!Files.exists(folder)) {
-            return List.of();
-        }
-        try (var groups = Files.list(folder)) {
-            return groups.filter(Files::isDirectory)
-                    .map(group -> group.getFileName().toString())
-                    .filter(name -> !name.endsWith(MONITOR))
-                    .filter(this::isPopulated)
-                    .toList();
-        } catch (IOException none) {
-            return List.of();
-        }
+        return children(folder("freezer")).stream()
+                .map(group -> group.getFileName().toString())
+                .filter(name -> !name.endsWith(MONITOR))
+                .filter(this::isPopulated)
+                .toList();
     }
 
     boolean isPopulated(String handle) {
@@ -178,16 +171,32 @@ final class ControlGroups {
     /// Returns the PIDs in a container, including those in nested containers.
     List<Long> processes(String handle) {
         var found = new ArrayList<Long>();
-        try (var groups = Files.walk(group("freezer", handle))) {
-            groups.filter(Files::isDirectory)
-                    .map(group -> read(group.resolve("cgroup.procs")).orElse(""))
-                    .flatMap(String::lines)
-                    .map(Long::parseLong)
-                    .forEach(found::add);
-        } catch (IOException gone) {
+        walk(
+                group("freezer", handle),
+                group ->
+                        read(group.resolve("cgroup.procs"))
+                                .orElse("")
+                                .lines()
+                                .map(Long::parseLong)
+                                .forEach(found::add));
+        return found;
+    }
+
+    /// Visits a group and its nested groups, the innermost first. Unlike [Files#walk], it continues
+    /// when a group is removed meanwhile, so a visited group may not exist.
+    static void walk(Path group, Consumer<Path> visit) {
+        for (var child : children(group)) {
+            walk(child, visit);
+        }
+        visit.accept(group);
+    }
+
+    private static List<Path> children(Path group) {
+        try (var entries = Files.list(group)) {
+            return entries.filter(Files::isDirectory).toList();
+        } catch (IOException | UncheckedIOException gone) {
             return List.of();
         }
-        return found;
     }
 
     /// Whether a process belongs to a container.
@@ -209,12 +218,7 @@ final class ControlGroups {
     void discard(String handle) {
         for (var hierarchy : hierarchies()) {
             for (var name : List.of(handle, handle + MONITOR)) {
-                var group = within(hierarchy).resolve(name);
-                try (var folders = Files.walk(group)) {
-                    folders.filter(Files::isDirectory).toList().reversed().forEach(this::remove);
-                } catch (IOException | UncheckedIOException none) {
-                    // Skips a cgroup that does not exist, which is the normal case.
-                }
+                walk(within(hierarchy).resolve(name), this::remove);
             }
         }
     }
@@ -231,7 +235,7 @@ final class ControlGroups {
     private static List<Path> hierarchies() {
         try (var controllers = Files.list(ROOT)) {
             return Stream.concat(Stream.of(ROOT), controllers).toList();
-        } catch (IOException none) {
+        } catch (IOException | UncheckedIOException none) {
             return List.of();
         }
     }

@@ -4,6 +4,7 @@ import dev.pileus.api.ApiException;
 import dev.pileus.runtime.storage.MountPoints;
 import dev.pileus.runtime.storage.StorageTool;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -66,7 +67,7 @@ public final class LabelledPool {
                 folders.filter(Files::isDirectory)
                         .sorted(Comparator.reverseOrder())
                         .forEach(LabelledPool::removeIfEmpty);
-            } catch (IOException e) {
+            } catch (IOException | UncheckedIOException e) {
                 throw new ApiException(500, "Cannot read %s: %s".formatted(mounts, e.getMessage()));
             }
         }
