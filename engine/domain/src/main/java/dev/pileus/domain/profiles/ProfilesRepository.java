@@ -63,13 +63,16 @@ final class ProfilesRepository {
     }
 
     /// Returns the total length of the configuration keys and values of a project's profiles.
-    static long size(Reader reader, long project) {
+    ///
+    /// @param except the name of a profile that does not count
+    static long size(Reader reader, long project, String except) {
         return reader.select(
                         """
                         SELECT coalesce(sum(length(c.key) + length(c.value)), 0) AS size FROM profiles_config c
-                        JOIN profiles p ON p.id = c.profile_id WHERE p.project_id = ?\
+                        JOIN profiles p ON p.id = c.profile_id WHERE p.project_id = ? AND p.name <> ?\
                         """,
-                        project)
+                        project,
+                        except)
                 .first()
                 .map(row -> row.number("size"))
                 .orElse(0L);

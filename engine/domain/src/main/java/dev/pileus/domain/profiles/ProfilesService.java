@@ -86,7 +86,7 @@ public final class ProfilesService {
                 database.decide(reader -> {
                     var owner = owner(reader, project);
                     devices.check(reader, owner.name(), content.config(), content.devices());
-                    demandRoom(reader, owner, content);
+                    demandRoom(reader, owner, wanted.name(), content);
                     demandFree(reader, owner, wanted.name());
                     return new Decision<>(
                             ProfilesRepository.insert(owner.name(), wanted.name(), content),
@@ -108,7 +108,7 @@ public final class ProfilesService {
                     SnapshotSchedule.checkChange(profile.writable().config(), content.config());
                     devices.check(reader, owner.name(), content.config(), content.devices());
                     demandRoots(reader, profile, content);
-                    demandRoom(reader, owner, content);
+                    demandRoom(reader, owner, name, content);
                     var claims = use.checkChange(reader, profile.id(), content);
                     return new Decision<>(
                             Batch.builder()
@@ -211,13 +211,14 @@ public final class ProfilesService {
 
     /// Limits the total size of profiles: every member stores them and reads them for each
     /// instance.
-    private static void demandRoom(Reader reader, StoredProject owner, ProfileUpdate content) {
+    private static void demandRoom(
+            Reader reader, StoredProject owner, String name, ProfileUpdate content) {
         ProjectRoom.demand(reader, owner.name());
         var size =
                 content.config().entrySet().stream()
                         .mapToLong(entry -> entry.getKey().length() + entry.getValue().length())
                         .sum();
-        if (ProfilesRepository.size(reader, owner.id()) + size > LARGEST) {
+        if (ProfilesRepository.size(reader, owner.id(), name) + size > LARGEST) {
             throw new ApiException(
                     400,
                     "The profiles of project \"%s\" would hold more than 16 MiB"

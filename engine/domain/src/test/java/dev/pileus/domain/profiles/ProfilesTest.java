@@ -292,6 +292,27 @@ class ProfilesTest {
         assertThat(profiles.get("default", "p").devices()).containsOnlyKeys("eth0");
     }
 
+    @Test
+    void countsAnUpdatedProfileOnce() {
+        var large = Map.of("user.a", "x".repeat(200_000));
+        create("full", Map.of("user.a", "x"), Map.of());
+        create("p", large, Map.of());
+        database.write(
+                Batch.builder()
+                        .run(
+                                "UPDATE profiles_config SET value = hex(zeroblob(?)) WHERE value = 'x'",
+                                ((16 << 20) - 250_000) / 2)
+                        .build());
+        var smaller = Map.of("user.a", "x".repeat(100_000));
+
+        profiles.update("default", "p", _ -> new ProfileUpdate("", smaller, Map.of()));
+
+        assertRefused(
+                400,
+                "The profiles of project \"default\" would hold more than 16 MiB",
+                () -> create("q", large, Map.of()));
+    }
+
     private List<String> usersOf(String pool) {
         return database.read(reader -> new ProfileReferences().urls(reader, pool));
     }
