@@ -109,7 +109,7 @@ public final class TransferProgress {
         var value = bytes / UNIT;
         for (var unit : new String[] {"kB", "MB", "GB"}) {
             if (value < UNIT) {
-                return "%.2f%s".formatted(value, unit);
+                return String.format(Locale.ROOT, "%.2f%s", value, unit);
             }
             value /= UNIT;
         }

@@ -10,6 +10,7 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +55,17 @@ class TransferProgressTest {
         clock.turn(Duration.ofSeconds(1));
         progress.done();
         assertThat(told.texts).last().isEqualTo("c1: 3B (3B/s)");
+    }
+
+    @Test
+    void writesADecimalPointInEveryLocale() {
+        var before = Locale.getDefault(Locale.Category.FORMAT);
+        Locale.setDefault(Locale.Category.FORMAT, Locale.GERMANY);
+        try {
+            assertThat(TransferProgress.words(12_500_000)).isEqualTo("12.50MB");
+        } finally {
+            Locale.setDefault(Locale.Category.FORMAT, before);
+        }
     }
 
     private static final class Told implements Progress {
