@@ -73,6 +73,7 @@ final class ProjectsRepository {
 
     static Batch rename(StoredProject project, String name) {
         return Batch.builder()
+                .add(stillEmpty(project))
                 .one(
                         "UPDATE projects SET name = ?, revision = revision + 1 WHERE id = ? AND revision = ?",
                         name,
@@ -81,8 +82,8 @@ final class ProjectsRepository {
                 .build();
     }
 
-    /// Returns a batch that conflicts if an instance, image, network or non-default profile has
-    /// been added to the project meanwhile, which would be deleted with it.
+    /// Returns a batch that conflicts if an instance, image, network, volume or non-default profile
+    /// has been added to the project meanwhile.
     static Batch stillEmpty(StoredProject project) {
         return Batch.builder()
                 .one(
@@ -91,6 +92,7 @@ final class ProjectsRepository {
                             AND NOT EXISTS (SELECT 1 FROM instances WHERE project_id = projects.id)
                             AND NOT EXISTS (SELECT 1 FROM images WHERE project_id = projects.id)
                             AND NOT EXISTS (SELECT 1 FROM networks WHERE project_id = projects.id)
+                            AND NOT EXISTS (SELECT 1 FROM storage_volumes WHERE project_id = projects.id)
                             AND NOT EXISTS (SELECT 1 FROM profiles
                                 WHERE project_id = projects.id AND name <> 'default')\
                         """,

@@ -11,13 +11,17 @@ import dev.pileus.api.Project.NewProject;
 import dev.pileus.database.Batch;
 import dev.pileus.database.Decision;
 import dev.pileus.database.LocalDatabase;
+import dev.pileus.database.WriteOutcome;
+import dev.pileus.domain.OtherDatabase;
 import dev.pileus.domain.SlowReadsDatabase;
 import dev.pileus.domain.TestDatabase;
+import dev.pileus.domain.ThisMember;
 import dev.pileus.domain.networks.ProjectNetworks;
 import dev.pileus.domain.profiles.Devices;
 import dev.pileus.domain.profiles.ProfileReferences;
 import dev.pileus.domain.profiles.ProfilesService;
 import dev.pileus.domain.profiles.ProfilesService.ProfileUse;
+import dev.pileus.domain.volumes.VolumeReferences;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -102,6 +106,51 @@ class ProjectsTest {
                 new ProjectsService(slow, List.of(new ProfileReferences()), TestDatabase.silence());
         assertRefused(400, "Only empty projects can be removed", () -> service.delete("p"));
         assertThat(projects.get("p").usedBy()).contains("/1.0/profiles/web?project=p");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4})
+    void keepsItsNameWhenItIsFilledWhileItIsBeingRenamed(int moment) {
+        create("p", Map.of("features.profiles", "true"));
+        var slow =
+                new SlowReadsDatabase(
+                        database,
+                        moment,
+                        () -> profiles.create("p", new NewProfile("web", "", Map.of(), Map.of())));
+        var service =
+                new ProjectsService(slow, List.of(new ProfileReferences()), TestDatabase.silence());
+        assertRefused(400, "Only empty projects can be renamed", () -> service.rename("p", "q"));
+    }
+
+    @Test
+    void keepsItsNameWhenAVolumeIsCreatedWhileItIsBeingRenamed() {
+        create("p", Map.of());
+        var volume =
+                Batch.builder()
+                        .run(
+                                "INSERT OR IGNORE INTO storage_pools (id, name, driver, state) VALUES (1, 'local', 'dir', 1)")
+                        .run(
+                                """
+                                INSERT OR IGNORE INTO storage_volumes
+                                (storage_pool_id, node_id, project_id, name, creation_date)
+                                SELECT 1, n.id, p.id, 'v', '2026-01-01T00:00:00Z' FROM nodes n, projects p
+                                WHERE p.name = 'p'\
+                                """)
+                        .build();
+        var late =
+                new OtherDatabase(database) {
+                    @Override
+                    public WriteOutcome write(Batch batch) {
+                        super.write(volume);
+                        return super.write(batch);
+                    }
+                };
+        var service =
+                new ProjectsService(
+                        late,
+                        List.of(new VolumeReferences(ThisMember.standalone())),
+                        TestDatabase.silence());
+        assertRefused(400, "Only empty projects can be renamed", () -> service.rename("p", "q"));
     }
 
     private static void set(ProjectsService service, String key) {
