@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// Imports images from a client, a remote server or an instance. The files are staged in an
 /// [ImageUpload], which is deleted if the image is rejected. Thread-safe.
@@ -91,23 +92,23 @@ public final class ImageImportService {
 
     /// Starts an operation that imports a client's upload. The upload is cleaned up in every case.
     public Operation begin(String project, ImageUpload upload, ImageRequest wish) {
-        try {
-            return begin(
-                    project,
-                    upload,
-                    "Downloading image",
-                    (empty, progress) -> new Delivery(upload, wish, false));
-        } catch (RuntimeException e) {
-            files.giveUp(upload);
-            throw e;
-        }
+        return start(
+                upload,
+                () ->
+                        task(
+                                project,
+                                upload,
+                                "Downloading image",
+                                (_, _) -> new Delivery(upload, wish, false),
+                                _ -> {}));
     }
 
     /// Starts an operation that imports an image from a source.
     ///
     /// @param description of the operation
     public Operation begin(String project, String description, Source source) {
-        return begin(project, files.expect(), description, source);
+        var upload = files.expect();
+        return start(upload, () -> task(project, upload, description, source, _ -> {}));
     }
 
     /// Starts an operation that imports a remote image. It can be cancelled until the download
@@ -125,13 +126,22 @@ public final class ImageImportService {
                         progress.refuseCancellation();
                     }
                 };
-        return operations.start(
-                task(project, files.expect(), "Downloading image", cancellable, imported)
-                        .canBeCancelled());
+        var upload = files.expect();
+        return start(
+                upload,
+                () ->
+                        task(project, upload, "Downloading image", cancellable, imported)
+                                .canBeCancelled());
     }
 
-    private Operation begin(String project, ImageUpload upload, String description, Source source) {
-        return operations.start(task(project, upload, description, source, _ -> {}));
+    /// Starts a task that takes over an upload, or deletes the upload if the task cannot start.
+    private Operation start(ImageUpload upload, Supplier<BackgroundTask> task) {
+        try {
+            return operations.start(task.get());
+        } catch (RuntimeException e) {
+            files.giveUp(upload);
+            throw e;
+        }
     }
 
     private BackgroundTask task(

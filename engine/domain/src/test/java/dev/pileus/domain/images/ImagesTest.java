@@ -285,6 +285,23 @@ class ImagesTest {
         assertThat(secrets.opens(image, secret)).isFalse();
     }
 
+    @Test
+    void leavesNoUploadWhenTheImportCannotStart() {
+        ImageImportService.Source unused =
+                (_, _) -> {
+                    throw new AssertionError("The operation has started");
+                };
+
+        assertRefused(
+                404, "Project not found", () -> server.intake.begin("gone", "Publishing", unused));
+        assertRefused(
+                404,
+                "Project not found",
+                () -> server.intake.beginDownload("gone", unused, _ -> {}));
+
+        assertThat(server.files.names()).isEmpty();
+    }
+
     private static ImageRequest wish(String alias) {
         return new ImageRequest(
                 "",
