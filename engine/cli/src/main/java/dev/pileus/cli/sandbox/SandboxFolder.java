@@ -8,6 +8,7 @@ import dev.pileus.trust.files.DirectoryMounts;
 import dev.pileus.trust.files.DirectoryTree;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -51,6 +52,7 @@ final class SandboxFolder {
 
     /// Stores the size and first port, and creates the missing member directories.
     void make(int members, int port) {
+        members(members, port).forEach(this::checkLength);
         var values = new Properties();
         values.setProperty(MEMBERS, Integer.toString(members));
         values.setProperty(PORT, Integer.toString(port));
@@ -60,7 +62,6 @@ final class SandboxFolder {
                 values.store(out, null);
             }
             for (var member : members(members, port)) {
-                checkLength(member);
                 make(member.folder());
             }
         } catch (IOException e) {
@@ -128,7 +129,7 @@ final class SandboxFolder {
     }
 
     private void checkLength(SandboxMember member) {
-        if (member.socket().toString().length() > LONGEST_SOCKET) {
+        if (member.socket().toString().getBytes(StandardCharsets.UTF_8).length > LONGEST_SOCKET) {
             throw new CommandException(
                     "%s is too long for unix sockets, choose a shorter one with --dir"
                             .formatted(folder));

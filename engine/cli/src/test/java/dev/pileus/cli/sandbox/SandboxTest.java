@@ -2,6 +2,7 @@ package dev.pileus.cli.sandbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.pileus.cli.CommandException;
 import java.io.IOException;
@@ -46,6 +47,16 @@ class SandboxTest {
         var members = new SandboxFolder(place).members(1, 18443);
         assertThat(SandboxReport.of(" --dir /else", members))
                 .endsWith("./pileus sandbox up --dir /else\n");
+    }
+
+    @Test
+    void measuresTheSocketPathInBytes() {
+        assumeTrue("UTF-8".equals(System.getProperty("sun.jnu.encoding")));
+        var folder = new SandboxFolder(place.resolve("雲".repeat(32)));
+        assertThatThrownBy(() -> folder.make(1, 18443))
+                .isInstanceOf(CommandException.class)
+                .hasMessageContaining("too long for unix sockets");
+        assertThat(folder.members()).isEmpty();
     }
 
     private static ServerSocket taken() throws IOException {
