@@ -38,24 +38,7 @@ public final class LoopbackSsh implements AutoCloseable {
             Command.of("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", file(key)).output();
         }
         Files.copy(directory.resolve("client.pub"), directory.resolve("authorized"));
-        Files.writeString(
-                directory.resolve("sshd_config"),
-                """
-                ListenAddress %s:%d
-                HostKey %s
-                AuthorizedKeysFile %s
-                PermitRootLogin yes
-                StrictModes no
-                UsePAM no
-                PidFile none
-                MaxStartups 50
-                """
-                                .formatted(
-                                        members.length == 0 ? "127.0.0.1" : "0.0.0.0",
-                                        port,
-                                        file("host"),
-                                        file("authorized"))
-                        + computers(members));
+        Files.writeString(directory.resolve("sshd_config"), serverConfig(directory, port, members));
         Files.writeString(
                 directory.resolve("ssh_config"),
                 """
@@ -74,6 +57,28 @@ public final class LoopbackSsh implements AutoCloseable {
                         .redirectOutput(directory.resolve("log").toFile())
                         .start();
         await("sshd").atMost(Duration.ofSeconds(20)).until(() -> listens(port));
+    }
+
+    /// Returns an `sshd_config` that accepts only the key, and only on loopback addresses.
+    static String serverConfig(Path directory, int port, String... members) {
+        var addresses =
+                IntStream.rangeClosed(1, Math.max(1, members.length))
+                        .mapToObj(number -> "ListenAddress 127.0.0." + number + ":" + port + "\n")
+                        .collect(Collectors.joining());
+        return addresses
+                + """
+                HostKey %s
+                AuthorizedKeysFile %s
+                PermitRootLogin yes
+                PasswordAuthentication no
+                KbdInteractiveAuthentication no
+                StrictModes no
+                UsePAM no
+                PidFile none
+                MaxStartups 50
+                """
+                        .formatted(directory.resolve("host"), directory.resolve("authorized"))
+                + computers(members);
     }
 
     private static String computers(String... members) {
