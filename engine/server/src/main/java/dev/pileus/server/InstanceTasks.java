@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -219,11 +220,17 @@ final class InstanceTasks implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {
-            // Logs only at debug level after an interrupt, which means that the daemon is stopping.
-            LOG.atLevel(Thread.currentThread().isInterrupted() ? Level.DEBUG : Level.ERROR)
-                    .setCause(e)
-                    .log("Cannot look after instances and their networks");
+            LOG.atLevel(level(e)).setCause(e).log("Cannot look after instances and their networks");
         }
+    }
+
+    /// Returns the log level of a failure: debug if the daemon is stopping, which shows as an
+    /// interrupt or as a task rejected by a stopped executor.
+    static Level level(RuntimeException failure) {
+        return Thread.currentThread().isInterrupted()
+                        || failure instanceof RejectedExecutionException
+                ? Level.DEBUG
+                : Level.ERROR;
     }
 
     /// Stops the background tasks and the instances, and releases the networks, for a host

@@ -7,10 +7,12 @@ import dev.pileus.api.ApiException;
 import dev.pileus.database.DatabaseException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.slf4j.event.Level;
 
 /// What a member does when it starts.
 class InstanceTasksTest {
@@ -50,5 +52,11 @@ class InstanceTasksTest {
                         () -> done.add("instances")));
         await().until(() -> done.size() == 2);
         assertThat(done).containsExactly("moves", "instances");
+    }
+
+    @Test
+    void aTaskThatIsRejectedAtShutdownIsNoError() {
+        assertThat(InstanceTasks.level(new RejectedExecutionException())).isEqualTo(Level.DEBUG);
+        assertThat(InstanceTasks.level(new IllegalStateException())).isEqualTo(Level.ERROR);
     }
 }
