@@ -3,6 +3,7 @@ package dev.pileus.domain.backups;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.InstanceUpdate;
 import dev.pileus.domain.options.Options;
+import dev.pileus.domain.options.SnapshotSchedule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +67,7 @@ public record ImportOptions(
     ///
     /// @param expanded its archived devices, including those of its profiles
     InstanceUpdate applyTo(InstanceUpdate own, Map<String, Map<String, String>> expanded) {
+        SnapshotSchedule.checkChange(own.config(), config);
         var keys = new TreeMap<>(own.config());
         keys.putAll(config);
         var all = new TreeMap<>(own.devices());

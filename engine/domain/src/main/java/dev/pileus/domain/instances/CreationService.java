@@ -76,8 +76,8 @@ public final class CreationService {
     /// @throws ApiException 400 if the request is invalid, 403 if the project forbids it or the
     ///   building member is evacuated, 404 if the source is missing, 409 if the name is taken
     public PlacedInstance place(String project, NewInstance wanted, String target) {
-        // Validates the snapshot schedule except for a copy, whose request repeats the stored keys
-        // of its source.
+        // Skips a copy, whose request repeats the stored keys of its source: its draft checks the
+        // keys that differ.
         if (!wanted.source().type().equals("copy")) {
             SnapshotSchedule.checkChange(Map.of(), wanted.config());
         }

@@ -8,6 +8,7 @@ import dev.pileus.api.NewInstance;
 import dev.pileus.database.Reader;
 import dev.pileus.domain.instances.ImageSource.BaseImage;
 import dev.pileus.domain.members.Architecture;
+import dev.pileus.domain.options.SnapshotSchedule;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -127,6 +128,7 @@ public final class InstanceDraftFactory {
                                 .orElseThrow(
                                         () -> new ApiException(404, "Instance snapshot not found"))
                                 .content();
+        SnapshotSchedule.checkChange(model.config(), wanted.config());
         var config = new TreeMap<String, String>();
         model.config()
                 .forEach((key, value) -> {

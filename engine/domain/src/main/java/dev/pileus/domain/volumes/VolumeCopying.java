@@ -9,6 +9,7 @@ import dev.pileus.domain.ThisMember;
 import dev.pileus.domain.caller.Caller;
 import dev.pileus.domain.operations.BackgroundTask;
 import dev.pileus.domain.operations.OperationsService;
+import dev.pileus.domain.options.SnapshotSchedule;
 import dev.pileus.domain.peers.Peers;
 import dev.pileus.domain.projects.Projects;
 import dev.pileus.domain.storage.PoolFeature;
@@ -66,6 +67,11 @@ public final class VolumeCopying {
         var source = source(project, wanted.source());
 
         var snapshot = snapshot(wanted.source());
+        var stored =
+                snapshot.isEmpty()
+                        ? source.config()
+                        : VolumeSnapshotsService.known(source, snapshot).config();
+        SnapshotSchedule.checkChange(stored, wanted.config());
         var volume =
                 incomplete.insert(
                         reader -> {

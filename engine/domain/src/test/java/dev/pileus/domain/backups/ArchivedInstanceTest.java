@@ -136,6 +136,15 @@ class ArchivedInstanceTest {
                 .hasMessageContaining(complaint);
     }
 
+    @Test
+    void refusesAnImpossibleScheduleOnlyAsAnOverride() {
+        assertThatThrownBy(() -> read(INDEX, "snapshots.schedule=0\t0\t31\t2\t*", ""))
+                .hasMessageContaining("never has");
+        var archived = INDEX.replace("user.code: 007", "snapshots.schedule: 0 0 31 2 *");
+        assertThat(read(archived, "user.a=b", "").instance().own().config())
+                .containsKey("snapshots.schedule");
+    }
+
     private static ArchivedInstance read(String index, String config, String devices) {
         var contents =
                 new ArchiveContents(

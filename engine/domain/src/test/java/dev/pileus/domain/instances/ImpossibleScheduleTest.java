@@ -52,6 +52,17 @@ class ImpossibleScheduleTest {
 
         assertThat(server.change(server.again(instance), "start", false)).isEmpty();
         assertThat(server.create(TestServer.copy("c2", "c1")).setting(KEY)).isEqualTo(NEVER);
+        var repeating = TestServer.copy("c3", "c1", Map.of(KEY, NEVER), Map.of());
+        assertThat(server.create(repeating).setting(KEY)).isEqualTo(NEVER);
+    }
+
+    @Test
+    void isRefusedAsAnOverrideOfACopy() {
+        server.create("c1", Map.of(KEY, "@daily"));
+
+        assertThatThrownBy(() ->
+                        server.create(TestServer.copy("c2", "c1", Map.of(KEY, NEVER), Map.of())))
+                .hasMessageContaining("never has");
     }
 
     private static InstanceUpdate with(InstanceUpdate now, String key, String value) {

@@ -135,6 +135,15 @@ class InstanceRelocationTest {
         assertThat(folder.resolve("local/containers/blue_c1/f")).hasContent("precious");
     }
 
+    @Test
+    void refusesAnImpossibleScheduleAsAnOverride() {
+        var never = Map.of("snapshots.schedule", "0 0 31 2 *");
+        var wanted = new InstancePost("c2", true, false, false, "", "", never, null, null);
+
+        assertThatThrownBy(() -> relocation(0).plan(instance, wanted, true))
+                .hasMessageContaining("never has");
+    }
+
     private StoredInstance plan(String name, String project) {
         return relocation(0)
                 .plan(

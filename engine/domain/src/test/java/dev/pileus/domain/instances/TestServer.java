@@ -243,13 +243,21 @@ final class TestServer implements AutoCloseable {
     }
 
     static NewInstance copy(String name, String source) {
+        return copy(name, source, Map.of(), Map.of());
+    }
+
+    static NewInstance copy(
+            String name,
+            String source,
+            Map<String, String> config,
+            Map<String, Map<String, String>> devices) {
         return new NewInstance(
                 name,
                 "",
                 "",
                 InstanceSource.copy(source, ""),
-                Map.of(),
-                Map.of(),
+                config,
+                devices,
                 null,
                 false,
                 false,

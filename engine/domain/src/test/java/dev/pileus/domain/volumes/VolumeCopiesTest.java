@@ -4,6 +4,7 @@ import static dev.pileus.domain.Refusals.assertRefused;
 import static dev.pileus.domain.volumes.VolumeCluster.empty;
 import static dev.pileus.domain.volumes.VolumeCluster.wanted;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.api.StorageVolume.NewVolume;
 import dev.pileus.api.VolumeSnapshot;
@@ -152,6 +153,18 @@ class VolumeCopiesTest {
                                 "default",
                                 wanted("w", "custom", "", Map.of("size", "1GiB"), source)));
         assertThat(m1.volumes.list("p1", "default", "")).hasSize(1);
+    }
+
+    @Test
+    void refusesAnImpossibleScheduleAsAnOverride() {
+        m1.creation.create("p1", "default", empty("v"));
+        var never = Map.of("snapshots.schedule", "0 0 31 2 *");
+        var wanted =
+                VolumeCluster.wanted(
+                        "w", "custom", "", never, copy("w", "v", "m1", false).source());
+
+        assertThatThrownBy(() -> m1.copying.copy("p1", "default", wanted))
+                .hasMessageContaining("never has");
     }
 
     private static NewVolume copy(String name, String of, String location, boolean alone) {
