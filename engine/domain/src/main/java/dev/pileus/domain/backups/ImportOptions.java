@@ -4,6 +4,7 @@ import dev.pileus.api.ApiException;
 import dev.pileus.api.InstanceUpdate;
 import dev.pileus.domain.options.Options;
 import dev.pileus.domain.options.SnapshotSchedule;
+import dev.pileus.domain.options.VolumeSizes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +74,9 @@ public record ImportOptions(
         var all = new TreeMap<>(own.devices());
         devices.forEach((device, changes) -> {
             var before = all.getOrDefault(device, expanded.getOrDefault(device, Map.of()));
-            all.put(device, changed(before, changes));
+            var after = changed(before, changes);
+            VolumeSizes.checkRootChange(Map.of(device, before), Map.of(device, after));
+            all.put(device, after);
         });
         return own.withConfig(Options.present(keys)).withDevices(all);
     }

@@ -18,6 +18,7 @@ import dev.pileus.domain.instances.InstanceRefresh;
 import dev.pileus.domain.instances.StoredInstance;
 import dev.pileus.domain.options.Options;
 import dev.pileus.domain.options.SnapshotSchedule;
+import dev.pileus.domain.options.VolumeSizes;
 import dev.pileus.domain.transfer.VolumeDifferences;
 import java.util.List;
 import java.util.Objects;
@@ -99,6 +100,7 @@ public final class InstanceCopyTarget {
                     "Instance must be stopped to be moved to another server, or what it writes meanwhile would be lost");
         }
         SnapshotSchedule.checkChange(source.own().config(), wanted.config());
+        VolumeSizes.checkRootChange(source.own().devices(), wanted.devices());
         var snapshots = snapshots(wanted, offer).orElse(List.of());
         var names = snapshots.stream().map(ImportedSnapshot::name).toList();
         imports.create(

@@ -14,6 +14,7 @@ import dev.pileus.domain.operations.BackgroundTask;
 import dev.pileus.domain.operations.OperationsService;
 import dev.pileus.domain.operations.Progress;
 import dev.pileus.domain.options.SnapshotSchedule;
+import dev.pileus.domain.options.VolumeSizes;
 import dev.pileus.domain.peers.Message;
 import dev.pileus.domain.peers.Message.Done;
 import dev.pileus.domain.peers.MessageHandlers;
@@ -80,6 +81,7 @@ public final class CreationService {
         // keys that differ.
         if (!wanted.source().type().equals("copy")) {
             SnapshotSchedule.checkChange(Map.of(), wanted.config());
+            VolumeSizes.checkRootChange(Map.of(), wanted.devices());
         }
         return reservation.place(project, wanted, wanted, target);
     }
@@ -91,6 +93,7 @@ public final class CreationService {
     public Operation fetchAndBuild(
             String project, NewInstance wanted, String target, InstanceDelivery delivery) {
         SnapshotSchedule.checkChange(Map.of(), wanted.config());
+        VolumeSizes.checkRootChange(Map.of(), wanted.devices());
         var name = drafts.name(wanted);
         var owner =
                 database.readLatest(reader -> {

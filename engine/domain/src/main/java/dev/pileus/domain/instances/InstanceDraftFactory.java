@@ -9,6 +9,7 @@ import dev.pileus.database.Reader;
 import dev.pileus.domain.instances.ImageSource.BaseImage;
 import dev.pileus.domain.members.Architecture;
 import dev.pileus.domain.options.SnapshotSchedule;
+import dev.pileus.domain.options.VolumeSizes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -129,6 +130,9 @@ public final class InstanceDraftFactory {
                                         () -> new ApiException(404, "Instance snapshot not found"))
                                 .content();
         SnapshotSchedule.checkChange(model.config(), wanted.config());
+        VolumeSizes.checkRootChange(
+                snapshot.isEmpty() ? original.expandedDevices() : model.devices(),
+                wanted.devices());
         var config = new TreeMap<String, String>();
         model.config()
                 .forEach((key, value) -> {

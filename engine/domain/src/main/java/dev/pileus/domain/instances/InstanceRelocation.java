@@ -12,6 +12,7 @@ import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.events.LifecycleEvent;
 import dev.pileus.domain.options.Options;
 import dev.pileus.domain.options.SnapshotSchedule;
+import dev.pileus.domain.options.VolumeSizes;
 import dev.pileus.domain.projects.ProjectRoom;
 import dev.pileus.domain.projects.Projects;
 import dev.pileus.domain.storage.VolumeMoves;
@@ -125,6 +126,7 @@ public final class InstanceRelocation {
         var project = Projects.known(reader, projectName);
         var own = overridden(now.own(), wanted);
         SnapshotSchedule.checkChange(now.own().config(), own.config());
+        VolumeSizes.checkRootChange(now.expandedDevices(), own.devices());
         var renamed = !StoredInstance.handle(projectName, name).equals(now.handle());
         var pool = wanted.pool().isEmpty() ? requestedPool(now, wanted) : wanted.pool();
         if (!renamed && own.equals(now.own()) && pool.equals(pool(now))) {

@@ -16,6 +16,7 @@ import dev.pileus.domain.operations.BackgroundTask;
 import dev.pileus.domain.operations.OperationsService;
 import dev.pileus.domain.options.Options;
 import dev.pileus.domain.options.SnapshotSchedule;
+import dev.pileus.domain.options.VolumeSizes;
 import dev.pileus.domain.projects.ProjectRoom;
 import dev.pileus.domain.storage.VolumeMoves;
 import java.util.HashSet;
@@ -126,8 +127,8 @@ public final class InstancesService {
 
     /// Validates and stores the edited instance.
     ///
-    /// @param limited whether the project's database quota and the check of a new schedule apply;
-    ///   false when reverting
+    /// @param limited whether the project's database quota and the checks of a new schedule or size
+    ///   apply; false when reverting
     /// @return the previous local configuration
     private InstanceUpdate write(
             StoredInstance instance, UnaryOperator<InstanceUpdate> edit, boolean limited) {
@@ -142,6 +143,7 @@ public final class InstancesService {
             demandChangeable(now, wanted);
             if (limited) {
                 SnapshotSchedule.checkChange(present, wanted.config());
+                VolumeSizes.checkRootChange(now.expandedDevices(), wanted.devices());
                 ProjectRoom.demand(reader, now.project());
             }
             return new Decision<>(InstanceRules.forChange(reader, checks, now, wanted), now.own());

@@ -13,6 +13,7 @@ import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.events.LifecycleEvent;
 import dev.pileus.domain.options.Options;
 import dev.pileus.domain.options.SnapshotSchedule;
+import dev.pileus.domain.options.VolumeSizes;
 import dev.pileus.domain.profiles.ProfilesRepository.StoredProfile;
 import dev.pileus.domain.projects.Feature;
 import dev.pileus.domain.projects.ProjectRoom;
@@ -82,6 +83,7 @@ public final class ProfilesService {
                 present(new ProfileUpdate(wanted.description(), wanted.config(), wanted.devices()));
         InstanceOptions.checkProfile(content.config());
         SnapshotSchedule.checkChange(Map.of(), content.config());
+        VolumeSizes.checkRootChange(Map.of(), content.devices());
         var home =
                 database.decide(reader -> {
                     var owner = owner(reader, project);
@@ -106,6 +108,7 @@ public final class ProfilesService {
                     var content = present(edit.apply(profile.writable()));
                     InstanceOptions.checkProfile(content.config());
                     SnapshotSchedule.checkChange(profile.writable().config(), content.config());
+                    VolumeSizes.checkRootChange(profile.devices(), content.devices());
                     devices.check(reader, owner.name(), content.config(), content.devices());
                     demandRoots(reader, profile, content);
                     demandRoom(reader, owner, name, content);

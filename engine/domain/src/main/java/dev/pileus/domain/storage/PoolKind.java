@@ -14,6 +14,7 @@ import dev.pileus.domain.definitions.DefinitionKind.DefinitionTables;
 import dev.pileus.domain.definitions.DefinitionMessages;
 import dev.pileus.domain.definitions.DefinitionsService;
 import dev.pileus.domain.options.SnapshotSchedule;
+import dev.pileus.domain.options.VolumeSizes;
 import dev.pileus.domain.storage.StoragePoolsService.PoolUse;
 import java.util.List;
 import java.util.Map;
@@ -116,6 +117,7 @@ final class PoolKind implements DefinitionKind {
     public Map<String, String> completeChange(
             Reader reader, Map<String, String> present, Map<String, String> wanted) {
         SnapshotSchedule.checkChange(present, wanted);
+        VolumeSizes.checkChange("volume.size", present, wanted);
         var completed = PoolOptions.withChosenKeys(present, wanted);
         PoolOptions.checkGlobalChange(present, completed);
         return completed;
@@ -124,6 +126,7 @@ final class PoolKind implements DefinitionKind {
     @Override
     public Map<String, String> complete(Reader reader, NewDefinition wanted) {
         SnapshotSchedule.checkChange(Map.of(), wanted.config());
+        VolumeSizes.checkChange("volume.size", Map.of(), wanted.config());
         var driver = driver(wanted.type());
         var defined = DefinitionsService.find(reader, TABLES, Scope.SERVER, wanted.name());
         if (defined.isEmpty() || !driver.features().contains(PoolFeature.SHARED)) {

@@ -10,6 +10,7 @@ import dev.pileus.domain.caller.Caller;
 import dev.pileus.domain.operations.BackgroundTask;
 import dev.pileus.domain.operations.OperationsService;
 import dev.pileus.domain.options.SnapshotSchedule;
+import dev.pileus.domain.options.VolumeSizes;
 import dev.pileus.domain.peers.Peers;
 import dev.pileus.domain.projects.Projects;
 import dev.pileus.domain.storage.PoolFeature;
@@ -72,6 +73,7 @@ public final class VolumeCopying {
                         ? source.config()
                         : VolumeSnapshotsService.known(source, snapshot).config();
         SnapshotSchedule.checkChange(stored, wanted.config());
+        VolumeSizes.checkChange("size", stored, wanted.config());
         var volume =
                 incomplete.insert(
                         reader -> {

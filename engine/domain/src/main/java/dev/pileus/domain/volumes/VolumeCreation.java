@@ -5,6 +5,7 @@ import dev.pileus.api.StorageVolume.NewVolume;
 import dev.pileus.api.VolumeSnapshot;
 import dev.pileus.domain.instances.Restrictions;
 import dev.pileus.domain.options.SnapshotSchedule;
+import dev.pileus.domain.options.VolumeSizes;
 import dev.pileus.domain.projects.Projects;
 import dev.pileus.domain.storage.VolumeFiller;
 import dev.pileus.domain.volumes.StoredVolume.StoredVolumeSnapshot;
@@ -28,6 +29,7 @@ public final class VolumeCreation {
     public StoredVolume create(String pool, String project, NewVolume wanted) {
         VolumeRules.check(wanted);
         SnapshotSchedule.checkChange(Map.of(), wanted.config());
+        VolumeSizes.checkChange("size", Map.of(), wanted.config());
 
         var volume =
                 incomplete.insert(

@@ -16,6 +16,7 @@ import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.events.LifecycleEvent;
 import dev.pileus.domain.options.Options;
 import dev.pileus.domain.options.SnapshotSchedule;
+import dev.pileus.domain.options.VolumeSizes;
 import dev.pileus.domain.projects.ProjectRoom;
 import dev.pileus.domain.storage.PoolDefaults;
 import dev.pileus.domain.storage.PoolFeature;
@@ -182,6 +183,7 @@ public final class VolumesService {
         var after = volume.configured(Options.present(wanted.config()));
         VolumeRules.check(volume.name(), after.config());
         SnapshotSchedule.checkChange(volume.config(), after.config());
+        VolumeSizes.checkChange("size", volume.config(), after.config());
         ProjectRoom.demand(reader, volume.project());
         return new Change(
                 volume,

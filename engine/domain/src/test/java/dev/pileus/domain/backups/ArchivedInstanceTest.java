@@ -145,6 +145,14 @@ class ArchivedInstanceTest {
                 .containsKey("snapshots.schedule");
     }
 
+    @Test
+    void refusesARootSizeWithoutAUnitOnlyAsAnOverride() {
+        assertThatThrownBy(() -> read(INDEX, "", "root,size=64"))
+                .hasMessageContaining("give a unit");
+        var archived = INDEX.replace("pool: tank}", "pool: tank, size: 64}");
+        assertThat(read(archived, "", "root,pool=fast").instance().pool()).isEqualTo("fast");
+    }
+
     private static ArchivedInstance read(String index, String config, String devices) {
         var contents =
                 new ArchiveContents(

@@ -35,31 +35,57 @@ class RootQuotasTest {
 
     @Test
     void followsTheSizeOfTheRootDisk() {
-        var instance = create("c1", "1KiB");
-        assertThat(quota(instance)).isEqualTo(1024);
-        resize(instance, "2KiB");
-        assertThat(quota(instance)).isEqualTo(2048);
+        var instance = create("c1", "1MiB");
+        assertThat(quota(instance)).isEqualTo(1L << 20);
+        resize(instance, "2MiB");
+        assertThat(quota(instance)).isEqualTo(2L << 20);
         resize(instance, "");
         assertThat(quota(instance)).isZero();
     }
 
     @Test
     void keepsTheSumWithinTheProjectsLimit() {
-        var instance = create("c1", "6KiB");
+        var instance = create("c1", "6MiB");
         server.database.write(
                 Batch.builder()
                         .run(
-                                "INSERT INTO projects_config (project_id, key, value) VALUES (1, 'limits.disk', '10KiB')")
+                                "INSERT INTO projects_config (project_id, key, value) VALUES (1, 'limits.disk', '10MiB')")
                         .build());
 
-        create("c2", "4KiB");
-        assertThatThrownBy(() -> create("c3", "1KiB"))
+        create("c2", "4MiB");
+        assertThatThrownBy(() -> create("c3", "1MiB"))
                 .hasMessageContaining(
-                        "Reached maximum aggregate value \"10KiB\" for \"limits.disk\"");
-        assertThatThrownBy(() -> resize(instance, "7KiB")).hasMessageContaining("Reached maximum");
+                        "Reached maximum aggregate value \"10MiB\" for \"limits.disk\"");
+        assertThatThrownBy(() -> resize(instance, "7MiB")).hasMessageContaining("Reached maximum");
         assertThatThrownBy(() -> resize(instance, ""))
                 .hasMessageContaining("has no \"size\" config set");
-        assertThat(quota(instance)).isEqualTo(6144);
+        assertThat(quota(instance)).isEqualTo(6L << 20);
+    }
+
+    @Test
+    void refusesANewSizeWithoutAUnit() {
+        var instance = create("c1", "0");
+
+        assertThatThrownBy(() -> create("c2", "64")).hasMessageContaining("give a unit");
+        assertThatThrownBy(() -> resize(instance, "1023KiB"))
+                .hasMessageContaining("less than 1MiB");
+        assertThatThrownBy(() -> server.create(TestServer.copy("c2", "c1", Map.of(), root("64"))))
+                .hasMessageContaining("give a unit");
+    }
+
+    @Test
+    void keepsATinySizeThatIsStored() {
+        var instance = create("c1", "1MiB");
+        server.database.write(
+                Batch.builder()
+                        .run("UPDATE instances_devices_config SET value = '64' WHERE key = 'size'")
+                        .build());
+
+        server.instances.update(instance, now -> now.withDevices(root("64")));
+
+        assertThat(server.change(server.again(instance), "start", false)).isEmpty();
+        assertThat(quota(server.create(TestServer.copy("c2", "c1", Map.of(), root("64")))))
+                .isEqualTo(64);
     }
 
     private StoredInstance create(String name, String size) {

@@ -313,6 +313,22 @@ class ProfilesTest {
                 () -> create("q", large, Map.of()));
     }
 
+    @Test
+    void refusesARootSizeWithoutAUnit() {
+        var tiny =
+                Map.of("root", Map.of("type", "disk", "path", "/", "pool", "local", "size", "64"));
+        var refusal =
+                "Size \"64\" is less than 1MiB: a plain number means bytes, so give a unit, as in 64MiB or 10GiB";
+
+        assertRefused(400, refusal, () -> create("p", Map.of(), tiny));
+        assertRefused(
+                400,
+                refusal,
+                () ->
+                        profiles.update(
+                                "default", "default", _ -> new ProfileUpdate("", Map.of(), tiny)));
+    }
+
     private List<String> usersOf(String pool) {
         return database.read(reader -> new ProfileReferences().urls(reader, pool));
     }

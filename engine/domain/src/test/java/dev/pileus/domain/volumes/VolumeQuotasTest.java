@@ -55,35 +55,35 @@ class VolumeQuotasTest {
     @Test
     void newVolumesGetThePoolsDefaults() {
         cluster.run(
-                "INSERT INTO storage_pools_config (storage_pool_id, key, value) VALUES (9, 'volume.size', '1KiB'), (9, 'volume.snapshots.pattern', 'auto%d')");
+                "INSERT INTO storage_pools_config (storage_pool_id, key, value) VALUES (9, 'volume.size', '1MiB'), (9, 'volume.snapshots.pattern', 'auto%d')");
 
         var volume = create("v", "");
         m1.end(m1.snapshots.create(volume, new NewVolumeSnapshot("", "", null)));
 
-        assertThat(quota(volume)).isEqualTo(1024);
-        assertThat(quota(create("w", "2KiB"))).isEqualTo(2048);
+        assertThat(quota(volume)).isEqualTo(1L << 20);
+        assertThat(quota(create("w", "2MiB"))).isEqualTo(2L << 20);
         assertThat(m1.places.of(volume).snapshots()).containsExactly("auto0");
     }
 
     @Test
     void resizesWithinTheLimitOfThePool() {
         cluster.run(
-                "INSERT INTO projects_config (project_id, key, value) VALUES (1, 'limits.disk.pool.sized', '4KiB')");
-        var volume = create("v", "1KiB");
+                "INSERT INTO projects_config (project_id, key, value) VALUES (1, 'limits.disk.pool.sized', '4MiB')");
+        var volume = create("v", "1MiB");
         m1.creation.create("p1", "default", VolumeCluster.empty("elsewhere"));
 
-        resize(volume, "4KiB");
-        assertThatThrownBy(() -> resize(volume, "5KiB")).hasMessageContaining("Reached maximum");
-        assertThatThrownBy(() -> create("w", "1KiB")).hasMessageContaining("Reached maximum");
+        resize(volume, "4MiB");
+        assertThatThrownBy(() -> resize(volume, "5MiB")).hasMessageContaining("Reached maximum");
+        assertThatThrownBy(() -> create("w", "1MiB")).hasMessageContaining("Reached maximum");
 
-        assertThat(quota(volume)).isEqualTo(4096);
+        assertThat(quota(volume)).isEqualTo(4L << 20);
     }
 
     @Test
     void aMovingVolumeCountsOnce() {
-        var volume = create("v", "3KiB");
+        var volume = create("v", "3MiB");
         cluster.run(
-                "INSERT INTO projects_config (project_id, key, value) VALUES (1, 'limits.disk', '4KiB')");
+                "INSERT INTO projects_config (project_id, key, value) VALUES (1, 'limits.disk', '4MiB')");
 
         assertThat(
                         m1.end(
@@ -93,6 +93,16 @@ class VolumeQuotasTest {
                                                 new VolumePost("w", "p1", "", false)))
                                 .err())
                 .isEmpty();
+    }
+
+    @Test
+    void refusesOnlyANewSizeWithoutAUnit() {
+        assertThatThrownBy(() -> create("v", "64")).hasMessageContaining("give a unit");
+        var volume = create("v", "1MiB");
+        assertThatThrownBy(() -> resize(volume, "64")).hasMessageContaining("give a unit");
+        cluster.run("UPDATE storage_volumes_config SET value = '64' WHERE key = 'size'");
+
+        m1.volumes.update(volume, now -> new ConfigUpdate("kept", now.config()));
     }
 
     private StoredVolume create(String name, String size) {
