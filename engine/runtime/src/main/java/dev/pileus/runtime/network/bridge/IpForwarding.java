@@ -30,14 +30,25 @@ final class IpForwarding {
         }
         try (var all = Files.list(INTERFACES)) {
             for (var one : all.toList()) {
-                var file = one.resolve("accept_ra");
-                if (Files.exists(file) && Files.readString(file).strip().equals("1")) {
-                    host.sysctl("ipv6/conf/" + one.getFileName() + "/accept_ra", "2");
-                }
+                keepAutoconfiguration(one.resolve("accept_ra"));
             }
         } catch (IOException e) {
             throw host.problem("cannot let IPv6 through: " + e.getMessage());
         }
         host.sysctl("ipv6/conf/all/forwarding", "1");
+    }
+
+    /// Changes an interface's `accept_ra` from 1 to 2. Skips an interface that has been removed, as
+    /// happens whenever a container stops.
+    static void keepAutoconfiguration(Path acceptRa) throws IOException {
+        try {
+            if (Files.readString(acceptRa).strip().equals("1")) {
+                Files.writeString(acceptRa, "2");
+            }
+        } catch (IOException e) {
+            if (Files.exists(acceptRa)) {
+                throw e;
+            }
+        }
     }
 }
