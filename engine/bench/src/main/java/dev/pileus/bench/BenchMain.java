@@ -128,10 +128,18 @@ public final class BenchMain implements Runnable {
             return List.of(
                     new Benchmark(
                             "evacuate a member, all its containers running",
-                            on -> on.finish(on.client().members().evacuate(on.victim(), ""))),
+                            on ->
+                                    on.finish(
+                                            on.client()
+                                                    .members()
+                                                    .evacuate(on.memberToEvacuate(), ""))),
                     new Benchmark(
                             "restore it",
-                            on -> on.finish(on.client().members().restore(on.victim(), ""))));
+                            on ->
+                                    on.finish(
+                                            on.client()
+                                                    .members()
+                                                    .restore(on.memberToEvacuate(), ""))));
         }
 
         /// Returns the benchmarks of the instance lists that a console requests when it opens. A

@@ -65,13 +65,13 @@ final class Contender implements AutoCloseable {
     }
 
     /// Returns the member to evacuate: the last one, which does not receive the requests.
-    String victim() {
+    String memberToEvacuate() {
         return cluster.members().getLast().name();
     }
 
     /// Launches containers on the member to be evacuated.
     void launch(int count) {
-        all(count, number -> cluster.launch(runner(number), victim()));
+        all(count, number -> cluster.launch(runner(number), memberToEvacuate()));
     }
 
     /// Deletes the containers started by [#launch].

@@ -176,7 +176,7 @@ final class InstanceTasks implements AutoCloseable {
                     if (free.tryAcquire()) {
                         starts.execute(() -> {
                             try {
-                                attempt(() -> untilLeaderless(work));
+                                attempt(() -> runIgnoringDatabaseErrors(work));
                             } finally {
                                 free.release();
                             }
@@ -185,7 +185,7 @@ final class InstanceTasks implements AutoCloseable {
                 });
     }
 
-    private static void untilLeaderless(Work work) throws InterruptedException {
+    private static void runIgnoringDatabaseErrors(Work work) throws InterruptedException {
         try {
             work.run();
         } catch (DatabaseException e) {

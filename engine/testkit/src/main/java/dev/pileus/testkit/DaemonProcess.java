@@ -257,12 +257,12 @@ final class DaemonProcess {
 
     private void failIfEnded() {
         if (!isRunning()) {
-            throw new IllegalStateException(lastWords());
+            throw new IllegalStateException(describeExit());
         }
     }
 
     /// Describes the daemon's exit with the last ten lines of its output.
-    String lastWords() {
+    String describeExit() {
         try {
             var lines = Files.readAllLines(stateDir.resolveSibling(name + ".out"));
             var last = lines.subList(Math.max(0, lines.size() - 10), lines.size());

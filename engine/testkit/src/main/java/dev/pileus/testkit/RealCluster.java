@@ -107,7 +107,7 @@ public abstract sealed class RealCluster implements AutoCloseable
             daemons.values().stream()
                     .filter(daemon -> !daemon.isRunning())
                     .forEach(daemon ->
-                            e.addSuppressed(new IllegalStateException(daemon.lastWords())));
+                            e.addSuppressed(new IllegalStateException(daemon.describeExit())));
             close();
             throw e;
         }

@@ -131,7 +131,7 @@ final class MemberProcess {
     }
 
     /// Returns the last lines of the daemon's log, for an error message.
-    String lastWords() {
+    String logTail() {
         try {
             var lines = Files.readAllLines(member.log(), StandardCharsets.UTF_8);
             return String.join(

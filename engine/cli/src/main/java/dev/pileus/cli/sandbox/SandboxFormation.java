@@ -62,7 +62,7 @@ final class SandboxFormation {
             for (var member : missing) {
                 join(host, member);
             }
-            describe(newcomers, host);
+            assignDomainsAndGroups(newcomers, host);
         } catch (ClientException e) {
             throw new CommandException("the cluster cannot be formed: " + e.getMessage(), e);
         }
@@ -81,7 +81,7 @@ final class SandboxFormation {
 
     /// Spreads new members over three failure domains and two groups, so that the console's cluster
     /// map has something to show.
-    private void describe(List<SandboxMember> newcomers, SandboxMember host) {
+    private void assignDomainsAndGroups(List<SandboxMember> newcomers, SandboxMember host) {
         if (newcomers.isEmpty()) {
             return;
         }
@@ -215,7 +215,7 @@ final class SandboxFormation {
                                 member.name(),
                                 cause.getMessage(),
                                 member.log(),
-                                new MemberProcess(member).lastWords()),
+                                new MemberProcess(member).logTail()),
                 cause);
     }
 

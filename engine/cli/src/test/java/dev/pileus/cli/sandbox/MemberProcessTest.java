@@ -46,7 +46,7 @@ class MemberProcessTest {
 
         await("the second one").atMost(TIMEOUT).until(() -> runs().size() == 2);
         assertThat(process.isRunning()).isTrue();
-        assertThat(process.lastWords()).contains("ran out of memory");
+        assertThat(process.logTail()).contains("ran out of memory");
 
         process.stop(TIMEOUT);
         assertThat(ProcessHandle.of(Long.parseLong(runs().getLast()))).isEmpty();

@@ -76,7 +76,7 @@ final class ApplyGroup {
     }
 
     private Place place(Entry.Write write, long index) {
-        return switch (proposers.meet(write, index)) {
+        return switch (proposers.registerCall(write, index)) {
             case Proposers.Standing.Answered(var outcome) -> new Place.Known(outcome);
             case Proposers.Standing.Settled settled -> new Place.Known(NOTHING);
             case Proposers.Standing.Open open -> new Place.OfBatch(batch(write));

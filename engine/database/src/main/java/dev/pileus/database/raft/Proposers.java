@@ -60,7 +60,7 @@ final class Proposers {
     /// proposer still awaits. Must be called in log order.
     ///
     /// @return whether the call is new, already answered, or below the floor
-    Standing meet(Entry.Write write, long index) {
+    Standing registerCall(Entry.Write write, long index) {
         sweep(index);
         var proposer = known.computeIfAbsent(write.proposer(), id -> new Proposer(0, index));
         touched.add(write.proposer());
@@ -79,7 +79,7 @@ final class Proposers {
     }
 
     /// Adds to a batch the statements that bring the `pileus_proposers` table up to date.
-    void books(Batch.Builder batch) {
+    void addBookkeeping(Batch.Builder batch) {
         for (var id : forgotten) {
             batch.one("DELETE FROM pileus_proposers WHERE id = ?", id);
         }

@@ -213,8 +213,8 @@ final class Replica implements AutoCloseable {
                         group.batches(),
                         outcomes -> {
                             group.settle(outcomes);
-                            var books = books(last);
-                            proposers.books(books);
+                            var books = appliedIndexUpdate(last);
+                            proposers.addBookkeeping(books);
                             return books.build();
                         });
         arrived(last, withoutInternalTables(written.tables()));
@@ -240,7 +240,7 @@ final class Replica implements AutoCloseable {
         if (version > 0 && position.getIndex() != migratedAt) { // once for consecutive steps
             Migrations.backUp(file, backups);
         }
-        var outcome = file.script(step.script(), books(at).build());
+        var outcome = file.script(step.script(), appliedIndexUpdate(at).build());
         migratedAt = at.getIndex();
         arrived(at, ChangeFeed.EVERYTHING);
         return outcome;
@@ -252,7 +252,7 @@ final class Replica implements AutoCloseable {
         applied.advance(at.getIndex());
     }
 
-    private static Batch.Builder books(TermIndex at) {
+    private static Batch.Builder appliedIndexUpdate(TermIndex at) {
         return Batch.builder()
                 .one(
                         "UPDATE pileus_applied SET term = ?, log_index = ?",

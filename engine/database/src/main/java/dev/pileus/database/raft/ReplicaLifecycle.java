@@ -233,7 +233,7 @@ final class ReplicaLifecycle implements NodeEvents, AutoCloseable {
             if (folder.hasRoom()) {
                 var longer = pause.multipliedBy(2);
                 pause = longer.compareTo(LONGEST_PAUSE) < 0 ? longer : LONGEST_PAUSE;
-                if (beginsAnew()) {
+                if (tryReopenReplica()) {
                     return;
                 }
             }
@@ -250,7 +250,7 @@ final class ReplicaLifecycle implements NodeEvents, AutoCloseable {
         }
     }
 
-    private boolean beginsAnew() {
+    private boolean tryReopenReplica() {
         changing.lock();
         try {
             var present = local;

@@ -49,11 +49,11 @@ public final class EvacuationService {
     /// runs in the background, since those members may hang.
     public void resumeInterrupted() {
         if (!shuttingDown && starting.compareAndSet(false, true)) {
-            Thread.ofVirtual().name("broken-off-evacuations").start(this::goOnHere);
+            Thread.ofVirtual().name("broken-off-evacuations").start(this::resumePendingWork);
         }
     }
 
-    private void goOnHere() {
+    private void resumePendingWork() {
         try {
             if (free.tryAcquire()) {
                 try {

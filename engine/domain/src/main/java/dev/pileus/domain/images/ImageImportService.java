@@ -153,17 +153,17 @@ public final class ImageImportService {
         var owner = database.read(reader -> ImageSelection.owner(reader, project));
         return BackgroundTask.of(
                         description,
-                        progress -> imported.accept(bring(project, upload, source, progress)))
+                        progress -> imported.accept(importImage(project, upload, source, progress)))
                 .in(owner);
     }
 
     /// Imports an image synchronously, as part of another operation.
-    void bring(String project, Source source, Progress progress) throws InterruptedException {
-        bring(project, files.expect(), source, progress);
+    void importImage(String project, Source source, Progress progress) throws InterruptedException {
+        importImage(project, files.expect(), source, progress);
     }
 
     /// Fetches and imports an image, deletes its staging directory, and returns its fingerprint.
-    private String bring(String project, ImageUpload upload, Source source, Progress progress)
+    private String importImage(String project, ImageUpload upload, Source source, Progress progress)
             throws InterruptedException {
         try {
             return take(project, source.fetch(upload, progress), progress);

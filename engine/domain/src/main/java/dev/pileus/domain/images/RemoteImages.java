@@ -160,7 +160,7 @@ public final class RemoteImages {
             return;
         }
         try {
-            imports.bring(
+            imports.importImage(
                     project,
                     (upload, telling) ->
                             new Delivery(

@@ -168,7 +168,7 @@ public final class InstanceRelocation {
         return new InstanceUpdate(
                 present.architecture(),
                 Restrictions.withServerKeys(
-                        NicNames.withEnds(Options.present(config), present.config()),
+                        NicNames.keepHostNames(Options.present(config), present.config()),
                         present.config()),
                 devices,
                 present.ephemeral(),

@@ -294,7 +294,7 @@ final class InstanceReservation {
         var config =
                 new TreeMap<>(
                         Restrictions.withServerKeys(
-                                NicNames.withEnds(own.config(), Map.of()), Map.of()));
+                                NicNames.keepHostNames(own.config(), Map.of()), Map.of()));
         config.put(
                 ImageTemplates.DUE,
                 draft.copied().isPresent() ? ImageTemplates.COPY : ImageTemplates.CREATE);

@@ -191,7 +191,7 @@ public final class InstanceRunner {
     ///
     /// @param fresh the NICs that need a new host-side interface name
     private StoredInstance assignNicNames(StoredInstance instance, List<String> fresh) {
-        var given = new HashMap<>(names.ends(fresh, instance.expandedDevices()));
+        var given = new HashMap<>(names.generateHostNames(fresh, instance.expandedDevices()));
         given.putAll(NicNames.names(instance.own().config(), instance.expandedDevices()));
         given.putAll(names.addresses(instance.own().config(), instance.expandedDevices()));
         return given.isEmpty() ? instance : setLocalKeys(instance, given);

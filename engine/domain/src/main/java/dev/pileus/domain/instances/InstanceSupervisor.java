@@ -211,7 +211,7 @@ public final class InstanceSupervisor {
                 MOST_AT_ONCE,
                 handle -> {
                     if (own.containsKey(handle)) {
-                        lookAfter(own.get(handle));
+                        handleExit(own.get(handle));
                     } else {
                         power.forget(handle);
                     }
@@ -219,7 +219,7 @@ public final class InstanceSupervisor {
         adopt(own, begun);
     }
 
-    private void lookAfter(StoredInstance instance) throws InterruptedException {
+    private void handleExit(StoredInstance instance) throws InterruptedException {
         try {
             work.unlessBusy(instance.id(), held -> ended(held, instance));
         } catch (RuntimeException failure) {

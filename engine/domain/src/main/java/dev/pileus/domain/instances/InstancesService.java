@@ -139,7 +139,7 @@ public final class InstancesService {
             var wanted =
                     edited.withConfig(
                             Restrictions.withServerKeys(
-                                    NicNames.withEnds(edited.config(), present), present));
+                                    NicNames.keepHostNames(edited.config(), present), present));
             demandChangeable(now, wanted);
             if (limited) {
                 SnapshotSchedule.checkChange(present, wanted.config());

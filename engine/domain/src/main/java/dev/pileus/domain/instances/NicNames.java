@@ -74,7 +74,8 @@ final class NicNames {
     }
 
     /// Generates new host-side name keys for the veth NICs that do not set `host_name`.
-    Map<String, String> ends(Collection<String> nics, Map<String, Map<String, String>> devices) {
+    Map<String, String> generateHostNames(
+            Collection<String> nics, Map<String, Map<String, String>> devices) {
         var names = new TreeMap<String, String>();
         for (var nic : nics) {
             var keys = devices.getOrDefault(nic, Map.of());
@@ -98,7 +99,8 @@ final class NicNames {
 
     /// Returns the requested keys with the current `volatile.NIC.host_name` values. Clients must
     /// not change these, because the host deletes interfaces by those names.
-    static Map<String, String> withEnds(Map<String, String> wanted, Map<String, String> present) {
+    static Map<String, String> keepHostNames(
+            Map<String, String> wanted, Map<String, String> present) {
         var kept = new TreeMap<>(wanted);
         kept.keySet().removeIf(END.asMatchPredicate());
         present.forEach((key, value) -> {

@@ -94,7 +94,7 @@ public final class InstanceMigration {
         if (!instance.whole()) {
             throw new ApiException(404, "Instance not found");
         }
-        carryAsItIs(held, instance, target, phase, keys, progress);
+        migrateEvenIfIncomplete(held, instance, target, phase, keys, progress);
     }
 
     /// Migrates an instance that may be running. On return it is located on the target; after an
@@ -135,7 +135,7 @@ public final class InstanceMigration {
     }
 
     /// Migrates an instance that may still be being created; the commit completes its creation.
-    void carryAsItIs(
+    void migrateEvenIfIncomplete(
             Held held,
             StoredInstance instance,
             Member target,

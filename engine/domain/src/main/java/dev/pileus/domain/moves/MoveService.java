@@ -240,7 +240,7 @@ public final class MoveService implements InstanceDelivery {
     @Override
     public void take(Held held, StoredInstance instance, String member, Progress progress)
             throws InterruptedException {
-        migration.carryAsItIs(
+        migration.migrateEvenIfIncomplete(
                 held,
                 latest(instance),
                 known(member),

@@ -204,7 +204,7 @@ class ImageCacheTest {
 
     @Test
     void deletesWhatWasUnusedForLong() throws InterruptedException {
-        server.bring("kept", ImageRequest.plain());
+        server.importImage("kept", ImageRequest.plain());
         launch("debian");
         cluster.clock.turn(Duration.ofDays(9));
         cache.deleteUnused();

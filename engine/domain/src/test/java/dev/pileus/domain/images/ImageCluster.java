@@ -55,11 +55,11 @@ final class ImageCluster implements AutoCloseable {
         }
 
         /// Imports a text, to the end.
-        Operation bring(String text, ImageRequest wish) {
-            return bring("default", text, wish);
+        Operation importImage(String text, ImageRequest wish) {
+            return importImage("default", text, wish);
         }
 
-        Operation bring(String project, String text, ImageRequest wish) {
+        Operation importImage(String project, String text, ImageRequest wish) {
             return end(intake.begin(project, files.parcel(text), wish));
         }
 

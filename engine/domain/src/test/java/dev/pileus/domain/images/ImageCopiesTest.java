@@ -38,7 +38,7 @@ class ImageCopiesTest {
     @CsvSource({"1, 1", "2, 2", "3, 3", "9, 4", "-1, 4"})
     void givesNewImagesToAsManyMembersAsConfigured(String wanted, int copies) {
         cluster.configure("cluster.images_minimal_replica", wanted);
-        cluster.one("m2").bring("hello", ImageRequest.plain());
+        cluster.one("m2").importImage("hello", ImageRequest.plain());
         assertThat(cluster.holders(FINGERPRINT)).hasSize(copies).contains("m2");
         assertThat(cluster.noted(FINGERPRINT)).isEqualTo(cluster.holders(FINGERPRINT));
     }
@@ -47,7 +47,7 @@ class ImageCopiesTest {
     void leavesOutWhoIsAwayAndComesBackToThem() {
         cluster.configure("cluster.images_minimal_replica", "-1");
         cluster.offline.add("m3");
-        var operation = cluster.one("m1").bring("hello", ImageRequest.plain());
+        var operation = cluster.one("m1").importImage("hello", ImageRequest.plain());
         assertThat(operation.err()).isEmpty();
         assertThat(cluster.holders(FINGERPRINT)).containsExactly("m1", "m2", "m4");
         cluster.offline.clear();
@@ -59,7 +59,7 @@ class ImageCopiesTest {
     @Test
     void givesNewcomersWhatTheyShallHave() {
         cluster.configure("cluster.images_minimal_replica", "-1");
-        cluster.one("m1").bring("hello", ImageRequest.plain());
+        cluster.one("m1").importImage("hello", ImageRequest.plain());
         cluster.join(9, "m9");
         cluster.one("m1").copies.repair();
         await().untilAsserted(() -> assertThat(cluster.noted(FINGERPRINT)).contains("m9"));
@@ -69,7 +69,7 @@ class ImageCopiesTest {
     void spreadsTheLoad() {
         cluster.configure("cluster.images_minimal_replica", "2");
         for (var text : List.of("a", "b", "c", "d")) {
-            cluster.one("m1").bring(text, ImageRequest.plain());
+            cluster.one("m1").importImage(text, ImageRequest.plain());
         }
         for (var name : List.of("m2", "m3", "m4")) {
             assertThat(cluster.one(name).files.fingerprints()).as(name).hasSizeBetween(1, 2);
@@ -79,7 +79,7 @@ class ImageCopiesTest {
     @Test
     void fetchesWhatIsAskedForAndChecksIt() throws IOException {
         cluster.configure("cluster.images_minimal_replica", "2");
-        cluster.one("m1").bring("hello", ImageRequest.plain());
+        cluster.one("m1").importImage("hello", ImageRequest.plain());
         var holders = cluster.holders(FINGERPRINT);
         var first = cluster.one(holders.getFirst()).files.files(FINGERPRINT).getFirst();
         Files.writeString(first.path(), "damaged");
@@ -96,7 +96,7 @@ class ImageCopiesTest {
     @Test
     void takesNoOtherPartsForTheSameImage() {
         var m1 = cluster.one("m1");
-        m1.bring("hello", ImageRequest.plain());
+        m1.importImage("hello", ImageRequest.plain());
         var split = m1.files.parcel("hello").with(true);
         assertRefused(
                 409,
@@ -108,7 +108,7 @@ class ImageCopiesTest {
     @Test
     void saysWhenNobodyCanGiveIt() {
         cluster.configure("cluster.images_minimal_replica", "1");
-        cluster.one("m1").bring("hello", ImageRequest.plain());
+        cluster.one("m1").importImage("hello", ImageRequest.plain());
         cluster.offline.add("m1");
         assertRefused(
                 404,
@@ -120,7 +120,7 @@ class ImageCopiesTest {
     @Test
     void rescuesWhatOnlyTheLeavingMemberHas() {
         cluster.configure("cluster.images_minimal_replica", "1");
-        cluster.one("m2").bring("hello", ImageRequest.plain());
+        cluster.one("m2").importImage("hello", ImageRequest.plain());
         var hooks = new ImageMemberHooks(cluster.one("m1").copies);
         assertThat(remains(hooks)).contains("images: " + FINGERPRINT);
         var leaving =
@@ -137,7 +137,7 @@ class ImageCopiesTest {
 
     @Test
     void deletesEverywhereAlsoWhereSomebodyWasAway() {
-        cluster.one("m1").bring("hello", ImageRequest.plain());
+        cluster.one("m1").importImage("hello", ImageRequest.plain());
         cluster.offline.add("m2");
         var one = cluster.one("m1");
         one.end(one.images.delete("default", FINGERPRINT));

@@ -227,7 +227,7 @@ class ImageUpdatesTest {
     void refusesToFollowWhatHasNoName() {
         var fingerprint = FolderOfImages.fingerprint("first");
         assertThat(copy(fingerprint).err()).contains("copied by an alias");
-        server.bring("own", ImageRequest.plain());
+        server.importImage("own", ImageRequest.plain());
         Refusals.assertRefused(
                 400,
                 "Only public images that were copied by an alias can be updated automatically",

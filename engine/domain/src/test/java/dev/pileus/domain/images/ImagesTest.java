@@ -55,7 +55,7 @@ class ImagesTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
     void noticesWhatChangesBetweenTwoQuestions(int moment) {
-        server.bring("hello", ImageRequest.plain());
+        server.importImage("hello", ImageRequest.plain());
         var slow = new SlowReadsDatabase(cluster.database, moment, () -> set(server.images, "b"));
         var service =
                 new ImagesService(
@@ -99,7 +99,7 @@ class ImagesTest {
                         Image.NEVER,
                         List.of("default", "default"));
 
-        var operation = server.bring("hello", wish);
+        var operation = server.importImage("hello", wish);
 
         assertThat(operation.err()).isEmpty();
         assertThat(operation.text("fingerprint")).isEqualTo(FINGERPRINT);
@@ -118,17 +118,18 @@ class ImagesTest {
 
     @Test
     void leavesNothingOfWhatIsRefused() {
-        server.bring("other", wish("taken"));
+        server.importImage("other", wish("taken"));
         var other = server.files.names();
         assertFails(
-                "The image is damaged: it says so", server.bring("broken", ImageRequest.plain()));
+                "The image is damaged: it says so",
+                server.importImage("broken", ImageRequest.plain()));
         assertFails(
                 "fingerprints don't match, got %s expected ffff".formatted(FINGERPRINT),
-                server.bring("hello", ImageRequest.plain().expecting("ffff")));
-        assertFails("Alias \"taken\" already exists", server.bring("hello", wish("taken")));
+                server.importImage("hello", ImageRequest.plain().expecting("ffff")));
+        assertFails("Alias \"taken\" already exists", server.importImage("hello", wish("taken")));
         assertFails(
                 "Profile not found",
-                server.bring(
+                server.importImage(
                         "hello",
                         new ImageRequest(
                                 "",
@@ -150,22 +151,24 @@ class ImagesTest {
                 Batch.builder()
                         .run("UPDATE nodes SET state = 2, state_before_removal = 0")
                         .build());
-        assertFails("Cluster member is being removed", server.bring("hello", ImageRequest.plain()));
+        assertFails(
+                "Cluster member is being removed",
+                server.importImage("hello", ImageRequest.plain()));
         assertThat(server.files.names()).isEmpty();
     }
 
     @Test
     void refusesTheSameImageTwiceAndKeepsTheFirst() {
-        server.bring("hello", ImageRequest.plain());
+        server.importImage("hello", ImageRequest.plain());
         assertFails(
                 "Image with same fingerprint already exists",
-                server.bring("hello", ImageRequest.plain()));
+                server.importImage("hello", ImageRequest.plain()));
         assertThat(server.files.names()).containsExactly(FINGERPRINT);
     }
 
     @Test
     void changesWhatCanBeChanged() {
-        server.bring("hello", ImageRequest.plain());
+        server.importImage("hello", ImageRequest.plain());
         var expiry = Clock.BEGIN.plusSeconds(60);
         server.images.update(
                 "default",
@@ -192,7 +195,7 @@ class ImagesTest {
 
     @Test
     void deletesFilesAndNames() {
-        server.bring("hello", wish("hi"));
+        server.importImage("hello", wish("hi"));
         server.end(server.images.delete("default", FINGERPRINT.substring(0, 8)));
         assertThat(server.images.list("default")).isEmpty();
         assertThat(aliases.list("default")).isEmpty();
@@ -212,13 +215,13 @@ class ImagesTest {
                         "guest",
                         "",
                         Map.of("features.images", "false", "features.profiles", "false")));
-        server.bring("hello", ImageRequest.plain());
+        server.importImage("hello", ImageRequest.plain());
         assertThat(server.images.list("own")).isEmpty();
         assertThat(server.images.list("guest"))
                 .singleElement()
                 .satisfies(image -> assertThat(image.project()).isEqualTo("default"));
 
-        assertThat(server.bring("own", "hello", wish("hi")).err()).isEmpty();
+        assertThat(server.importImage("own", "hello", wish("hi")).err()).isEmpty();
         assertThat(aliases.list("default")).isEmpty();
         assertThat(projects.get("own").usedBy())
                 .containsExactly("/1.0/images/" + FINGERPRINT + "?project=own");
@@ -234,7 +237,7 @@ class ImagesTest {
 
     @Test
     void notesWhenAnImageWasUsed() throws Exception {
-        server.bring("hello", ImageRequest.plain());
+        server.importImage("hello", ImageRequest.plain());
         var place = Files.createDirectory(folder.resolve("c1"));
         server.images.unpack(FINGERPRINT, place);
         assertThat(place.resolve("rootfs")).hasContent("hello");
@@ -243,8 +246,8 @@ class ImagesTest {
 
     @Test
     void namesImages() {
-        server.bring("hello", ImageRequest.plain());
-        var other = server.bring("other", ImageRequest.plain()).text("fingerprint");
+        server.importImage("hello", ImageRequest.plain());
+        var other = server.importImage("other", ImageRequest.plain()).text("fingerprint");
         aliases.create("default", new ImageAlias("a/b", "d", FINGERPRINT.substring(0, 9), ""));
         assertThat(aliases.get("default", "a/b"))
                 .isEqualTo(new ImageAlias("a/b", "d", FINGERPRINT, "container"));
@@ -267,7 +270,7 @@ class ImagesTest {
 
     @Test
     void opensAnImageOnceToWhomTheSecretIsTold() {
-        server.bring("hello", ImageRequest.plain());
+        server.importImage("hello", ImageRequest.plain());
         var image = server.images.get("default", FINGERPRINT);
         var tokens =
                 new TokenOperations(

@@ -24,7 +24,7 @@ public final class ContainerFiles implements FileTrees {
     @Override
     public FileTree open(Path rootfs, Supplier<OptionalLong> pid) {
         var own = calls(rootfs);
-        return FileErrors.told(() -> {
+        return FileErrors.translatingErrors(() -> {
             var first = pid.get();
             return first.isPresent()
                     ? openRunning(first.getAsLong(), rootfs, pid, own)

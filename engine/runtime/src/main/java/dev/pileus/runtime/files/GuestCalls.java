@@ -40,10 +40,10 @@ final class GuestCalls {
     /// Runs the work and waits for its result; a caller on a platform thread runs it directly. A
     /// resource that the work returns after a timeout or interrupt is closed.
     ///
-    /// @throws FileProblem as [FileErrors#told] does, and on timeout or interrupt
+    /// @throws FileProblem as [FileErrors#translatingErrors] does, and on timeout or interrupt
     <T> T run(Work<T> work) {
         if (!Thread.currentThread().isVirtual()) {
-            return FileErrors.told(work);
+            return FileErrors.translatingErrors(work);
         }
         var result = new CompletableFuture<T>();
         try {
@@ -53,7 +53,7 @@ final class GuestCalls {
             }
             onThread(() -> {
                 try {
-                    result.complete(FileErrors.told(work));
+                    result.complete(FileErrors.translatingErrors(work));
                 } catch (RuntimeException | Error failure) {
                     result.completeExceptionally(failure);
                 } finally {

@@ -35,7 +35,7 @@ final class RootedTree implements FileTree {
         this.handle = calls.handle(root);
     }
 
-    private <T> T told(FileErrors.Work<T> work) {
+    private <T> T translatingErrors(FileErrors.Work<T> work) {
         return handle.run(work);
     }
 
@@ -45,7 +45,7 @@ final class RootedTree implements FileTree {
 
     @Override
     public FileEntry entry(String path, boolean follow) {
-        return told(() -> {
+        return translatingErrors(() -> {
             try (var inode = find(path, follow)) {
                 return inode.entry();
             }
@@ -54,7 +54,7 @@ final class RootedTree implements FileTree {
 
     @Override
     public List<String> names(String path) {
-        return told(() -> {
+        return translatingErrors(() -> {
             try (var inode = find(path, true)) {
                 owners.demand(inode.found(), Inode.READ);
                 return RootDirectory.names(inode.found()).stream().sorted().toList();
@@ -64,7 +64,7 @@ final class RootedTree implements FileTree {
 
     @Override
     public String target(String path) {
-        return told(() -> {
+        return translatingErrors(() -> {
             try (var inode = find(path, false)) {
                 return RootDirectory.target(inode.found());
             }
@@ -73,7 +73,7 @@ final class RootedTree implements FileTree {
 
     @Override
     public OpenFile open(String path, FileOpenMode opening) {
-        return told(() -> {
+        return translatingErrors(() -> {
             var made = opening.make() && (opening.makeOnly() || isAbsent(path));
             if (made) {
                 make(path, opening.mode());
@@ -126,7 +126,7 @@ final class RootedTree implements FileTree {
 
     @Override
     public void makeDirectory(String path, int mode) {
-        told(() ->
+        translatingErrors(() ->
                 owners.root()
                         .make(() -> {
                             root.makeDirectory(path, PRIVATE);
@@ -137,7 +137,7 @@ final class RootedTree implements FileTree {
 
     @Override
     public void makeLink(String path, String target) {
-        told(() ->
+        translatingErrors(() ->
                 owners.root()
                         .make(() -> {
                             root.makeLink(path, target);
@@ -147,7 +147,7 @@ final class RootedTree implements FileTree {
 
     @Override
     public void makeName(String path, String existing) {
-        told(() -> {
+        translatingErrors(() -> {
             root.makeName(path, existing);
             return path;
         });
@@ -155,7 +155,7 @@ final class RootedTree implements FileTree {
 
     @Override
     public void removeFile(String path) {
-        told(() -> {
+        translatingErrors(() -> {
             root.removeFile(path);
             return path;
         });
@@ -163,7 +163,7 @@ final class RootedTree implements FileTree {
 
     @Override
     public void removeDirectory(String path) {
-        told(() -> {
+        translatingErrors(() -> {
             root.removeDirectory(path);
             return path;
         });
@@ -171,7 +171,7 @@ final class RootedTree implements FileTree {
 
     @Override
     public void rename(String from, String to, boolean replace) {
-        told(() -> {
+        translatingErrors(() -> {
             root.rename(from, to, replace);
             return to;
         });
@@ -179,7 +179,7 @@ final class RootedTree implements FileTree {
 
     @Override
     public void change(String path, boolean follow, FileChange change) {
-        told(() -> {
+        translatingErrors(() -> {
             try (var inode = find(path, follow)) {
                 inode.change(change);
                 return path;
@@ -256,7 +256,7 @@ final class RootedTree implements FileTree {
             T run() throws IOException;
         }
 
-        static <T> T told(Work<T> work) {
+        static <T> T translatingErrors(Work<T> work) {
             try {
                 return work.run();
             } catch (ErrnoException e) {

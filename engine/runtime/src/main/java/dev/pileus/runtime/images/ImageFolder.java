@@ -241,7 +241,7 @@ public final class ImageFolder implements ImageFiles {
         /// Yields the carrier thread: hashing never blocks, and would starve the virtual threads
         /// that serve requests.
         @SuppressWarnings("ThreadPriorityCheck")
-        private static void letOthersGoOn() {
+        private static void yieldCarrier() {
             Thread.yield();
         }
 
@@ -264,7 +264,7 @@ public final class ImageFolder implements ImageFiles {
                                 count >= 0;
                                 count = stream.read(buffer)) {
                             digest.update(buffer, 0, count);
-                            letOthersGoOn();
+                            yieldCarrier();
                             read += count;
                             var percent = read * PERCENT / total;
                             if (percent > told && total > BUFFER) {

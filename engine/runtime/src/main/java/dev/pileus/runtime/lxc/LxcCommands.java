@@ -75,7 +75,7 @@ public final class LxcCommands implements Commands, Consoles {
         var directory = TOP;
         if (command.directory().isEmpty()) {
             var home = command.environment().getOrDefault("HOME", "");
-            if (carriesOver(home)) {
+            if (canInheritWorkingDirectory(home)) {
                 directory = ROOTS_HOME;
             } else if (home.startsWith("/") && exists(guest, SHELL)) {
                 words.addAll(List.of(SHELL, "-c", IN_HOME, home));
@@ -90,7 +90,7 @@ public final class LxcCommands implements Commands, Consoles {
     /// Returns whether `lxc-attach` can be started in the host's directory of the same path as
     /// `home` (only `/root`), so that no shell in the container has to change to it. A container
     /// without that directory runs the command in `/`.
-    private static boolean carriesOver(String home) {
+    private static boolean canInheritWorkingDirectory(String home) {
         return home.equals(ROOTS_HOME.toString())
                 && Files.isDirectory(ROOTS_HOME, LinkOption.NOFOLLOW_LINKS)
                 && Files.isExecutable(ROOTS_HOME)

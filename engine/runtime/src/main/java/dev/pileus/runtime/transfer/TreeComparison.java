@@ -56,7 +56,7 @@ final class TreeComparison implements AutoCloseable {
         this.difference = difference;
         this.index = index;
         this.trust = trust;
-        this.chunks = new ChunkComparison(difference, index, this::proceed);
+        this.chunks = new ChunkComparison(difference, index, this::checkCancelledAndKeepAlive);
     }
 
     void run(Path folder) throws IOException {
@@ -98,7 +98,7 @@ final class TreeComparison implements AutoCloseable {
     }
 
     private void entry(PathHandle directory, String name, @Nullable Entry had) throws IOException {
-        proceed();
+        checkCancelledAndKeepAlive();
         if (had != null && isUntouched(directory, had)) {
             return;
         }
@@ -221,7 +221,7 @@ final class TreeComparison implements AutoCloseable {
 
     /// Throws if the transfer was cancelled, and sends a keep-alive every 2 s, since a pass without
     /// changes writes nothing else.
-    private void proceed() throws IOException {
+    private void checkCancelledAndKeepAlive() throws IOException {
         if (Thread.currentThread().isInterrupted()) {
             throw new InterruptedIOException("the transfer was cancelled");
         }

@@ -86,7 +86,7 @@ final class JoinProcedure {
     private void enter(JoinDocument place) {
         var databases = peers.databases();
         var holders = place.database().stream().map(HolderDocument::holder).toList();
-        undo.by(this::comeBack);
+        undo.by(this::restoreStandaloneDatabase);
         peers.database()
                 .change(() -> {
                     databases.folders().setAside();
@@ -112,7 +112,7 @@ final class JoinProcedure {
         return prepared;
     }
 
-    private void comeBack() {
+    private void restoreStandaloneDatabase() {
         var databases = peers.databases();
         peers.database()
                 .change(() -> {

@@ -46,7 +46,7 @@ public final class ClusterPeers implements AutoCloseable {
         this.local = new LocalState(localDatabase);
         this.identity = new ClusterIdentity(stateDirectory);
         var folders = new DatabaseFolders(databaseDirectory);
-        endWhatWasCutShort(folders);
+        recoverInterruptedJoinOrLeave(folders);
         demandIdentity(stateDirectory);
         this.book = new MemberAddresses(local.holders(), local.edited());
         this.tls = new MemberTls(own, identity.load().orElse(own).fingerprint());
@@ -61,7 +61,7 @@ public final class ClusterPeers implements AutoCloseable {
 
     /// Recovers from a join or leave that a daemon exit interrupted, as shown by the set-aside
     /// database or the marker file. In both cases the server becomes standalone.
-    private void endWhatWasCutShort(DatabaseFolders folders) {
+    private void recoverInterruptedJoinOrLeave(DatabaseFolders folders) {
         if (folders.isJoinUnfinished()) {
             folders.bringBack();
         } else if (folders.isLeavingUnfinished()) {

@@ -97,12 +97,12 @@ public final class MemberTunnels implements PeerTransport {
                             Set.of("certificates"),
                             // Checks the connections' trust on another thread, since the check may
                             // query the database that is calling this listener.
-                            () -> Thread.ofVirtual().start(this::closeThoseOfOthers)));
+                            () -> Thread.ofVirtual().start(this::closeUntrustedConnections)));
         }
 
         /// Closes the connections of callers that are no longer members, so that they cannot keep
         /// writing.
-        private void closeThoseOfOthers() {
+        private void closeUntrustedConnections() {
             open.stream()
                     .filter(channel -> !trusted.test(channel.caller))
                     .forEach(IncomingChannel::close);

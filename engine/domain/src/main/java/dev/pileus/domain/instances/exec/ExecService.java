@@ -91,8 +91,8 @@ public final class ExecService {
                 CommandLine.of(wanted, guest.environment(), path -> commands.exists(guest, path));
         var task =
                 wanted.waitForWebsocket()
-                        ? talking(guest, first, command, wanted, withControl)
-                        : silent(guest, command, wanted.recordOutput());
+                        ? webSocketTask(guest, first, command, wanted, withControl)
+                        : nonInteractiveTask(guest, command, wanted.recordOutput());
         var operation = operations.start(task.in(guest.project()).about("instances", guest.url()));
         events.publish(LifecycleEvent.of("instance-exec", guest.url()).in(guest.project()));
         return operation;
@@ -102,7 +102,7 @@ public final class ExecService {
     /// client's WebSockets.
     ///
     /// @param first the PID of the instance's init process at the time of the request
-    private BackgroundTask talking(
+    private BackgroundTask webSocketTask(
             HostedInstance guest,
             OptionalLong first,
             ExecCommand command,
@@ -140,7 +140,8 @@ public final class ExecService {
                                 "interactive", wanted.interactive()));
     }
 
-    private BackgroundTask silent(HostedInstance guest, ExecCommand command, boolean recorded) {
+    private BackgroundTask nonInteractiveTask(
+            HostedInstance guest, ExecCommand command, boolean recorded) {
         if (!recorded) {
             return BackgroundTask.of(
                     DESCRIPTION,

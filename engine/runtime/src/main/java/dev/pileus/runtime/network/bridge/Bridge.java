@@ -80,7 +80,7 @@ record Bridge(
     }
 
     /// Returns whether NAT is enabled for IPv4 or IPv6.
-    boolean hides() {
+    boolean hasNat() {
         return ipv4.filter(Ipv4::nat).isPresent() || ipv6.filter(Ipv6::nat).isPresent();
     }
 }

@@ -18,7 +18,7 @@ final class BridgeFirewall {
     }
 
     void set(Bridge bridge) {
-        if (!bridge.hides() && !bridge.isolates()) {
+        if (!bridge.hasNat() && !bridge.isolates()) {
             clear();
             return;
         }

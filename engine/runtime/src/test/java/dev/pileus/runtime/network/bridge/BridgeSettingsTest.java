@@ -57,7 +57,7 @@ class BridgeSettingsTest {
                                 Optional.of(new Bridge.Names("incus", true)),
                                 ""));
         assertThat(bridge.serves()).isTrue();
-        assertThat(bridge.hides()).isTrue();
+        assertThat(bridge.hasNat()).isTrue();
     }
 
     @Test
@@ -66,7 +66,7 @@ class BridgeSettingsTest {
         assertThat(bridge.ipv4()).isEmpty();
         assertThat(bridge.ipv6()).isEmpty();
         assertThat(bridge.serves()).isFalse();
-        assertThat(bridge.hides()).isFalse();
+        assertThat(bridge.hasNat()).isFalse();
     }
 
     @Test
