@@ -182,14 +182,14 @@ public final class OtherClusters implements SearchSource {
                                     () -> images(server),
                                     () -> profiles(server),
                                     () -> projects(server))
-                            .flatMap(OtherClusters::ifTold)
+                            .flatMap(OtherClusters::emptyOnFailure)
                             .toList());
         }
     }
 
     /// Runs a listing request and returns an empty stream if it fails, since clients restricted to
     /// projects cannot read everything.
-    private static Stream<Named> ifTold(Supplier<Stream<Named>> part) {
+    private static Stream<Named> emptyOnFailure(Supplier<Stream<Named>> part) {
         try {
             return part.get();
         } catch (ClientException | TroubleException untold) {
@@ -218,7 +218,7 @@ public final class OtherClusters implements SearchSource {
     private static Stream<Named> volumes(ServerApi server) {
         return server.storagePools().list().stream()
                 .map(StoragePool::name)
-                .flatMap(pool -> ifTold(() -> volumes(server, pool)));
+                .flatMap(pool -> emptyOnFailure(() -> volumes(server, pool)));
     }
 
     private static Stream<Named> volumes(ServerApi server, String pool) {

@@ -103,7 +103,7 @@ final class MapStage extends Region {
         if (fitted) {
             camera = Camera.fit(layout, getWidth(), getHeight());
         }
-        look();
+        applyCamera();
     }
 
     MapLayout shown() {
@@ -122,13 +122,13 @@ final class MapStage extends Region {
     void fit() {
         fitted = true;
         camera = Camera.fit(layout, getWidth(), getHeight());
-        look();
+        applyCamera();
     }
 
     void lookThrough(Camera newCamera) {
         fitted = false;
         camera = newCamera;
-        look();
+        applyCamera();
     }
 
     void zoom(double factor) {
@@ -138,7 +138,7 @@ final class MapStage extends Region {
     /// Repaints the members and instances on the map after the colour palette has changed.
     void repaint() {
         pool.shown().forEach(MemberCard::repaint);
-        look();
+        applyCamera();
     }
 
     /// Highlights the cards of members, or the dot of an instance.
@@ -149,18 +149,18 @@ final class MapStage extends Region {
         failure = newFailure;
         selected = members;
         marked = instance;
-        look();
+        applyCamera();
     }
 
     void lift(@Nullable String member) {
         lifted = member;
         hideLiftedEdges();
-        look();
+        applyCamera();
     }
 
     void showArrivals(Map<String, Integer> newArrivals) {
         arrivals = Map.copyOf(newArrivals);
-        look();
+        applyCamera();
     }
 
     /// Returns the position of the member card at a point in this region's coordinates, if any.
@@ -230,10 +230,10 @@ final class MapStage extends Region {
         if (fitted) {
             camera = Camera.fit(layout, getWidth(), getHeight());
         }
-        look();
+        applyCamera();
     }
 
-    private void look() {
+    private void applyCamera() {
         transform.setToTransform(
                 camera.zoom(), 0, camera.offsetX(), 0, camera.zoom(), camera.offsetY());
         var detail = Detail.at(camera.zoom());

@@ -90,7 +90,8 @@ final class RollingSession {
                 found -> {
                     endLoading();
                     if (first) {
-                        found.filter(saved -> !saved.hasEnded()).ifPresent(this::greet);
+                        found.filter(saved -> !saved.hasEnded())
+                                .ifPresent(this::resumeOrAnnounceSavedRun);
                     }
                 },
                 refusals -> {
@@ -110,7 +111,7 @@ final class RollingSession {
         }
     }
 
-    private void greet(RunState saved) {
+    private void resumeOrAnnounceSavedRun(RunState saved) {
         if (saved.status() == Status.ELSEWHERE) {
             tell(Tone.ACCENT, Phrase.of("rolling.elsewhere"));
         } else if (saved.status() == Status.INTERRUPTED && context.readOnly().getAsBoolean()) {

@@ -38,7 +38,7 @@ final class CephHealthCheck implements HealthCheck {
                 }
                 complaints(run, status);
                 status.members().forEach(member -> member(run, status, member));
-                spare(run, status);
+                checkRedundancy(run, status);
             }
         }
     }
@@ -83,7 +83,7 @@ final class CephHealthCheck implements HealthCheck {
     /// Warns if the loss of one more member would leave Ceph too few data copies or no monitor
     /// quorum. Ceph serves data while at least half of its copies are up; OSDs that are down cost a
     /// copy only until it is rebuilt elsewhere.
-    private static void spare(CheckRun run, CephStatus status) {
+    private static void checkRedundancy(CheckRun run, CephStatus status) {
         boolean degraded =
                 status.checks().stream().anyMatch(one -> MISSING_COPIES.contains(one.code()));
         long down = status.members().stream().filter(one -> one.osdsUp() < one.osds()).count();

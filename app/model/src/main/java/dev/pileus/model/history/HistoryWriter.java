@@ -78,7 +78,7 @@ final class HistoryWriter {
             }
             if (file.isOff()) {
                 end(now, Ending.TURNED_OFF);
-                rest(Status.OFF);
+                idleAndReleaseLock(Status.OFF);
             } else if (period != null) {
                 extend(period, now, image, events);
             } else {
@@ -101,7 +101,7 @@ final class HistoryWriter {
         period = null;
         unended = 0;
         failed = Instant.EPOCH;
-        rest(Status.WAITING);
+        idleAndReleaseLock(Status.WAITING);
     }
 
     void close(Instant now) {
@@ -122,7 +122,7 @@ final class HistoryWriter {
             return;
         }
         if (!(image.link() instanceof Link.Connected) || !image.pending().isEmpty()) {
-            rest(Status.WAITING);
+            idleAndReleaseLock(Status.WAITING);
             return;
         }
         if (!lock.acquire()) {
@@ -175,7 +175,7 @@ final class HistoryWriter {
         }
         if (image.link() instanceof Link.Interrupted) {
             end(now, Ending.LINK_LOST);
-            rest(Status.WAITING);
+            idleAndReleaseLock(Status.WAITING);
         }
     }
 
@@ -191,7 +191,7 @@ final class HistoryWriter {
     }
 
     /// Sets an idle status and releases the writer lock, so that another console can record.
-    private void rest(Status reason) {
+    private void idleAndReleaseLock(Status reason) {
         status = reason;
         lock.release();
     }
@@ -219,7 +219,7 @@ final class HistoryWriter {
             fault = Optional.of(lasting);
         }
         failed = now;
-        rest(Status.FAILING);
+        idleAndReleaseLock(Status.FAILING);
     }
 
     /// If the file exceeds its size limit, repeatedly deletes the oldest tenth of the recorded time

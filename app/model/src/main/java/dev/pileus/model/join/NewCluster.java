@@ -45,10 +45,10 @@ public record NewCluster(
     public Map<String, Map<String, String>> devices() {
         var devices = new LinkedHashMap<String, Map<String, String>>();
         if (!root.isEmpty()) {
-            devices.put("root", sorted("path", "/", "pool", root, "type", "disk"));
+            devices.put("root", orderedMap("path", "/", "pool", root, "type", "disk"));
         }
         if (!bridge.isEmpty()) {
-            devices.put("eth0", sorted("name", "eth0", "network", bridge, "type", "nic"));
+            devices.put("eth0", orderedMap("name", "eth0", "network", bridge, "type", "nic"));
         }
         return devices;
     }
@@ -58,10 +58,10 @@ public record NewCluster(
         var document = new LinkedHashMap<String, Object>();
         document.put("config", config());
         if (!pool.isEmpty()) {
-            document.put("storage_pools", List.of(sorted("name", POOL, "driver", pool)));
+            document.put("storage_pools", List.of(orderedMap("name", POOL, "driver", pool)));
         }
         if (!bridge.isEmpty()) {
-            document.put("networks", List.of(sorted("name", bridge, "type", "bridge")));
+            document.put("networks", List.of(orderedMap("name", bridge, "type", "bridge")));
         }
         if (!devices().isEmpty()) {
             var profile = new LinkedHashMap<String, Object>();
@@ -77,7 +77,7 @@ public record NewCluster(
     }
 
     /// Builds a map from alternating keys and values, preserving their order.
-    private static Map<String, String> sorted(String... pairs) {
+    private static Map<String, String> orderedMap(String... pairs) {
         var map = new LinkedHashMap<String, String>();
         for (int index = 0; index < pairs.length; index += 2) {
             map.put(pairs[index], pairs[index + 1]);

@@ -37,8 +37,8 @@ record GroupEditTask(GroupEdit edit) implements Task {
         var after = edit.after();
         before.map(ClusterGroup::name)
                 .map(name -> server.groups().get(name).value())
-                .ifPresent(
-                        present -> letGo(server, present, leaving(before, after, present), gone));
+                .ifPresent(present ->
+                        removeMembers(server, present, leaving(before, after, present), gone));
         if (after.isEmpty()) {
             server.groups().delete(edit.name());
             return;
@@ -86,7 +86,7 @@ record GroupEditTask(GroupEdit edit) implements Task {
 
     /// Removes members by updating each one's groups, with `default` as the fallback: the server
     /// would not remove a member from its only group.
-    private void letGo(
+    private void removeMembers(
             ServerApi server, ClusterGroup group, Set<String> leaving, List<String> gone) {
         for (var member : leaving) {
             var others = new TreeSet<>(groups(server, member));

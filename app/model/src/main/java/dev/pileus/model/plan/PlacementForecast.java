@@ -175,7 +175,7 @@ final class PlacementForecast {
     /// still counts twice. The target is certain only if all results agree.
     private Destination byPace(List<String> fitting) {
         var possible =
-                paces(arrivals.size())
+                possibleDoubleCounts(arrivals.size())
                         .mapToObj(lingering -> lightest(fitting, lingering).getFirst())
                         .distinct()
                         .toList();
@@ -207,7 +207,7 @@ final class PlacementForecast {
 
     /// Returns the possible numbers of recent arrivals that are still counted twice. The likeliest,
     /// one, comes first: only the last migration has just ended when the next target is chosen.
-    static IntStream paces(int arrivals) {
+    static IntStream possibleDoubleCounts(int arrivals) {
         int most = Math.min(arrivals, LINGERING);
         int likeliest = Math.min(most, 1);
         return IntStream.concat(

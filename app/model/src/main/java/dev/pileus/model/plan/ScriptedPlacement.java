@@ -62,7 +62,7 @@ final class ScriptedPlacement {
             this.request = request;
             this.eligible = eligible;
             var course = courses.getFirst();
-            likeliest = start.after(course, paces(course).getFirst());
+            likeliest = start.after(course, possibleDoubleCounts(course).getFirst());
             first = session.run(request, eligible, likeliest);
             add(course, first);
         }
@@ -96,7 +96,7 @@ final class ScriptedPlacement {
         private void tryPaces() {
             for (var course : courses) {
                 var orders = new HashSet<List<String>>();
-                for (int pace : paces(course)) {
+                for (int pace : possibleDoubleCounts(course)) {
                     var now = start.after(course, pace);
                     boolean fresh = !session.hasStepsToSpare() || orders.add(order(now));
                     if (!now.equals(likeliest) && (fresh || basis.contains(Basis.PENDING))) {
@@ -258,10 +258,10 @@ final class ScriptedPlacement {
 
     /// Returns the possible numbers of recent moves that the server still counts twice in the
     /// members' instance counts, the likeliest first.
-    private List<Integer> paces(PredictedMoves course) {
+    private List<Integer> possibleDoubleCounts(PredictedMoves course) {
         return rules.placesScriptedInTurn()
                 ? List.of(0)
-                : PlacementForecast.paces(course.size()).boxed().toList();
+                : PlacementForecast.possibleDoubleCounts(course.size()).boxed().toList();
     }
 
     private static PlacementPrediction prediction(Attempts attempts, Eligibility members) {

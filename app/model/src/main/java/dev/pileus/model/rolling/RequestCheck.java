@@ -42,7 +42,11 @@ final class RequestCheck {
                 "rollingrun.obstacle.destination",
                 reached,
                 one -> hasNoDestination(request, one));
-        add(problems, "rollingrun.obstacle.name", members, one -> !staysText(request, one));
+        add(
+                problems,
+                "rollingrun.obstacle.name",
+                members,
+                one -> !isSafeFromShellInjection(request, one));
         reached.stream()
                 .collect(
                         Collectors.groupingBy(
@@ -73,12 +77,12 @@ final class RequestCheck {
         return host.way() == Way.SSH && Templates.destination(host, member).isEmpty();
     }
 
-    private static boolean staysText(RollingRequest request, MemberRun member) {
+    private static boolean isSafeFromShellInjection(RollingRequest request, MemberRun member) {
         return Templates.hasPlainValues(request.commands().stateDirectory(), member)
                 && Stream.concat(
                                 member.steps().keySet().stream().map(request::template),
                                 Stream.of(request.commands().bootId()))
-                        .allMatch(template -> Templates.staysText(template, member));
+                        .allMatch(template -> Templates.isSafeFromShellInjection(template, member));
     }
 
     private static void add(

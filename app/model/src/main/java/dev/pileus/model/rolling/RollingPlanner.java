@@ -63,7 +63,7 @@ final class RollingPlanner {
                 request.job().turnSteps().isEmpty()
                         ? List.<RollingPlan.Turn>of()
                         : order.all(request.members());
-        present();
+        acceptExistingProblems();
         turns.forEach(turn -> forecast(turn.members()));
         var texts = new PlanNotes(request, image, order.socketMember());
         cautions.addAll(texts.cautions(turns));
@@ -151,7 +151,7 @@ final class RollingPlanner {
 
     /// Warns of absent members and health errors that exist before the run, and records them as
     /// accepted so that they do not pause it.
-    private void present() {
+    private void acceptExistingProblems() {
         if (!request.job().updates()) {
             absences();
         }

@@ -67,7 +67,7 @@ final class Templates {
 
     /// Returns false if a member name or address with special characters would be filled into a
     /// command that calls an interpreter such as `eval` or `ssh`.
-    static boolean staysText(String template, MemberRun member) {
+    static boolean isSafeFromShellInjection(String template, MemberRun member) {
         return hasPlainValues(template, member) || !INTERPRETER.matcher(template).find();
     }
 

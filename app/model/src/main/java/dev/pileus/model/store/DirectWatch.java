@@ -45,7 +45,10 @@ final class DirectWatch {
                     .findFirst()
                     .ifPresent(leader ->
                             forEach(
-                                    round(members, member -> book.dissents(member.serverName())),
+                                    round(
+                                            members,
+                                            member ->
+                                                    book.namesDifferentLeader(member.serverName())),
                                     member -> compare(member, leader.serverName())));
         }
     }

@@ -141,7 +141,7 @@ public final class FreshImage {
         if (listed.size() > 1) {
             var watch = new DirectWatch(source, board, members, DIRECT_TIMEOUT);
             watch.ask();
-            if (listed.stream().anyMatch(one -> members.dissents(one.serverName()))) {
+            if (listed.stream().anyMatch(one -> members.namesDifferentLeader(one.serverName()))) {
                 watch.ask();
             }
         }

@@ -101,7 +101,7 @@ final class MemberObservations {
 
     /// Returns whether the member's last answer named a leader other than the one in the member
     /// list.
-    synchronized boolean dissents(String name) {
+    synchronized boolean namesDifferentLeader(String name) {
         return pages.containsKey(name) && page(name).named.isPresent();
     }
 

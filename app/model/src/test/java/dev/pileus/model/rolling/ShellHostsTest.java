@@ -123,7 +123,8 @@ class ShellHostsTest {
         assertThat(ended)
                 .isEqualTo(new JobState.Ended(0, ("<" + name + ">").repeat(3) + "<10.0.0.7>"));
         assertThat(directory.resolve("made")).doesNotExist();
-        assertThat(Templates.staysText("sh -c 'echo {member}'", member(name))).isFalse();
+        assertThat(Templates.isSafeFromShellInjection("sh -c 'echo {member}'", member(name)))
+                .isFalse();
     }
 
     @ParameterizedTest

@@ -60,7 +60,7 @@ public final class InvitationService {
         this.context = context;
         this.server = context.server();
         this.joins = new JoinRunner(new PlanRunner(server, context.connection()::mark));
-        context.lifetime().follow(context.cluster().image(), this::describeNewcomers);
+        context.lifetime().follow(context.cluster().image(), this::applyJoinPlacements);
     }
 
     void showDatabaseSettings() {
@@ -117,7 +117,7 @@ public final class InvitationService {
         context.shell().actions().run("member.remove", new Entity.Member(name));
     }
 
-    private void describeNewcomers(ClusterImage image) {
+    private void applyJoinPlacements(ClusterImage image) {
         if (context.connection().mark().readOnly()) {
             return;
         }

@@ -113,7 +113,7 @@ final class JoinInputs {
     }
 
     /// Returns whether the target and address that a join from this console needs are filled in.
-    boolean nameTarget() {
+    boolean hasTargetAndAddress() {
         return !target.get().isBlank() && RemoteJoin.isAddress(address.get().strip());
     }
 

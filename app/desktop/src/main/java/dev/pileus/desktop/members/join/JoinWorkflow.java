@@ -28,7 +28,7 @@ import javafx.scene.Node;
 /// The wizard that adds a member: asks for its name and settings, issues a join token and follows
 /// the join.
 final class JoinWorkflow extends WizardWorkflow<JoinPage> {
-    private final ChangeListener<ClusterImage> becoming = (_, _, _) -> lookWhatBecame();
+    private final ChangeListener<ClusterImage> becoming = (_, _, _) -> updateInvitationState();
     private final ObservableValue<ClusterImage> cluster;
     private final InvitationService service;
     private final Connector connector;
@@ -72,7 +72,7 @@ final class JoinWorkflow extends WizardWorkflow<JoinPage> {
         observe(cluster);
         observe(life);
         observe(inputs.way);
-        state().addListener(_ -> lookWhatBecame());
+        state().addListener(_ -> updateInvitationState());
         cluster.addListener(becoming);
     }
 
@@ -89,7 +89,7 @@ final class JoinWorkflow extends WizardWorkflow<JoinPage> {
         service.showDatabaseSettings();
     }
 
-    private void lookWhatBecame() {
+    private void updateInvitationState() {
         if (page() instanceof JoinPage.Join join) {
             life.set(join.progress().life(image()));
         }
@@ -176,7 +176,7 @@ final class JoinWorkflow extends WizardWorkflow<JoinPage> {
             case JoinPage.Join _ ->
                     life.get() == Life.OVER
                             || inputs.way.get() == Way.SANDBOX
-                            || inputs.nameTarget();
+                            || inputs.hasTargetAndAddress();
         };
     }
 

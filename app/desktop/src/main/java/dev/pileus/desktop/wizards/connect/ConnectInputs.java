@@ -122,7 +122,7 @@ final class ConnectInputs {
     }
 
     /// Returns whether the selected trust method has its input: a usable token or a password.
-    boolean introduce() {
+    boolean hasTrustInput() {
         return switch (introduction.get()) {
             case TOKEN -> readTrustToken() instanceof TokenReading.Usable;
             case PASSWORD -> !password.get().isEmpty();

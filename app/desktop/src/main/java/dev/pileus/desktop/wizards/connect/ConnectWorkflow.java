@@ -139,7 +139,7 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
             case ConnectPage.Unlock _ -> !inputs.passphrase.get().isEmpty();
             case ConnectPage.Compare compare -> comparison(compare).allowsToGoOn();
             case ConnectPage.Mismatch _ -> false;
-            case ConnectPage.Trust _ -> inputs.introduce();
+            case ConnectPage.Trust _ -> inputs.hasTrustInput();
             case ConnectPage.Name name -> !inputs.name.get().isBlank() && nameFault(name).isEmpty();
         };
     }
@@ -153,7 +153,7 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
             case ConnectPage.Compare compare ->
                     open(compare.connection().pinned(compare.fingerprint()));
             case ConnectPage.Mismatch _ -> back();
-            case ConnectPage.Trust trust -> introduce(trust.connection());
+            case ConnectPage.Trust trust -> hasTrustInput(trust.connection());
             case ConnectPage.Name(var cluster) -> save(cluster);
         }
     }
@@ -212,7 +212,7 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
                 var token = inputs.token.get();
                 Connector.connection(token)
                         .ifPresentOrElse(
-                                connection -> introduce(connection, token),
+                                connection -> hasTrustInput(connection, token),
                                 () -> fail(ConnectErrors.tokenWithoutAddress()));
             }
         }
@@ -263,9 +263,9 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
                 });
     }
 
-    private void introduce(SavedConnection connection) {
+    private void hasTrustInput(SavedConnection connection) {
         switch (inputs.introduction.get()) {
-            case TOKEN -> introduce(connection, inputs.trustToken.get());
+            case TOKEN -> hasTrustInput(connection, inputs.trustToken.get());
             case PASSWORD -> {
                 var password = inputs.password.get();
                 reach(
@@ -278,7 +278,7 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
         }
     }
 
-    private void introduce(SavedConnection connection, String token) {
+    private void hasTrustInput(SavedConnection connection, String token) {
         reach(introducing(connection), () -> services.connector().openWithToken(connection, token));
     }
 
