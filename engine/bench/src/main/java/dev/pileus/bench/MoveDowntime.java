@@ -26,6 +26,10 @@ record MoveDowntime(Results results, PrintWriter out) {
     /// The number of unmeasured warm-up moves: each of the two members is source and target once.
     private static final int WARM_UP_MOVES = 2;
 
+    /// How long the guest runs before a move. Our engine reads files again that were written in the
+    /// last two seconds, and right after a move that is all of them.
+    private static final Duration UPTIME = Duration.ofSeconds(3);
+
     private static final Duration POLL = Duration.ofMillis(2);
 
     /// The unit of the times in `/proc`.
@@ -110,6 +114,7 @@ record MoveDowntime(Results results, PrintWriter out) {
     }
 
     private Downtime move(Contender contender, Way way) {
+        contender.cluster().client("exec", GUEST, "--", "sleep", "" + UPTIME.toSeconds());
         var instances = contender.client().instances();
         var target = instances.get(PROJECT, GUEST).value().location().equals("m1") ? "m2" : "m1";
         var oldInit = process(contender);
