@@ -36,7 +36,8 @@ public record MemberState(SystemInfo sysinfo, Map<String, PoolUsage> storagePool
         }
     }
 
-    /// The used and total space of a storage pool in bytes, or its used and total inodes.
+    /// The used and total bytes of a storage pool or volume, or a pool's used and total inodes. For
+    /// a volume, `total` is its quota; 0 if it has none.
     public record Usage(long used, long total) {
         static final Usage NONE = new Usage(0, 0);
     }

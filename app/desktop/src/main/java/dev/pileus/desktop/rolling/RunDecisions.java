@@ -13,8 +13,8 @@ import dev.pileus.model.text.Tone;
 import java.util.List;
 import java.util.Optional;
 
-/// Carries out the user's commands for a rolling run (start, resume, retry, skip, stop), and asks
-/// for confirmation if they cannot be undone.
+/// Carries out the user's commands for a rolling run, such as start, resume and stop, and asks for
+/// confirmation if they cannot be undone.
 record RunDecisions(RollingContext context, RollingSession session) {
 
     /// Opens the rolling maintenance wizard, or shows the unfinished run that prevents a new one.

@@ -20,7 +20,8 @@ interface HostRunner {
         /// requested.
         record Fine(String text) implements Reply {}
 
-        /// The host is unreachable, the command has failed, or the host belongs to another member.
+        /// The host cannot be queried (no SSH destination, no shell or no answer), the command has
+        /// failed, or the host belongs to another member.
         record Trouble(Phrase why) implements Reply {}
 
         /// The host responds, but the member to which it belongs cannot be determined.

@@ -39,8 +39,8 @@ public interface MemberHooks {
         return Batch.empty();
     }
 
-    /// Transfers a member's data to other members where possible, before that member is removed
-    /// without force. Runs outside any transaction.
+    /// Copies data that only this member holds, such as images, to other members where possible,
+    /// before the member is removed without force. Runs outside any transaction.
     default void rescue(Member member) {}
 
     /// Returns a description of the member's remaining resources that prevent its removal without

@@ -22,8 +22,8 @@ public final class RemovalService {
         this.hooks = List.copyOf(hooks);
     }
 
-    /// Checks that a member can be removed and returns it. Unless forced, first transfers its data
-    /// to other members where possible.
+    /// Checks that a member can be removed and returns it. Unless forced, first copies the images
+    /// that only it holds to another member, where possible. Instances and volumes are not moved.
     ///
     /// @param force whether to accept the loss of the member's data; the last member still cannot
     ///   be removed

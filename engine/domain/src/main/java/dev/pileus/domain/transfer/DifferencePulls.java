@@ -173,8 +173,8 @@ public final class DifferencePulls {
         }
     }
 
-    /// Sends a volume's current files. On a copy-on-write pool it sends a temporary clone, so that
-    /// the files of a volume in use are consistent.
+    /// Sends a volume's current files. On a copy-on-write pool, where cloning costs nothing, it
+    /// sends a temporary clone, so that the files of a volume in use are consistent.
     public static void sendOwnFiles(Outgoing outgoing, PoolVolume volume, long row, StreamSink sink)
             throws InterruptedException {
         if (!volume.has(PoolFeature.COPY_ON_WRITE)) {

@@ -70,6 +70,7 @@ record BtrfsMount(Path point) {
                 point.toString());
         if (loop) {
             // Tries direct I/O on the loop device, which keeps pages from being cached twice.
+            // Ignores a failure, since the host's file system may not allow it.
             var _ = LOSETUP.attempt("--direct-io=on", loopDevice());
         }
     }

@@ -30,8 +30,8 @@ public final class ImageUploads {
     /// header, which always holds a NUL byte.
     private static final int HEAD = 512;
 
-    /// The size in bytes below which a body is not taken for an image; any compressed archive with
-    /// a `metadata.yaml` is larger.
+    /// The size in bytes below which a body is not taken for an image if its `Content-Type` does
+    /// not tell; any compressed archive with a `metadata.yaml` is larger.
     private static final int SMALLEST_IMAGE = 32;
 
     private final ImageImportService intake;
