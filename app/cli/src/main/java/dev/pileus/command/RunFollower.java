@@ -17,7 +17,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /// Prints the progress of a rolling maintenance run as plain lines until it ends, and prompts the
-/// user at each pause. Without a terminal, a pause ends the command and leaves the run saved.
+/// user at each pause. Without a terminal, a pause ends the command and leaves the run saved,
+/// unless `--wait` applies to it.
 final class RunFollower {
     static final String WAIT_HELP =
             "without a terminal, keep waiting for a member that is overdue or for a step by hand";

@@ -19,7 +19,8 @@ import java.util.concurrent.TimeUnit;
 
 /// Runs one plan, and prints a line whenever the state of one of its rows changes.
 final class TerminalRun implements PlannedChange.Progress {
-    /// How long Ctrl+C waits for the current step, which may have to start an instance again.
+    /// How long Ctrl+C waits for the plan's current step to end; a move, for example, may still
+    /// have to restart the instance that it stopped.
     private static final Duration GRACE = Duration.ofSeconds(45);
 
     private final Invocation invocation;

@@ -63,7 +63,8 @@ final class CommandLineOptions {
         return parse(Optional.empty(), arguments);
     }
 
-    /// Parses the arguments of a console that a driver may operate.
+    /// Parses and checks all arguments, for a console that a development tool may operate through a
+    /// [ConsoleDriver].
     static CommandLineOptions parse(Optional<ConsoleDriver> driver, String... arguments) {
         require(!asksForEngine(List.of(arguments)), NO_ENGINE);
         try {

@@ -110,7 +110,7 @@ public final class Tasks {
             }
         }
 
-        /// Runs the callback, unless the task was cancelled meanwhile.
+        /// Runs the task's success or failure callback, unless the task was cancelled meanwhile.
         void finish(Runnable outcome) {
             synchronized (this) {
                 if (stage != Stage.UNDER_WAY) {

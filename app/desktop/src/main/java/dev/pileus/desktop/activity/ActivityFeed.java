@@ -45,7 +45,8 @@ public final class ActivityFeed {
         showHistory(history.entries());
     }
 
-    /// Returns a trigger for any thread that queues an update, unless one is queued already.
+    /// Returns a thread-safe trigger that queues `update` on the FX thread, unless it is queued
+    /// already.
     private static Runnable coalesced(Runnable update, Lifetime lifetime) {
         var queued = new AtomicBoolean();
         return () -> {
@@ -60,8 +61,8 @@ public final class ActivityFeed {
         };
     }
 
-    /// Replaces the pane's events with the given history entries, so that the pane is bounded like
-    /// the history.
+    /// Replaces the pane's events of this connection with the given history entries. Appending them
+    /// instead would let the pane grow without limit.
     void showHistory(List<HistoryEntry> entries) {
         var clients = Clients.of(cluster.image().get().certificates());
         present =

@@ -231,7 +231,7 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
     }
 
     /// Runs the plan that replaces the certificate. Its cautions count as accepted, since the page
-    /// shows them as doubtful checks.
+    /// has shown them as warnings in its check list.
     private void replace(Page.Check page) {
         var before = Fingerprint.of(page.now());
         var next = page.next();

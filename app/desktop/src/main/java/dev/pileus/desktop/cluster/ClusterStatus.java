@@ -83,8 +83,8 @@ public final class ClusterStatus {
         };
     }
 
-    /// Shows a notice for a lost connection, a lost quorum or a disputed leader. It appears once,
-    /// however many state updates report it.
+    /// Shows a notice for a lost connection, a lost quorum, a disputed leader or stalled
+    /// heartbeats. It appears once, however many state updates report it.
     private void tellOf(ClusterImage image) {
         var met =
                 image.link() instanceof Link.Interrupted lost
@@ -146,7 +146,8 @@ public final class ClusterStatus {
         return new WindowNotice(Tone.DANGER, text, choices);
     }
 
-    /// Shows the original error, and restores the notice that its button has dismissed.
+    /// Shows the full error behind a lost connection. Also restores the "connection lost" notice,
+    /// which a click on its Details button dismisses.
     private void showDetails(Phrase title, Trouble cause) {
         notice.filter(shown -> !shell.notices().contains(shown)).ifPresent(shell.notices()::add);
         shell.explain(new Problem(title, cause.words(), List.of(), Optional.empty()));

@@ -38,8 +38,8 @@ public final class EntitySource implements SearchSource {
     /// itself.
     private static final int FURTHER = 1;
 
-    /// The match distance added if the query names the entity only in part, so that the action
-    /// ranks after the selected entity's actions.
+    /// The match distance added to an action's search hit if the query has only part of the
+    /// entity's name. Such hits then rank after the actions on the selected entity.
     private static final int PARTLY_NAMED = 5;
 
     /// The match distance added if the query does not name the entity at all, so that the action
@@ -177,8 +177,8 @@ public final class EntitySource implements SearchSource {
         private final Messages messages;
         private final Ranking ranking = new Ranking();
 
-        /// Caches matching actions by the query's remaining words, which are the same for most
-        /// entities.
+        /// Caches the matching actions by the query without the words that occur in an entity's
+        /// name. That remainder is the same for most entities.
         private final Map<SearchQuery, List<Match>> matches = new HashMap<>();
 
         private record Match(Action action, String title, int distance) {}
@@ -280,8 +280,9 @@ public final class EntitySource implements SearchSource {
     /// Selects an entity and opens the inspector, first switching project and view if they do not
     /// show it.
     public static void show(Entity entity, Shell shell) {
-        // Keeps the selected project for images, profiles, networks and volumes of the default
-        // project, which it may share.
+        // Does not switch the project filter for an entity of the default project, other than an
+        // instance: the selected project may use that project's images, profiles, networks and
+        // volumes.
         boolean mayBeShared =
                 !(entity instanceof Entity.Instance) && entity.project().equals(Project.DEFAULT);
         if (!mayBeShared && !shell.projects().shows(entity.project())) {
@@ -290,7 +291,8 @@ public final class EntitySource implements SearchSource {
         if (shell.views().shown().get().filter(view -> appearsIn(entity, view)).isEmpty()) {
             shell.views().show(Kind.of(entity).home());
         }
-        // Selects the pool for a volume, since volumes are listed with their pool.
+        // Selects a volume's storage pool in place of the volume, since volumes are listed with
+        // their pool.
         shell.selection()
                 .select(
                         entity instanceof Entity.Volume volume
