@@ -91,7 +91,8 @@ public record RaftMembers(List<Holder> holders, String newest, String list) {
                 row.get("name").text(), row.get("address").text(), row.get("role").text());
     }
 
-    /// Returns whether the server has reported a number for the newest entry.
+    /// Returns whether the server has reported the position of the member's newest Raft log entry:
+    /// a segment ID, or a term and an index.
     boolean hasNewest() {
         return position().length > 0;
     }

@@ -9,8 +9,8 @@ import dev.pileus.model.text.Remark;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Reports a repair's progress, and makes a retry start from the first step unless the database was
-/// already changed: the daemons may have been started since the earlier attempt stopped them.
+/// A [Progress] that reports no step as done until the database has been changed. A retry before
+/// that point thus repeats all steps, and stops again any daemon that was started in between.
 ///
 /// @param change the step that changes the database
 record RepairProgress(Progress progress, Step change) implements Progress {
@@ -38,8 +38,8 @@ record RepairProgress(Progress progress, Step change) implements Progress {
         return State.DONE.equals(outcome.states().get(step));
     }
 
-    /// Appends the state of the daemons to the outcome's first headline, since a notification shows
-    /// no other remark.
+    /// Appends sentences on the state of the daemons to the headline of the outcome's first remark,
+    /// since a notification shows only that remark.
     static Outcome saying(Outcome outcome, List<Phrase> state) {
         var remarks = new ArrayList<>(outcome.remarks());
         var first = remarks.getFirst();

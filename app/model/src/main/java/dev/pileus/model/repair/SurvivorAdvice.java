@@ -33,8 +33,7 @@ public record SurvivorAdvice(
 
     /// How the recommended survivor was chosen.
     public enum Basis {
-        /// The member has the only inspected copy of the database that is considered, so nothing is
-        /// compared.
+        /// The recommended member was the only candidate, so no database copies were compared.
         ONLY_COPY,
         NEWEST_ENTRY,
         /// A member has reported no Raft log position, so the database role decides: a voter is
@@ -50,8 +49,8 @@ public record SurvivorAdvice(
         var answering = copies.stream().filter(one -> probes.answers(one.member())).toList();
         var candidates = answering.isEmpty() ? copies : answering;
         boolean comparable = candidates.stream().allMatch(one -> one.raft().hasNewest());
-        // Among equal copies, prefers the member that was inspected last, which saves the user a
-        // step.
+        // Among members with equally recent database copies, prefers the one that was inspected
+        // last, which saves the user a step.
         var best =
                 candidates.reversed().stream()
                         .max(comparable ? BEST_LAST : Comparator.comparing(Inspection::isVoter));
@@ -90,7 +89,8 @@ public record SurvivorAdvice(
                 || basis == Basis.ROLE;
     }
 
-    /// Formats the recommendation for a user who has inspected the given member last.
+    /// Formats the recommendation as a remark, which warns if another member's database may be
+    /// newer than that of `inspected`, the member that the user inspected last.
     public Remark remark(String inspected) {
         var details = new ArrayList<Phrase>();
         member.ifPresent(best -> {

@@ -10,8 +10,7 @@ import dev.pileus.model.store.Entity;
 import dev.pileus.trust.Fingerprint;
 import dev.pileus.trust.IdentityPem;
 
-/// A change of which servers form the cluster, other than the removal of a member, or of the
-/// certificate that they share.
+/// A request to form a cluster, replace the cluster certificate or revoke a join token.
 public sealed interface ClusterRequest extends ChangeRequest {
     @Override
     default boolean needsAdministrator() {
@@ -19,7 +18,7 @@ public sealed interface ClusterRequest extends ChangeRequest {
     }
 
     /// Makes a standalone server the first member of a cluster. The server then presents a new
-    /// certificate, which goes to the context's listener.
+    /// certificate, which is passed to [PlanningContext#certificateListener()].
     record Form(NewCluster wanted) implements ClusterRequest {
         @Override
         public Entity subject() {
@@ -32,8 +31,9 @@ public sealed interface ClusterRequest extends ChangeRequest {
         }
     }
 
-    /// Replaces the cluster certificate. Needs a context with a certificate client. Never prints
-    /// the key.
+    /// Replaces the cluster certificate. The plan is blocked unless the [PlanningContext] has a
+    /// `CertificateChange.Client`, which makes the console trust the new certificate. Never prints
+    /// the private key.
     ///
     /// @param before the fingerprint of the current cluster certificate
     record ReplaceCertificate(Fingerprint before, IdentityPem next) implements ClusterRequest {

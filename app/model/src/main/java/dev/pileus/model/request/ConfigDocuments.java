@@ -20,10 +20,10 @@ import java.util.function.Supplier;
 public final class ConfigDocuments {
     private ConfigDocuments() {}
 
-    /// Returns the document of an entity; empty if it has none.
+    /// Returns the editable YAML configuration of an entity; empty if its kind has none.
     ///
-    /// @param server is only read
-    /// @param send runs the request of a write; blocks, and throws if it fails
+    /// @param server used only to read the configuration
+    /// @param send runs the request that saves an edit; blocks, and throws if it fails
     public static Optional<YamlDocument<?>> of(
             Entity entity, ServerApi server, Consumer<ConfigChange> send) {
         return Optional.ofNullable(

@@ -119,11 +119,12 @@ public sealed interface VolumeRequest extends ChangeRequest {
         }
     }
 
-    /// Takes snapshots of several volumes, moves or deletes them. A move skips those that are on
-    /// the member already.
+    /// Applies one action to several volumes: snapshot, move or delete. A move skips the volumes
+    /// that are already on the target member.
     ///
     /// @param volumes at least one
-    /// @param target the name of the snapshots, or the member; empty for a deletion
+    /// @param target the snapshot name for a snapshot, the member name for a move, empty for a
+    ///     deletion
     record Batch(Kind kind, List<Entity.Volume> volumes, String target) implements VolumeRequest {
         public Batch {
             if (kind != Kind.SNAPSHOT && kind != Kind.MOVE && kind != Kind.DELETE) {

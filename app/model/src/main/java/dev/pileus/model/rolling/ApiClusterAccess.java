@@ -273,7 +273,8 @@ final class ApiClusterAccess implements ClusterAccess {
 
         @Override
         public void tell(Object row, PlanSheet.State state) {
-            // Ignores the row's state: the activity pane shows the server's operation.
+            // Ignores the progress of the plan's individual steps: the activity pane shows the
+            // server's operation.
         }
     }
 }

@@ -31,8 +31,8 @@ interface ClusterAccess {
         }
     }
 
-    /// Reads the cluster's current state and health. If the cluster cannot be read, the result's
-    /// link is marked as interrupted.
+    /// Reads the cluster's current state and health. If the cluster cannot be read, the returned
+    /// survey reports an interrupted connection.
     RunSurvey survey();
 
     /// Asks a member for its version and process id, at its own address or, if that fails, through

@@ -148,8 +148,9 @@ final class Decisions {
         return true;
     }
 
-    /// Returns whether the amended request changes the host or the boot id command of a step in
-    /// progress, which would look like a reboot or hide a running command.
+    /// Returns whether an amended request changes the host of a step in progress, or the boot id
+    /// command during a reboot. A different boot id would be mistaken for a reboot, and another
+    /// host has no record of the running command.
     private static boolean losesEvidence(
             RollingRequest before, RollingRequest after, MemberRun member) {
         boolean moves =

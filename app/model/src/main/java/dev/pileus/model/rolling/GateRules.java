@@ -82,7 +82,8 @@ final class GateRules {
 
     /// Checks the preconditions immediately before a reboot or a host command.
     ///
-    /// @param acting the members of the current turn that reboot or run the command
+    /// @param acting the members that are about to reboot or run the command
+    /// @param turn all members that are being maintained together, including `acting`
     Gates beforeAction(List<String> acting, List<String> turn) {
         return ifReadable(() -> {
             answer(acting);

@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// The preconditions evaluated from one reading of the cluster. The administrator may override some
-/// unmet ones, but never those on the quorum, on Ceph's needs or on instances that a step would
-/// break.
+/// The preconditions of a rolling maintenance step, evaluated from one reading of the cluster. The
+/// administrator may override some unmet ones, but never those that protect the database quorum,
+/// Ceph's availability or instances that the step would break.
 final class Gates {
     private final RunSurvey survey;
     private final RollingRequest request;
@@ -78,7 +78,10 @@ final class Gates {
         firm |= !gate.isPassed();
     }
 
-    /// Adds an unmet precondition, which the administrator overrides by accepting the given keys.
+    /// Adds an unmet precondition that the administrator may override.
+    ///
+    /// @param keys the identifiers of the problems, which an override records as accepted in the
+    ///     [RunBaseline]; if empty, no override is offered
     void add(Gate gate, Collection<String> keys) {
         gates.add(gate);
         acceptable.addAll(keys);

@@ -62,8 +62,8 @@ public record Hold(
         CONFIRM,
         /// Runs the step again, even if it is a host command or a reboot.
         RETRY,
-        /// Leaves the step out. A member is neither rebooted without its evacuation, nor restored
-        /// after a reboot that was not proven.
+        /// Skips the step and the steps that depend on it: skipping an evacuation also skips the
+        /// reboot, and skipping an ordered but unproven reboot also skips the restore.
         SKIP
     }
 

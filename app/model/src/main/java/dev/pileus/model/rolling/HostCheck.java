@@ -16,7 +16,8 @@ import java.util.function.Predicate;
 /// and again before each command.
 record HostCheck(RunContext context) {
 
-    /// Checks the members that have not been checked yet, and that their boot id can be read.
+    /// Checks for each unchecked member that commands reach its own host and, if the run reboots,
+    /// that the host's boot id can be read.
     boolean advance() {
         var run = context.run();
         var replies =

@@ -264,7 +264,8 @@ final class HostSteps {
                         lost.isEmpty()
                                 ? Phrase.of("rollingrun.hold.slow.detail")
                                 : gates.getFirst().text());
-        // Sorts the choices so that a retry is not the first: the command may still be running.
+        // Sorts the answers offered to the administrator so that `RETRY` is not the first: the
+        // command may still be running.
         var choices = choices(step).stream().sorted().toArray(Choice[]::new);
         return context.await(
                 gates,

@@ -194,8 +194,8 @@ final class Reboots {
                 .with(closed.remarks(), closed.accepts());
     }
 
-    /// Pauses for a manual step and resets the wait, so that the reboot timeout counts from when
-    /// the member was last seen up.
+    /// Pauses for a manual step and restarts the reboot timeout, so that the time spent waiting for
+    /// the administrator does not count against the member's return.
     private boolean manual(Hold hold) {
         context.hold(hold);
         context.journal().show(RunDraft::notWaiting);

@@ -86,8 +86,9 @@ final class RollingPlanner {
                 request,
                 turns,
                 members,
-                // Omits the passed checks if there are obstacles: they count absent members as
-                // accepted, which holds only for a run that can start.
+                // Omits the passed checks if the run cannot start: they ignore members that are
+                // already offline or evacuated, which the administrator accepts only by starting
+                // the run.
                 checks.stream().filter(gate -> all.isEmpty() || !gate.isPassed()).toList(),
                 all,
                 List.copyOf(cautions),

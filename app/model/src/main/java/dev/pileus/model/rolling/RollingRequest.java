@@ -76,7 +76,7 @@ public record RollingRequest(
         }
     }
 
-    /// How many members are taken out of service at a time.
+    /// How many members are maintained at a time.
     public enum Pace {
         ONE_AT_A_TIME,
         /// Maintains a whole failure domain at a time, or as much of it as quorum and capacity

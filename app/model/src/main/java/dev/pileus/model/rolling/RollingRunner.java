@@ -69,7 +69,7 @@ public final class RollingRunner implements RollingControl {
             this(List.of(new Remark(Tone.DANGER, why)));
         }
 
-        /// Returns the reasons; at least one.
+        /// Returns the reasons why the request was refused or has failed; at least one.
         public List<Remark> remarks() {
             return remarks;
         }
@@ -133,12 +133,13 @@ public final class RollingRunner implements RollingControl {
         return VersionReader.read(cluster, image);
     }
 
-    /// Starts a run whose plan the administrator has seen, with its cautions and its
-    /// acknowledgement. Returns once the run is saved and its marker profile locks the cluster.
+    /// Starts a run. The administrator must have seen the plan's cautions and ticked its
+    /// confirmation statement, if it has one. Returns once the run is saved and its marker profile
+    /// locks the cluster.
     ///
     /// @param production whether the administrator has confirmed that a production cluster is meant
     /// @throws RefusedException if the plan has obstacles, the connection's read-only or production
-    ///   mark forbids it, or another run has not ended
+    ///     mark forbids it, or another run has not ended
     @Override
     public synchronized void start(RollingPlan plan, boolean production) {
         if (!plan.canStart()) {
@@ -186,8 +187,8 @@ public final class RollingRunner implements RollingControl {
         }
     }
 
-    /// Continues the saved run with [#attach], and also ends its pause if `RESUME` is among the
-    /// choices.
+    /// Continues executing the saved run. If it is paused and the pause offers the answer `RESUME`,
+    /// gives that answer.
     public synchronized void resume() {
         attach();
         state().flatMap(RunState::hold)

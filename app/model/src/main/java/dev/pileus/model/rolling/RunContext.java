@@ -74,7 +74,7 @@ record RunContext(
 
     /// Saves a change to the run's state, and ends any wait or pause.
     ///
-    /// @return true, the result of a step that has made progress
+    /// @return always true, so that a step can return it to report progress
     boolean advance(Consumer<RunDraft> change) {
         journal.save(draft -> {
             draft.proceed();
@@ -153,8 +153,8 @@ record RunContext(
         return new CephGates(this);
     }
 
-    /// Returns the pause for a connection whose read-only or production mark forbids changes, for
-    /// use where no preconditions can be evaluated.
+    /// Returns the [Hold] that pauses the run because the connection is marked read-only or
+    /// production. Used by steps that skip the usual precondition checks.
     Hold marksHold(List<Remark> refusals) {
         var reason = refusals.getFirst();
         return cluster.refusals(true).isEmpty()

@@ -88,8 +88,8 @@ final class RunDraft {
         waiting = Optional.empty();
     }
 
-    /// Sets the status to `RUNNING`, after a step has made progress or the administrator has
-    /// answered.
+    /// Sets the status to `RUNNING` and ends any pause or wait, after a step has made progress or
+    /// the administrator has answered.
     void proceed() {
         status(RunState.Status.RUNNING);
     }

@@ -154,8 +154,9 @@ final class RunMachine implements AutoCloseable {
         });
     }
 
-    /// Runs the update command on the hosts. Skips the preconditions once the update has begun: the
-    /// API may be down until the other members are updated too.
+    /// Runs the update command on the hosts. Skips the preconditions once the update has begun,
+    /// since the API may be down until the other members are updated too; a retry before any daemon
+    /// has changed its version checks them again.
     private boolean update() {
         if (!hasUpdateBegun(context.run()) || isRetryFromTheStart()) {
             return commands.advance(Step.UPDATE, () -> rules().beforeUpdate());

@@ -129,8 +129,8 @@ public record RunState(
     /// Returns whether the last step is recent enough for the run to resume without asking the
     /// administrator. Later, the agreed maintenance window may be over.
     public boolean isRecent(Instant now) {
-        // Uses the absolute difference: a step far in the future means that the clock was changed,
-        // so its age is unknown.
+        // Compares the absolute time between the last step and now: a step far in the future means
+        // that the clock was changed, so its age is unknown.
         return Duration.between(lastStepAt(), now).abs().compareTo(RECENT) <= 0;
     }
 

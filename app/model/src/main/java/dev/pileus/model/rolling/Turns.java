@@ -58,7 +58,7 @@ final class Turns implements AutoCloseable {
             return context.passes(gates, List.of(), first);
         }
         var survey = gates.survey();
-        // Clears any Ceph `noout` flag that a skipped turn has left set.
+        // Clears any Ceph `noout` flag that is still set for members whose maintenance was skipped.
         context.ceph().clearNoout(survey.image());
         var order = new TurnOrder(run.request(), survey, TurnOrder.unproven(run.members()));
         var left =
@@ -76,8 +76,8 @@ final class Turns implements AutoCloseable {
         if (!context.passes(context.beforeTurn(gates, names), names, first)) {
             return false;
         }
-        // Rereads the run's state: the administrator may have requested a pause or approvals while
-        // the cluster was being read.
+        // Rereads the run's state: while the cluster was being read, the administrator may have
+        // requested a pause or turned on the approval of each member.
         if (context.run().pauseRequested()) {
             return true;
         }

@@ -169,7 +169,8 @@ final class ImageClusterData implements ClusterData {
         var there = index.instancesOn(location);
         var moved = now.moves().newest(Integer.MAX_VALUE);
         RunBudget.step(there.size() + (long) moved.size());
-        // Excludes moved instances from their old location, which can only be the evacuated member.
+        // Omits the instances that the forecast has moved away from the listed member; only the
+        // evacuated member has any.
         var gone =
                 location.isEmpty() || location.equals(now.executing())
                         ? moved.stream().map(InstanceKey::of).collect(Collectors.toSet())

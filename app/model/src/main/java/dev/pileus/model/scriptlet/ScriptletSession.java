@@ -41,7 +41,8 @@ public final class ScriptletSession {
 
     /// The inputs on which the result of a scriptlet run depends.
     public enum Basis {
-        /// The result depends on the candidate members, and therefore perhaps on their order.
+        /// The scriptlet's choice of a target depends on the candidate members, and therefore
+        /// perhaps on their order.
         MEMBERS,
         INSTANCES,
         /// The result depends on the number of instances that are being created.
@@ -139,9 +140,9 @@ public final class ScriptletSession {
         }
     }
 
-    /// Returns the member that the scriptlet chose or, if it chose none, the least loaded
-    /// candidate. For a move, that fallback excludes the instance's own member, which runs the
-    /// scriptlet.
+    /// Returns the member that the scriptlet chose or, if it chose none, the candidate with the
+    /// fewest instances. For a move, that fallback excludes the instance's own member, which runs
+    /// the scriptlet.
     private static Optional<String> target(
             ScriptletResult result,
             PlacementRequest request,

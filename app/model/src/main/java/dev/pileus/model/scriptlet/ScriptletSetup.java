@@ -30,8 +30,8 @@ public record ScriptletSetup(String source, long steps, boolean keepsLog) {
         return new ScriptletSetup(source, PLAN_STEPS, false);
     }
 
-    /// Returns a setup with the large step budget of a trial, which keeps the log and needs a
-    /// background thread.
+    /// Returns the setup for a test run of a scriptlet that the user starts. It keeps the log and
+    /// may run for seconds, so use it on a background thread.
     public static ScriptletSetup forTrial(String source) {
         return new ScriptletSetup(source, TRIAL_STEPS, true);
     }

@@ -5,8 +5,8 @@ public enum Uncertainty {
     /// The scriptlet reads load, free memory or other figures that change before the server runs
     /// it.
     FIGURES,
-    /// The scriptlet's choice depends on the order of members with equally many instances, which
-    /// Incus does not keep among more than twelve candidates.
+    /// The scriptlet's choice depends on the order of candidates with equal instance counts. That
+    /// order is unpredictable with more than twelve candidates, since Incus' sort is then unstable.
     TIES,
     /// The scriptlet's choice depends on where other instances are, and the server may move several
     /// at once.

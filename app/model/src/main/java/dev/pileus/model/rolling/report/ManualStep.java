@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// A command that the administrator has to run by hand, with the members that it is the same for.
+/// A command that the administrator has to run by hand, and the members on whose hosts it must run.
 public record ManualStep(List<String> members, String command) {
     public ManualStep {
         members = List.copyOf(members);

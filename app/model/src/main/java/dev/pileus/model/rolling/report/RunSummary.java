@@ -49,8 +49,8 @@ public record RunSummary(RunState run) {
                 });
     }
 
-    /// Returns the steps to show as columns: the per-member steps such as evacuate and reboot
-    /// during that phase, otherwise the check, backup and update steps.
+    /// Returns the steps to show as table columns: evacuate, reboot and the like while the members
+    /// are maintained one after the other; before that, the check, backup and update steps.
     public List<Step> columns() {
         if (run.phase() == Phase.TURNS) {
             return run.request().job().turnSteps();
