@@ -154,8 +154,8 @@ final class SettingField {
 
     private void show(SettingsEditor.State state) {
         var value = state.value(member, key.name());
-        // Keeps the text of a focused field that equals the key's default: it is not an edit, but
-        // may be the start of one.
+        // Does not overwrite a focused field in which the user has typed the default value of an
+        // unset key: that is no edit, but may be the start of a longer value.
         if (!value.equals(typed())
                 && !(input.isFocused() && ServerKeys.same(key.name(), value, typed()))) {
             replacing = true;

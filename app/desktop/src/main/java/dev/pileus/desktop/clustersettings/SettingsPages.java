@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 
-/// Builds the content of each settings tab, depending on the keys that the server supports.
+/// Builds the content of each settings tab, depending on the server's keys, on whether it is
+/// clustered, and on the client's rights.
 final class SettingsPages {
 
     private final ClusterContext context;

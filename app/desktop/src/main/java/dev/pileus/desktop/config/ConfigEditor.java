@@ -217,7 +217,8 @@ public final class ConfigEditor implements Content {
                     .collect(Collectors.joining("\n"));
         }
 
-        /// Parses the lines in order, skipping malformed ones and those with a blank value.
+        /// Parses a configuration from `KEY=VALUE` lines, keeping their order. Skips malformed
+        /// lines and those with a blank value.
         public static Map<String, String> read(String text) {
             var config = new LinkedHashMap<String, String>();
             for (var line : text.lines().toList()) {

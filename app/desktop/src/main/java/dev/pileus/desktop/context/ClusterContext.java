@@ -56,7 +56,8 @@ public record ClusterContext(
         return new StockCommands(image().server().product(), remote);
     }
 
-    /// Returns the context for previews of plans.
+    /// Returns the basic inputs for computing a change plan: the cluster's remote name, but no
+    /// volumes or image sources.
     public PlanningContext planning() {
         return PlanningContext.of(remote);
     }

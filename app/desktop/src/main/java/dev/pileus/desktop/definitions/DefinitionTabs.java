@@ -217,7 +217,10 @@ public final class DefinitionTabs {
         return usage.total() == 0 ? 0 : (double) usage.used() / usage.total();
     }
 
-    /// Returns a list that is reloaded whenever `cause` yields a new value for the cluster state.
+    /// Returns the rows of an inspector tab, such as a pool's usage by member or an image's
+    /// aliases, loaded in the background.
+    ///
+    /// @param cause extracts the part of the cluster state whose change reloads the rows
     private <T> Node list(
             Function<ClusterImage, ?> cause,
             Supplier<List<T>> read,

@@ -40,7 +40,8 @@ final class HealthRows {
         add(text, () -> label(text, "health-heading"));
     }
 
-    /// Shows the added rows in place of the earlier ones, and hides a section without any.
+    /// Replaces the section's displayed rows with those queued by [#add] since the last commit.
+    /// Hides the section if there are none.
     void commit() {
         var rows = List.copyOf(next.values());
         var children = box.getChildren();
