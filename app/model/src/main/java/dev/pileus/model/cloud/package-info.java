@@ -1,5 +1,5 @@
-/// What the console shows and decides while it builds a cluster from servers nearby: the search,
-/// the choices, their review and the progress of the build.
+/// The model of the wizard that builds a cluster from nearby servers: the search for servers, the
+/// user's settings for the new cluster, their review and the progress of the build.
 @NullMarked
 package dev.pileus.model.cloud;
 

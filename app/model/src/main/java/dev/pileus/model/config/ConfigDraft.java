@@ -83,7 +83,7 @@ public final class ConfigDraft {
         return new ConfigDraft(Base.of(base.version(), wanted));
     }
 
-    /// Reads the server's version into a draft without edits. Blocks.
+    /// Reads the configuration from the server and returns it as a draft without edits. Blocks.
     public ConfigDraft reload(YamlDocument<?> document) {
         return new ConfigDraft(read(document));
     }

@@ -142,9 +142,9 @@ public final class ClusterConnection implements AutoCloseable {
         return now.at(List.copyOf(endpoints)).marked(mark).trusting(now.pin(), authority);
     }
 
-    /// Returns the certificate authority together with the server name to verify, if it has issued
-    /// the certificate that the server presented last. Reads files, unless that certificate is
-    /// self-signed.
+    /// Checks whether the certificate authority has issued the server's most recent certificate. If
+    /// so, returns the authority together with the server name to verify. Reads files, unless the
+    /// certificate is self-signed.
     static Optional<Authority> vouching(
             Authority authority, ServerApi api, ServerTrust.Renewable trust) {
         var chain = trust.accepted();

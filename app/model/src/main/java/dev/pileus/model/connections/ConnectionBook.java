@@ -284,8 +284,8 @@ public final class ConnectionBook {
                     return new Content(document, Optional.empty());
                 }
             } catch (JacksonException damaged) {
-                // Ignores the syntax error: the file is moved aside below, as is valid JSON with
-                // the wrong structure.
+                // Ignores a JSON syntax error in `connections.json`: the file is then moved aside
+                // as damaged.
             }
             return new Content(JSON.createObjectNode(), Optional.of(DamagedFiles.setAside(file)));
         }

@@ -78,9 +78,9 @@ final class ConnectionEntry {
                         text(authority, SERVER_NAME).orElse("")));
     }
 
-    /// Replaces the endpoints of former members by those of the present ones. Keeps the others,
-    /// such as a load balancer's. If the former members are not known, puts the answering endpoint
-    /// first, since the first one may belong to a member that is gone.
+    /// Replaces the endpoints of former members by those of the present ones, and keeps non-member
+    /// endpoints such as a load balancer's. If the entry does not record which endpoints were
+    /// members, moves `answering` to the front, so that a removed member is not tried first.
     static void writeMembers(List<Endpoint> members, Endpoint answering, ObjectNode entry) {
         var former = entry.path(MEMBERS).valueStream().map(member -> member.asString("")).toList();
         var kept =

@@ -124,8 +124,9 @@ public final class Connector {
             return new Opening.TokenExpired(connection, read.content().expiresAt());
         }
         var pin = connection.pin().orElse(read.issuer());
-        // Accepts a token for a certificate other than the pinned one only if a certificate
-        // authority issued the pinned one, since it may have been renewed.
+        // Rejects a token whose fingerprint differs from the pinned one. The exception is a server
+        // certificate issued by a certificate authority, which may have been renewed since it was
+        // pinned.
         if (!pin.equals(read.issuer()) && connection.authority().serverName().isEmpty()) {
             return new Opening.TokenOfAnotherServer(connection, read.issuer(), pin);
         }
@@ -184,8 +185,9 @@ public final class Connector {
                     case Trouble.NotTrusted(var words) -> {
                         return new Opening.SecretRefused(connection, words);
                     }
-                    // Keeps the refusal and still tries to connect: Incus refuses a client that it
-                    // already trusts with 400, LXD with 409 or 403.
+                    // Still tries to connect although the server refused to add the client
+                    // certificate: it may be trusted already, which Incus reports with 400, and LXD
+                    // with 409 or 403.
                     case Trouble.Refused(var _, var words) -> refusal = Optional.of(words);
                     default -> {
                         return explained(connection, failed);

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
 
-/// Keeps the console's files that cannot be read from being overwritten.
+/// Moves an unreadable file of the console aside, so that the next save does not overwrite it.
 public final class DamagedFiles {
     private DamagedFiles() {}
 

@@ -58,8 +58,9 @@ final class Directory {
                 authority(remote));
     }
 
-    /// Returns the remote's certificate authority if it has a `client.ca`, or if the system's
-    /// authorities have issued its stored server certificate; otherwise `Authority.SYSTEM`.
+    /// Returns the certificate authority to trust for a remote. If the remote has no `client.ca`
+    /// and its stored server certificate fails validation, returns `Authority.SYSTEM`, with which
+    /// only the pinned certificate is accepted.
     private static Authority authority(Remote remote) {
         var authority = remote.authority();
         boolean counts =

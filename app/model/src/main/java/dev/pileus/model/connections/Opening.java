@@ -48,8 +48,8 @@ public sealed interface Opening {
         }
 
         /// Returns whether the server appears to be Incus rather than LXD, which selects the
-        /// commands shown for its administrator. Incus 7 shows an untrusted client no extensions at
-        /// all.
+        /// commands shown for its administrator. Judges by the API extensions; an empty list means
+        /// Incus 7, which hides them from untrusted clients.
         public boolean isIncus() {
             return Capabilities.of(server).appearsToBeIncus();
         }

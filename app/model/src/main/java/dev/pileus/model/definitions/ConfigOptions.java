@@ -32,8 +32,8 @@ public final class ConfigOptions {
                     "bgp.ipv4.nexthop",
                     "bgp.ipv6.nexthop");
 
-    /// The name of the key group that, in LXD's configuration metadata, only network types have; it
-    /// tells them from other entities.
+    /// The name of a key group in LXD's configuration metadata. An entity with this group is a
+    /// network type.
     private static final String LXD_NETWORK_GROUP = "network-conf";
 
     /// Fallback keys for servers without configuration metadata (Incus 6.0, LXD 5.0, older Pileus

@@ -162,8 +162,8 @@ public record DefinitionRequest(
         return settings.entrySet().stream().map(one -> one.getKey() + "=" + one.getValue());
     }
 
-    /// Returns the command for a correction, such as `incus storage set fast source=/dev/sdb
-    /// --target node1`.
+    /// Returns the command that changes the member-specific settings of an unfinished pool or
+    /// network, such as `incus storage set fast source=/dev/sdb --target node1`.
     String correction(StockCommands commands, String member) {
         var more = Stream.concat(settings(member), Stream.of("--target", member));
         return commands.of(kind.command + " set", name, project, more.toArray(String[]::new));

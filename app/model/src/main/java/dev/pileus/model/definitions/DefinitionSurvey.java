@@ -30,8 +30,9 @@ public record DefinitionSurvey(
     }
 
     /// Reads the configuration metadata and the state of an unfinished pool or network; blocks.
-    /// After a failed creation also reads the members' devices: the common settings are then fixed,
-    /// so the wizard opens on the page of the member-specific settings, if there is one.
+    /// After a failed creation only the member-specific settings can be changed, so the wizard
+    /// opens on their page, if there is one; the members' disks and interfaces are then read for
+    /// that page.
     ///
     /// @param begun the unfinished pool or network; empty for a new one
     public static DefinitionSurvey read(

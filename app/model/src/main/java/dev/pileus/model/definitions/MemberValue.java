@@ -9,7 +9,8 @@ import java.util.Set;
 /// The result of validating a member-specific configuration value.
 ///
 /// @param kind the suffix of the message key for the result
-/// @param about the disk's size in bytes, or 0
+/// @param about the size in bytes of the disk that a pool's `source` names, if the verdict is a
+///     warning about its content; otherwise 0
 public record MemberValue(Verdict verdict, String kind, long about) {
     private static final String DEVICES = "/dev/";
     private static final Set<String> NEED_PARENT = Set.of("macvlan", "sriov", "physical");
@@ -92,8 +93,8 @@ public record MemberValue(Verdict verdict, String kind, long about) {
         if (disk.mounted() || disk.readOnly()) {
             return new MemberValue(Verdict.REFUSED, disk.mounted() ? "mounted" : "readOnly", 0);
         }
-        // Treats any other disk as doubtful: Incus 6.0 and LXD 5.0 report neither mounts nor a file
-        // system on a whole disk.
+        // Treats even a writable disk that is not reported as mounted as doubtful: Incus 6.0 and
+        // LXD 5.0 report neither mounts nor a file system on a whole disk.
         var kind = wipes ? "wiped" : disk.partitions().isEmpty() ? "empty" : "partitions";
         return new MemberValue(Verdict.DOUBTFUL, kind, disk.size());
     }

@@ -62,7 +62,8 @@ public record PoolVolumes(ServerApi server, ClusterImage image) {
         }
     }
 
-    /// Returns the names of the projects that have the feature enabled.
+    /// Returns the names of the projects in which a `features.*` key, such as
+    /// `features.storage.volumes`, is enabled.
     private Stream<String> having(String feature) {
         return image.definitions().projects().stream()
                 .filter(project -> project.hasOwn(feature))

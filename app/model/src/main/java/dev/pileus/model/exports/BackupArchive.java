@@ -46,7 +46,8 @@ public record BackupArchive(String name, String type) {
         return read(file, ofVolume, FIRST_ENTRIES, _ -> {});
     }
 
-    /// Reads a backup archive to its end, so that a truncated one is never sent to a server.
+    /// Reads a plain or gzip backup archive to its end, so that a truncated one is not sent to a
+    /// server. Of the other compressions, only xz is checked for truncation, by its footer.
     ///
     /// @param progress receives the number of bytes read so far
     /// @throws FailedException if it is unreadable, incomplete, or no archive of the wanted kind

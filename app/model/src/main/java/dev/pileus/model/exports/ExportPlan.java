@@ -219,8 +219,8 @@ public record ExportPlan(
         private void requireSpace(long total, long done) {
             var folder = file.toAbsolutePath().resolveSibling("").toFile();
             long free = folder.getUsableSpace() + done;
-            // Skips the free-space check if the total size is 0: some network file systems report
-            // no sizes.
+            // Skips the free-space check if the file system reports a capacity of 0, as some
+            // network file systems do.
             if (folder.getTotalSpace() > 0 && total > free) {
                 throw new FailedException(
                         Phrase.of(

@@ -27,8 +27,8 @@ import java.util.function.DoubleConsumer;
 /// Creates an instance or a custom volume from an archive on this computer.
 ///
 /// @param subject the instance or volume to create
-/// @param pool empty to let the server choose that of an instance
-/// @param member empty for the one that receives the request
+/// @param pool the storage pool; for an instance, empty lets the server choose the pool
+/// @param member the target member; empty for the member that receives the request
 public record ImportPlan(
         Entity subject,
         Path file,

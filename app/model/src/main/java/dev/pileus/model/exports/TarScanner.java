@@ -43,11 +43,12 @@ final class TarScanner {
         this.listener = listener;
     }
 
-    /// Returns the text of `backup/index.yaml`. The text is empty if the index may come after the
-    /// entries that were read; the result is absent if the stream is not a backup.
+    /// Returns the text of `backup/index.yaml`, or `Optional.empty()` if the stream is not a
+    /// backup. Returns `""` if the stream looks like a backup but the entry limit is reached
+    /// without finding the index.
     ///
     /// @param entries how many to read at most; with [Long#MAX_VALUE] the index does not end the
-    ///   scan
+    ///     scan
     /// @throws EOFException if the stream is cut off
     /// @throws StreamCorruptedException if a header is malformed
     Optional<String> index(long entries) throws IOException {

@@ -31,9 +31,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Computes [Headroom]. The cluster state has no memory usage per instance, so a member's running
-/// instances are assumed to share all the memory in use there equally, but none needs more than its
-/// `limits.memory`; a virtual machine needs its full limit. Not thread-safe.
+/// Computes [Headroom]. The cluster state has no memory usage per instance, so all the memory in
+/// use on a member is divided among its running instances that can move. None is assumed to need
+/// more than its `limits.memory`; a virtual machine needs its full limit. Not thread-safe.
 final class HeadroomEstimate {
     private static final long MACHINE_DEFAULT = 1L << 30;
     private static final Pattern SIZE = Pattern.compile("(\\d{1,15})(?:([kKMGTP])(i?))?B?");
@@ -120,8 +120,9 @@ final class HeadroomEstimate {
     }
 
     /// Estimates the memory that each moving instance of a member needs, and adds it to `demands`.
-    /// Containers without a limit share the used memory that limits do not account for, but each
-    /// gets at least an equal share of all used memory, since a limit may be far from reached.
+    /// Instances without a memory limit split `used` minus the sum of all limits. Since a limit may
+    /// be far from reached, each of them counts at least `used` divided by the number of moving
+    /// instances.
     private void add(Map<EligibleMembers.Needs, Demand> demands, List<Instance> moving, long used) {
         long unlimited = moving.stream().filter(one -> limit(one).isEmpty()).count();
         long limits = moving.stream().mapToLong(one -> limit(one).orElse(0)).sum();
@@ -149,8 +150,8 @@ final class HeadroomEstimate {
         for (var entry : demands.entrySet()) {
             var demand = entry.getValue();
             var own = targets(Map.of(entry.getKey(), demand));
-            // Considers only the members with the most free memory: each instance, and each earlier
-            // demand, can use up at most one of them.
+            // Limits the candidates to the members with the most free memory: one for each instance
+            // to place, plus one for each member that has been assigned instances already.
             var candidates =
                     own.members().stream()
                             .filter(name -> !leaving.contains(name))

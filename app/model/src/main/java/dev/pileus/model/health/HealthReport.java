@@ -6,8 +6,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// The result of all health checks. A check with findings may also be listed as unchecked, for the
-/// part that it could not see; one that passed or does not apply is listed nowhere else.
+/// The result of all health checks. A check that could inspect only part of the cluster is in
+/// `unchecked` and may also have findings. A check in `passed` or `notApplicable` is in no other
+/// list.
 ///
 /// @param findings those that are not muted, the most serious first; list them by [#groups]
 /// @param capacity one entry per failure domain, by name; empty for a standalone server

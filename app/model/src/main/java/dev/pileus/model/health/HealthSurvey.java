@@ -37,8 +37,8 @@ public record HealthSurvey(
         return new HealthSurvey(members, backups, answer);
     }
 
-    /// Queries every member that is not known to be unresponsive, a few at a time, and counts the
-    /// instances' backups. Blocks.
+    /// Queries every member that is not known to be unresponsive, a few at a time. Where backups
+    /// prevent moves between members, also counts the instances' backups. Blocks.
     ///
     /// @param timeout for each request
     public static HealthSurvey take(

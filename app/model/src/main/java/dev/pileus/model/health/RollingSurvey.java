@@ -56,9 +56,10 @@ final class RollingSurvey {
         backupsDue.clear();
     }
 
-    /// Queries one batch of the members and instances that are due. Blocks.
+    /// Reads one batch of the member details and instance backup counts that are missing or
+    /// outdated. Blocks.
     ///
-    /// @return whether more queries are due already
+    /// @return whether more are waiting to be read
     boolean round(ClusterImage image, Instant now) throws InterruptedException {
         boolean moreMembers = askMembers(image, now);
         return askBackups(image, now) || moreMembers;
@@ -123,8 +124,9 @@ final class RollingSurvey {
                                 !now.isBefore(
                                         backupsDue.getOrDefault(InstanceKey.of(one), Instant.MIN)))
                         .toList();
-        // Counts the backups of very many instances in one round: one database query covers them
-        // all, and a server that refuses it logs a warning each time.
+        // Does not split very many instances into batches, since one database query counts all
+        // their backups. Repeating that query would also make a server that refuses it log a
+        // warning each time.
         boolean atOnce = due.size() > Surveyor.MOST_INSTANCES;
         var round = atOnce ? due : due.subList(0, Math.min(PER_ROUND, due.size()));
         if (!round.isEmpty()) {

@@ -37,8 +37,8 @@ public final class ClusterRecording implements AutoCloseable {
         this.time = time;
     }
 
-    /// Returns whether all parts of the cluster's state have been requested and none is pending, so
-    /// that recording can start.
+    /// Returns whether the server information has been read and no part of the cluster's state is
+    /// still pending, so that recording can start.
     public static boolean canStart(ClusterImage image) {
         return image.isRead() && image.pending().isEmpty();
     }

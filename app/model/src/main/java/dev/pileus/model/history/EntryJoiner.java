@@ -36,8 +36,8 @@ final class EntryJoiner {
     private static final Duration ONE_CHANGE = Duration.ofSeconds(10);
 
     /// The `instance-updated` event. Servers also send it for each instance of a changed profile,
-    /// so it is stored only if the instance itself has changed, or if it times out while no profile
-    /// has changed.
+    /// so it is held back. It is stored when a change of the instance's own values is observed, or
+    /// after 30 seconds if no profile has changed around that time.
     private static final Reported INSTANCE_UPDATED = new Reported("instance-updated");
 
     private final Map<HistorySubject, List<Open>> recent = new LinkedHashMap<>();
@@ -67,7 +67,8 @@ final class EntryJoiner {
     /// Records a lifecycle event, and merges it with a duplicate from another member or with an
     /// observed change that it explains.
     ///
-    /// @param subject the key under which differences name its subject
+    /// @param subject the entity that the event is about, identified as in observed changes: a
+    ///     certificate by its fingerprint, not its display name
     /// @param member the member that sent it
     void hear(Connection database, HistorySubject subject, RecordedEntry event, String member)
             throws SQLException {
@@ -134,14 +135,15 @@ final class EntryJoiner {
             first.entry = EntryTable.save(database, first.entry.with(all));
             first.waitsUntil = now;
         }
-        // Shortens the wait of the other open events: their changes are part of this difference, or
-        // of the very next one.
+        // Gives the entity's other unmatched lifecycle events at most 3 more seconds to be joined:
+        // the values that they changed are among those just observed, or will be observed next.
         var soon = now.plus(DIFFERENCE_WAITS);
         waiting.stream().filter(open -> open.waits(soon)).forEach(open -> open.waitsUntil = soon);
         return true;
     }
 
-    /// Returns the author of the recent events about all objects of a kind, if they have only one.
+    /// Returns the author if all recent lifecycle events for one kind of entity have the same one;
+    /// otherwise `Author.UNKNOWN`.
     Author onlyAuthor(Kind kind) {
         var authors =
                 recent.entrySet().stream()
@@ -170,8 +172,9 @@ final class EntryJoiner {
         }
     }
 
-    /// Closes the entries whose wait for a matching event or difference has ended, and stores the
-    /// `instance-updated` events that were held back.
+    /// Stops joining the lifecycle events and observed changes that are too old to be matched.
+    /// Stores the held-back `instance-updated` events among them, unless a profile change explains
+    /// them.
     void expire(Connection database, Instant now) throws SQLException {
         for (var list : recent.values()) {
             for (var each = list.iterator(); each.hasNext(); ) {
@@ -219,8 +222,9 @@ final class EntryJoiner {
                         || action.equals("instance-restored"));
     }
 
-    /// Returns whether an event repeats the change of an open entry. Each member reports a change
-    /// once, except a creation, which it reports first as pending and then as done.
+    /// Returns whether a lifecycle event is a duplicate of a recent history entry. Each member
+    /// reports a change once, except a creation, which it reports first as pending and then as
+    /// done.
     private static boolean repeats(Open open, RecordedEntry event, String member) {
         var first = open.entry;
         return event.content() instanceof Reported(var action)

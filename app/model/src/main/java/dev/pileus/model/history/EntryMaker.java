@@ -77,7 +77,8 @@ final class EntryMaker {
     }
 
     /// Converts an observed change, such as a new leader, to a history entry. Returns empty for a
-    /// restored connection, which the entry of the recording gap reports.
+    /// lifecycle event, which is recorded separately, and for a restored connection, which the
+    /// entry of the recording gap reports.
     Optional<RecordedEntry> notice(Instant at, Observer.Notice notice, ClusterImage image) {
         Optional<Content> content =
                 switch (notice.occurrence()) {

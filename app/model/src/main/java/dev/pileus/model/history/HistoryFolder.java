@@ -33,7 +33,8 @@ public final class HistoryFolder {
         folder = configuration.resolve("history");
     }
 
-    /// Returns the history of a cluster that has been read. Its file need not exist.
+    /// Returns the history store of a cluster, found by the certificates in `image`, which must
+    /// already hold the server information. The history file need not exist.
     public HistoryStore of(ClusterImage image) {
         var names = names(image);
         return store(first(names.stream()).orElse(digest(names.getFirst())));

@@ -72,8 +72,9 @@ public record HistoryLine(HistoryEntry entry, List<String> locations, List<Strin
                 first, isLocal(first.subject(), locations) ? locations : List.of(), users);
     }
 
-    /// Returns whether the events' locations say where the change took effect. The event of a
-    /// cluster-wide change names only the member that received the request.
+    /// Returns whether a change affects only the members named in its events, rather than the whole
+    /// cluster. The event of a cluster-wide change also names a member, but only as the receiver of
+    /// the request.
     private static boolean isLocal(HistorySubject subject, List<String> locations) {
         return switch (subject.kind()) {
             case INSTANCE, VOLUME, OTHER -> true;

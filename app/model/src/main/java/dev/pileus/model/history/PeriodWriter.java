@@ -27,8 +27,8 @@ final class PeriodWriter {
     /// were missed.
     private static final Duration CATCHING_UP = Duration.ofSeconds(30);
 
-    /// A recording gap shorter than this gets no entry unless something changed in it; such gaps
-    /// occur when another console takes over.
+    /// A recording gap shorter than this gets no entry if nothing changed in it and the previous
+    /// console was closed or killed; such gaps occur when another console takes over.
     private static final Duration SHORTEST_GAP = Duration.ofSeconds(2);
 
     /// The maximum number of differences that the entry of a recording gap lists.
@@ -71,8 +71,8 @@ final class PeriodWriter {
         var previous = PeriodTable.last(database);
         id = PeriodTable.begin(database, start);
         maker.learnNames(image);
-        // Primes the observer with the current leader and the failed operations, which the previous
-        // period may have recorded already.
+        // Takes the current leader and the already failed operations as the baseline, without
+        // recording them: the previous recording period may have done so.
         observer.look(new ClusterUpdate(image, ClusterDelta.between(image, image)));
         for (var tracker : trackers) {
             var differences = tracker.look(database, image);
@@ -130,7 +130,8 @@ final class PeriodWriter {
         joiner.expire(database, now);
     }
 
-    /// Stores the lifecycle events that are still held back to be joined with changed values.
+    /// Stores the `instance-updated` events that were held back until the instance's changed
+    /// settings are seen, since the recording period ends.
     void end(Connection database) throws SQLException {
         joiner.expire(database, Instant.MAX);
     }

@@ -40,8 +40,8 @@ public record ExpectedMember(
                             placement.map(JoinPlacement::groups).orElse(List.of(DEFAULT)),
                             Optional.of(token)));
         }
-        // Adds the servers whose certificate is already trusted: the first step of a join uses up
-        // the token.
+        // Also lists as expected the servers that are in the middle of joining. Their token is used
+        // up, so they are recognised by their certificate in the trust store.
         placements.values().stream()
                 .filter(placement -> placement.certificate(image.certificates()).isPresent())
                 .map(placement ->

@@ -94,8 +94,8 @@ public record JoinPlacement(
     public enum Use {
         /// Applies the placement later: the member is still joining, or is offline.
         LATER,
-        /// Applies the placement at once: the member still has the default failure domain and
-        /// group.
+        /// Applies the placement at once: the member has joined and still has the default failure
+        /// domain and group, so no other assignment is overwritten.
         NOW,
         /// Never applies the placement: the member was already assigned another failure domain or
         /// other groups.

@@ -55,7 +55,8 @@ record JoinPlan(String key, String name, Task task, List<Remark> obstacles, bool
                 wanted.clears());
     }
 
-    /// Plans to give a new member its failure domain and groups, and to delete the placement.
+    /// Plans to give a new member the failure domain and groups that were stored for it in the
+    /// server configuration, and then to delete that configuration key.
     static JoinPlan assign(JoinPlacement placement, Consumer<ClientException> failed) {
         return new JoinPlan(
                 "join.plan.assign.",

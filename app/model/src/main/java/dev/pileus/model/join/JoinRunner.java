@@ -15,8 +15,9 @@ import java.util.Optional;
 /// Runs the plans that add a member through the [PlanRunner], and returns what they produce. All
 /// methods block. Thread-safe.
 public final class JoinRunner {
-    /// The consent used to apply or delete a stored placement without asking: the user confirmed it
-    /// together with its join token, possibly in another console.
+    /// The confirmation for a production cluster, given without asking the user when the failure
+    /// domain and groups stored for a joining server are applied or deleted. The user confirmed
+    /// them when the join token was issued, possibly in another console.
     private static final Consent WITH_TOKEN = Consent.NONE.onProduction();
 
     private final PlanRunner runner;
