@@ -116,7 +116,8 @@ public final class SnapshotTab {
         return button;
     }
 
-    /// Returns the request that restores a snapshot or, for any other kind, deletes it.
+    /// Returns the request that restores an instance snapshot if `kind` is `REVERT`, and otherwise
+    /// the request that deletes it.
     static InstanceRequest request(InstanceEdit.Kind kind, InstanceKey instance, String snapshot) {
         return kind == InstanceEdit.Kind.REVERT
                 ? new InstanceRequest.Revert(instance, snapshot)

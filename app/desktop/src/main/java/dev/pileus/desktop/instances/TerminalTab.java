@@ -38,8 +38,8 @@ final class TerminalTab {
 
     /// Creates the content of a terminal tab, without connecting yet.
     ///
-    /// @param shown closes the session when it ends
-    /// @param ended is run when the shell has ended
+    /// @param shown the lifetime of the tab; its end closes the shell session
+    /// @param ended is run when the shell has exited
     TerminalTab(
             ClusterContext context, InstanceKey instance, Tab tab, Lifetime shown, Runnable ended) {
         this.context = context;

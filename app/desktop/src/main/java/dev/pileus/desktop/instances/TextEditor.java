@@ -24,8 +24,8 @@ final class TextEditor {
         this.settled = area.getText();
     }
 
-    /// Creates an editor; empty if the text area would alter the text. It drops control characters,
-    /// such as the CR of Windows line endings.
+    /// Creates an editor for a text. Returns empty if the text has control characters that a JavaFX
+    /// text area drops, such as the CR of Windows line endings.
     static Optional<TextEditor> of(
             String path, String text, Messages messages, Runnable back, Runnable save) {
         var area = new TextArea(text);

@@ -18,7 +18,8 @@ final class TextFile {
     sealed interface Content {
         record Text(String text) implements Content {}
 
-        /// Any data that is larger than 1 MiB or not valid UTF-8.
+        /// The content of a file that cannot be edited as text, because it is larger than 1 MiB or
+        /// not valid UTF-8.
         record NoText() implements Content {}
     }
 

@@ -52,8 +52,10 @@ final class CardTexts {
     }
 
     /// Returns a map lane's summary: the numbers of members, members in maintenance, voters and
-    /// expected members. Shows instead how many members do not answer, if any, or else that the
-    /// quorum depends on the lane.
+    /// expected members.
+    ///
+    /// If some members do not answer, their number replaces the summary. Otherwise, if the quorum
+    /// depends on the lane and no server is expected in it, a warning replaces it.
     String lane(MapLayout.Lane lane) {
         var silent = lane.silent();
         if (silent > 0) {
@@ -143,7 +145,8 @@ final class CardTexts {
 
     /// Returns the status of a member in maintenance, which always says whether the member answers.
     ///
-    /// @param returned whether the member has failed a probe before
+    /// @param returned whether the member was unreachable earlier in this maintenance; if it
+    ///     answers now, the text says "answers again"
     String inMaintenance(CardContent card, boolean returned) {
         if (card.presence().reachability().hasFailed()) {
             return condition(card);

@@ -44,8 +44,9 @@ final class EdgeRoutes {
         return routes;
     }
 
-    /// Orders replication edges that share a side of the leader's card so that they do not cross:
-    /// first those to the leader's own row, from near to far, then the others from far to near.
+    /// Orders the replication edges that leave the leader's card on the same side and turn the same
+    /// way, so that they do not cross: first those to the leader's own row, from near to far, then
+    /// the others from far to near.
     private static Comparator<Edge> nested() {
         return Comparator.comparing((Edge edge) -> rows(edge) != 0)
                 .thenComparingDouble(edge -> Math.abs(across(edge)) * (rows(edge) == 0 ? 1 : -1));

@@ -67,8 +67,8 @@ final class InstanceDots extends Group {
         repaint();
     }
 
-    /// Sets whether running instances are drawn as failed, for the preview of their member's
-    /// failure.
+    /// Sets whether the running, busy and frozen instances are drawn as failed, for the preview of
+    /// their member's failure.
     void showFailing(boolean nowFailing) {
         if (nowFailing != failing) {
             failing = nowFailing;
@@ -149,7 +149,8 @@ final class InstanceDots extends Group {
         setLayoutY(y);
     }
 
-    /// Returns the instance at a point relative to the top left corner; empty if a bar is shown.
+    /// Returns the instance whose dot or name is at a point, measured from the top left corner of
+    /// the dots. Empty if the card shows one summary bar instead of dots.
     Optional<InstanceDot> at(double x, double y) {
         if (isBar()) {
             return Optional.empty();

@@ -128,8 +128,8 @@ final class MaintenanceTray extends HBox {
         }
     }
 
-    /// Shows the predicted effect of dropping a member on the maintenance tray; null means that
-    /// nothing is being dragged.
+    /// Shows in the maintenance tray the predicted effect of evacuating the dragged member, or of
+    /// restoring it if it comes from the tray; null means that no member is being dragged.
     ///
     /// @param over whether the pointer is over the tray
     void announce(@Nullable DragForecast newForecast, boolean over) {

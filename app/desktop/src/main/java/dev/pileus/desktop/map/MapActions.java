@@ -64,8 +64,8 @@ public interface MapActions {
         record Lane(LaneMode kind, String name, String from, boolean leaves)
                 implements DropTarget {}
 
-        /// The drop area that appears while a member's card is dragged; a drop asks for the name of
-        /// a new failure domain for the member.
+        /// The drop area that appears above the failure domains while a member's card is dragged
+        /// from one of them; a drop asks for the name of a new failure domain for the member.
         record NewDomain() implements DropTarget {}
 
         /// Another member's card as a drop target; dropping an instance there moves it to that

@@ -39,8 +39,8 @@ record MapLayout(
     private static final double LANE_HEADER = 40;
     private static final double LANE_FOOT = CARD_GAP;
 
-    /// The fraction of the best possible zoom that the previous number of card columns must reach
-    /// to be kept.
+    /// The threshold for keeping the previous number of card columns: it is kept while the map fits
+    /// at no less than 85 % of the zoom that the best number would allow.
     private static final double STEADY = 0.85;
 
     /// The size of the area in which the map is shown. An area that has no size yet gets a default

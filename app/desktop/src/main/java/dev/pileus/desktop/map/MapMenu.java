@@ -17,7 +17,8 @@ import javafx.scene.input.ContextMenuEvent;
 /// The context menus of the map: a member's actions on its card, and on the free area of a lane,
 /// the actions that add a member and that maintain the lane's members.
 final class MapMenu {
-    /// The ID of the window-wide action that adds a member; it takes no lane.
+    /// The ID of the window-wide action that adds a member. It cannot be told a failure domain, so
+    /// a lane's context menu uses only its title and icon.
     static final String ADD = "member.add";
 
     /// The ID of the action that starts a rolling maintenance of some or all members.

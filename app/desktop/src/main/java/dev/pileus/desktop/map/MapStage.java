@@ -293,7 +293,8 @@ final class MapStage extends Region {
     /// of an unchanged card, since a button that is replaced while pressed does not fire.
     private void drawExpected() {
         var before = List.copyOf(expectedLayer.getChildren());
-        // Reuses each node once: a server in several groups has an identical card in each lane.
+        // Tracks the old card nodes that are still free for reuse. A server in several groups has
+        // identical cards, one per lane, which must not share a node.
         var unused = new ArrayList<>(before);
         var cards = new ArrayList<Node>();
         for (var place : layout.expected()) {
