@@ -168,7 +168,9 @@ public final class ClusterMapActions implements MapActions {
             case Entity.Several(var members) when target instanceof DropTarget.NewDomain ->
                     changes.toNewDomain(members.stream().map(Entity::name).toList());
             default -> {
-                // Ignores the drop: no other combination of entity and target makes a change.
+                // Ignores an instance dropped anywhere but on a member, several members dropped
+                // anywhere but on a lane or a new failure domain, and entities that cannot be
+                // dragged.
             }
         }
     }

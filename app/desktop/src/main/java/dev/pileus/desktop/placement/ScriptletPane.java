@@ -142,8 +142,9 @@ final class ScriptletPane {
         }
     }
 
-    /// Shows the scriptlet setting after it changed by typing, by Discard or on the server. Loading
-    /// it does not count as an edit, although the editor changes its line endings.
+    /// Updates the editor after the scriptlet setting changed by typing, by Discard or on the
+    /// server. Text that this method puts into the editor is not recorded as a user's edit, even
+    /// though the editor normalizes its line endings.
     private void follow(String value) {
         if (!value.strip().equals(source.strip())) {
             loading = true;

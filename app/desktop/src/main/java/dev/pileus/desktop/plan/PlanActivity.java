@@ -8,7 +8,8 @@ import dev.pileus.model.text.Phrase;
 /// Shows running changes in the activity pane, and warns of them before the console quits.
 ///
 /// @param lifetime ends when the cluster is no longer shown
-/// @param work outlasts the running changes
+/// @param work the lifetime of the quit warnings; it outlasts `lifetime`, since a change keeps
+///     running after the user leaves its cluster
 record PlanActivity(Activity activity, Shell shell, Lifetime lifetime, Lifetime work) {
     PlanActivity {
         lifetime.atEnd(activity.plans()::clear);

@@ -126,7 +126,8 @@ final class PlanDialogController {
 
         void follow(FollowUp next);
 
-        /// Saves an option's plan as a file, and reports the result unless the user cancels.
+        /// Saves the plan of the change variant selected in the dialog, such as an evacuation mode,
+        /// as a file. Reports the result unless the user cancels.
         default void save(PlanOption option, Consumer<Remark> result) {}
 
         /// Closes the dialog; a running change continues.

@@ -3,7 +3,7 @@ package dev.pileus.desktop.plan;
 import dev.pileus.model.store.Entity;
 import java.util.List;
 
-/// A proposed change with its subject and variants, kept from the plan dialog until its outcome is
+/// A proposed change with its subject and variants, kept from its proposal until its outcome is
 /// reported.
 ///
 /// @param options at least one; the first is the default

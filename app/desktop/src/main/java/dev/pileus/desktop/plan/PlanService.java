@@ -210,8 +210,8 @@ public final class PlanService {
     /// reports, or its cluster is no longer shown.
     public boolean refuseIfReadOnly() {
         if (lifetime.hasEnded()) {
-            // Refuses without a message: the call comes from an old notice after the user has
-            // switched clusters.
+            // Refuses the change without a message: the user has switched clusters and then clicked
+            // an action, such as Undo, on a notice left from this one.
             return true;
         }
         if (connection.mark().readOnly()) {

@@ -14,8 +14,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/// A request as the plan dialog offers it: with its variants, and what to offer when it has ended.
-/// Immutable.
+/// A change request for the plan dialog, with its variants (such as evacuation modes) and the
+/// follow-up action (such as Undo) shown with its outcome. Immutable.
 public final class Proposal {
     private final List<Variant> variants;
     private final UnaryOperator<PlanningContext> context;
@@ -78,13 +78,14 @@ public final class Proposal {
                 retry);
     }
 
-    /// Returns the request of the first variant, which is the default.
+    /// Returns the default change request: the first of the alternatives, such as evacuation modes,
+    /// that the user can choose from.
     ChangeRequest request() {
         return variants.getFirst().request();
     }
 
-    /// Returns the variants as options for the plan dialog; each plans its request anew on every
-    /// call.
+    /// Returns a plan dialog option for each alternative of the proposed change, such as each
+    /// evacuation mode. An option plans its request anew on every call.
     ///
     /// @param image returns the latest cluster state for a request
     List<PlanOption> options(PlanningContext base, Function<ChangeRequest, ClusterImage> image) {

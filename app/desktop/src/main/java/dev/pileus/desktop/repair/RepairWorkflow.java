@@ -80,8 +80,8 @@ final class RepairWorkflow extends WizardWorkflow<RepairWorkflow.Page> {
     /// The values of all address fields, as one observable map.
     final ObjectProperty<Map<String, String>> moved = new SimpleObjectProperty<>(Map.of());
 
-    /// Whether selecting a member only corrects the name of the host that was already reached, so
-    /// that the SSH destination must stay as it is.
+    /// Whether a change of the selected member must leave the SSH destination as it is. True when
+    /// the user only tells the wizard which member the inspected host belongs to.
     private boolean isCorrecting;
 
     /// Creates the database repair wizard for a connection.

@@ -214,8 +214,8 @@ final class RollingSession {
         try {
             return work.apply(runner);
         } finally {
-            // Closes the runner again: the call may have started a run after the cluster was
-            // closed.
+            // Closes the runner if the session was closed meanwhile, since `work` may have started
+            // a rolling run after that.
             if (closed) {
                 runner.close();
             }

@@ -18,7 +18,8 @@ public final class Search {
     private final List<SearchSource> sources = new ArrayList<>();
     private final ReadOnlyIntegerWrapper news = new ReadOnlyIntegerWrapper();
 
-    /// Adds a source until `owner` ends. At equal distance, hits of earlier sources come first.
+    /// Adds a search source until `owner` ends. Among hits that match the query equally well, those
+    /// of earlier sources come first.
     public void add(SearchSource source, Lifetime owner) {
         sources.add(source);
         owner.atEnd(() -> sources.remove(source));
@@ -34,7 +35,7 @@ public final class Search {
         news.set(news.get() + 1);
     }
 
-    /// Returns the 12 best hits at most, in ascending order of distance.
+    /// Returns up to 12 hits for the typed text, best match first.
     public List<SearchHit> find(String typed, Messages messages) {
         var query = SearchQuery.parse(typed);
         return sources.stream()

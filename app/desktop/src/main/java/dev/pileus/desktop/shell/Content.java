@@ -20,7 +20,7 @@ public interface Content {
         return Optional.empty();
     }
 
-    /// Returns this wizard's progress bar for display in the plan dialog that covers the wizard;
+    /// Returns this wizard's bar of steps for display in the plan dialog that covers the wizard;
     /// empty by default.
     default Optional<Node> stepsAtReview(Messages messages) {
         return Optional.empty();

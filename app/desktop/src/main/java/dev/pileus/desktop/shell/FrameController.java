@@ -181,7 +181,7 @@ final class FrameController {
         private boolean placed;
         private boolean folded;
 
-        /// Creates the pane hidden.
+        /// Wraps the inspector or activity pane, and hides it until [#show] is called.
         EdgePane(SplitPane split, Region pane, double size) {
             this.split = split;
             this.pane = pane;
@@ -189,7 +189,8 @@ final class FrameController {
             split.getItems().remove(pane);
         }
 
-        /// Returns the size in pixels; while hidden or folded, the size that will be restored.
+        /// Returns the inspector's width or the activity pane's height in pixels; while the pane is
+        /// hidden or folded, the size that will be restored.
         double size() {
             if (!placed || folded) {
                 return size;

@@ -2,8 +2,8 @@ package dev.pileus.desktop.shell;
 
 import javafx.scene.Scene;
 
-/// Moves the focus to its default node: the one with the style class `keyboard-home` in the current
-/// view. Arrow keys then work without a click.
+/// Gives the keyboard focus to the current view's main control, which is marked with the style
+/// class `keyboard-home`. Arrow keys then work without a click.
 final class KeyboardHome {
     private KeyboardHome() {}
 

@@ -15,6 +15,6 @@ public record Problem(Phrase title, String words, List<Fact> facts, Optional<Phr
         facts = List.copyOf(facts);
     }
 
-    /// One labelled item of context.
+    /// One labelled detail of a failure, such as the member, the request or the time.
     public record Fact(Phrase name, Phrase value) {}
 }

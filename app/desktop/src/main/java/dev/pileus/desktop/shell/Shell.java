@@ -266,7 +266,8 @@ public final class Shell {
                 new SimpleObjectProperty<>(Optional.empty());
         private Consumer<ClusterEntry> opener = _ -> {};
 
-        /// Returns the modifiable list that the picker and the welcome page observe.
+        /// Returns the modifiable list of the clusters that can be opened, which the cluster picker
+        /// and the welcome page show.
         public ObservableList<ClusterEntry> offered() {
             return offered;
         }
@@ -312,14 +313,14 @@ public final class Shell {
                     target instanceof Entity.Several(var all)
                             ? messages.text("inspector.several", all.size())
                             : shell.projects().qualify(target.name(), target.project());
-            // Drops the selected entity's name from the query, so that the hit ranks like one for
-            // an unselected entity.
+            // Ignores the selected entity's name in the query when matching the action's title, so
+            // that "stop web1" ranks the Stop action the same whether or not web1 is selected.
             var rest =
                     target.all().size() == 1 && query.hasWord(target.name())
                             ? query.without(target.name())
                             : query;
-            // For an empty query, ranks actions that lead to another cluster last while a cluster
-            // is open.
+            // Actions that connect to another cluster are rarely needed while one is open, so they
+            // come last in the suggestions for an empty query.
             int demotion =
                     query.isEmpty()
                                     && shell.clusters().open().get().isPresent()

@@ -36,9 +36,10 @@ final class StatusPills {
         pill.ifPresent(present -> pills.put(label, present));
     }
 
-    /// Adds the status label that takes the width left by the other labels. It reserves more than
-    /// the width of its brief text only for an error. Its text is never truncated, since the start
-    /// of a sentence can say the opposite of the whole.
+    /// Adds the top bar's one flexible status label, which takes the width left by the others. Only
+    /// for an error are the others shortened to make room for its full text. If that does not fit,
+    /// it shows its short form and is never truncated, since the start of a sentence can say the
+    /// opposite of the whole.
     void addElastic(Labeled label, Optional<Pill> pill) {
         add(label, pill);
         pills.remove(label);

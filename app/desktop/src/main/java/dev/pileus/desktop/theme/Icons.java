@@ -18,7 +18,8 @@ public final class Icons {
         return icon;
     }
 
-    /// Sets the font of an icon from FXML, where it needs an `fx:id` to be found.
+    /// Sets the icon font on an icon that was not created by [#of]. The FXML loading code calls
+    /// this only for icons that have an `fx:id`.
     public static void setFont(FontIcon icon) {
         icon.setFont(Font.font(FAMILY, icon.getIconSize()));
     }

@@ -137,7 +137,7 @@ final class SliderState {
         overviews.accept(() -> timeline.overview(length));
     }
 
-    /// Reads the history overview again, unless its age is less than both five seconds and a
+    /// Reads the history overview again if it is stale: older than five seconds, or older than a
     /// thousandth of the time span that it covers.
     void refreshIfDue() {
         var fresh =
@@ -203,8 +203,8 @@ final class SliderState {
         return visit;
     }
 
-    /// The history reads from the time the slider leaves the present until it returns there. No
-    /// result is delivered after the return.
+    /// Loads history for one visit to the past, which lasts from when the slider leaves the present
+    /// until it returns. Results that arrive after the return are dropped.
     private final class Visit {
         private final Lifetime stay = lifetime.child();
         private final MomentComparer comparer = new MomentComparer(timeline);

@@ -40,7 +40,8 @@ final class InstanceTable implements TableDefinition<InstanceTable.Row> {
     ///
     /// @param silent whether its member does not answer
     /// @param mobility whether it can be migrated, or why not
-    /// @param usage empty unless the instance is running and its row is visible
+    /// @param usage empty unless the instance is running and its state is polled; visible rows are
+    ///     polled first
     record Row(
             Instance instance,
             List<String> ipv4,
@@ -74,8 +75,9 @@ final class InstanceTable implements TableDefinition<InstanceTable.Row> {
                             : usage.current(InstanceKey.of(instance)));
         }
 
-        /// Returns whether the row holds this very `Instance` object (by reference), which is
-        /// possible only for an instance without runtime state.
+        /// Returns whether the row holds this very `Instance` object (by reference). Always false
+        /// for an instance with polled runtime state, since the row holds a copy without that
+        /// state.
         @SuppressWarnings("ReferenceEquality")
         boolean shows(Instance other) {
             return instance == other;

@@ -230,9 +230,10 @@ final class TableController<T> {
             }
         }
 
-        /// Copies the saved settings.
+        /// Creates the record with an immutable copy of the column settings.
         ///
-        /// @param tables null where a settings file has none
+        /// @param tables the column settings by table name; null, taken as empty, if the settings
+        ///     file has none
         ColumnMemory(@Nullable Map<String, Map<String, State>> tables) {
             this.tables = tables == null ? Map.of() : Map.copyOf(tables);
         }

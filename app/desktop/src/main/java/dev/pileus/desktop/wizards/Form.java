@@ -357,7 +357,7 @@ public final class Form {
         return add(place);
     }
 
-    /// Creates a coloured message for use with [#changing].
+    /// Creates a label that shows a note as a coloured box, without adding it to a form.
     public static Node remark(Messages messages, Note note) {
         var label = new Label(messages.text(note.text()));
         label.setWrapText(true);

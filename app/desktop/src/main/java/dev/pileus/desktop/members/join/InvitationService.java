@@ -43,9 +43,9 @@ import org.slf4j.LoggerFactory;
 public final class InvitationService {
     private static final Logger LOG = LoggerFactory.getLogger(InvitationService.class);
 
-    /// How long a joining server's stored failure domain and groups may lack a join token before
-    /// they are deleted, since the cluster's data is read in separate requests. Also limits the
-    /// retries of a failed assignment.
+    /// How long the failure domain and groups stored for a joining server are kept while neither
+    /// its join token nor the member is listed. The lists are read in separate requests, so a valid
+    /// token may be missing briefly. Also limits how long a failed assignment is retried.
     private static final Duration CERTAIN = Duration.ofSeconds(45);
 
     private final ClusterContext context;

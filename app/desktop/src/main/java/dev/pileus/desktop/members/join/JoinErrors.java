@@ -15,8 +15,8 @@ final class JoinErrors {
 
     private JoinErrors() {}
 
-    /// Returns the error to show when issuing a join token or joining the server throws an
-    /// exception.
+    /// Returns the error to show when a wizard page's background task, such as issuing a join token
+    /// or joining the server, throws an exception.
     ///
     /// @param name the name of the new member
     static WizardError of(JoinPage page, String name, Throwable failure) {
