@@ -220,7 +220,8 @@ public final class Measurement {
                 () -> ((VirtualFlow<?>) node(selector).lookup(".virtual-flow")).getPosition());
     }
 
-    /// Types one letter per frame, since idle frames would lower the median.
+    /// Types one more letter into a text field in every frame, since idle frames would lower the
+    /// measured median CPU time per frame.
     private void type(String field, String text, int frame) {
         ((TextInputControl) node(field)).setText(text.substring(0, frame % text.length() + 1));
     }

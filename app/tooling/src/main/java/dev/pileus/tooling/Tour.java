@@ -240,7 +240,8 @@ public final class Tour {
                 for (var button : shot.presses()) {
                     steps.add(new Step(DRESSING, () -> press(button)));
                 }
-                // a button may have opened the form
+                // Fills in the screenshot's fields again: one of the buttons just pressed may have
+                // opened the form that holds them.
                 steps.add(new Step(OPENING, () -> fill(shot)));
                 for (var theme :
                         shot.name().isEmpty() ? List.<Theme>of() : List.of(Theme.values())) {

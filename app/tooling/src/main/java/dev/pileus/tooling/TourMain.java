@@ -17,8 +17,9 @@ public final class TourMain {
         var member = Path.of(arguments[0]);
         FixedAnswers answers;
         try (var client = ServerClient.open(ClientSettings.unix(member))) {
-            // Installs a fixed cluster certificate, since the repair wizard reads it directly from
-            // the members' ports, where the relay cannot rewrite it.
+            // Installs a fixed cluster certificate for reproducible screenshots. The repair wizard
+            // reads it directly from the members' ports, bypassing the proxy that replaces varying
+            // values in API responses.
             var pem = IdentityPem.of(FixedAnswers.identity("cluster"));
             client.cluster().replaceCertificate(pem.certificate(), pem.key());
             answers =

@@ -131,8 +131,8 @@ public record Instance(
     /// @param config null to keep the current config
     /// @param devices null to keep the current devices
     /// @param profiles null to keep the current profiles
-    /// @param refresh whether to copy a running container, stop it for the last difference and
-    ///   start it on the target; needs `instance_refresh_migration`
+    /// @param refresh whether to copy a container while it runs, then stop it, transfer what has
+    ///     changed meanwhile and start it on the target; needs `instance_refresh_migration`
     public record InstancePost(
             String name,
             boolean migration,

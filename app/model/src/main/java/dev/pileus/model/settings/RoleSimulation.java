@@ -16,8 +16,8 @@ import java.util.function.Predicate;
 /// leave no choice.
 final class RoleSimulation {
 
-    /// The cluster size from which there are several voters, and also the number of `control-plane`
-    /// members from which only they may hold a database role.
+    /// The threshold of two rules. A cluster with fewer members has a single voter. Once this many
+    /// members have the `control-plane` role, only they may hold a database role.
     private static final int THREE = 3;
 
     private final ClusterImage image;
@@ -96,8 +96,9 @@ final class RoleSimulation {
                 : new Counts(voters, standbys, silentVoters, silentStandbys);
     }
 
-    /// Counts the roles as Incus and LXD assign them: voters first, then stand-bys. An unreachable
-    /// member keeps its role until that role and those above it are full.
+    /// Counts the roles as Incus and LXD assign them: voters first, then stand-bys. Unreachable
+    /// voters keep their role until reachable members fill all voter places; unreachable stand-bys,
+    /// until they also fill all stand-by places.
     private Counts filledInOrder() {
         int votersAfter = Math.min(maxVoters, usable);
         int standbysAfter = Math.min(maxStandbys, usable - votersAfter);
@@ -155,8 +156,8 @@ final class RoleSimulation {
                 : chosen(after.standbys() - standbys, others - standbys, Role.STANDBY, spare);
     }
 
-    /// Returns the possible roles of one of `among` interchangeable members, of which `places` get
-    /// or keep the given role.
+    /// Returns the roles that a member may end up with when the server picks `places` out of
+    /// `among` equivalent members for `role`; those not picked get a role in `otherwise`.
     private static Set<Role> chosen(int places, int among, Role role, Set<Role> otherwise) {
         if (places <= 0) {
             return otherwise;

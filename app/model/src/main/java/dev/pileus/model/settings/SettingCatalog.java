@@ -78,9 +78,11 @@ public record SettingCatalog(Map<String, SettingKey> keys, boolean described) {
                 Phrase.verbatim(told.summary().replace("`", "")));
     }
 
-    /// Returns the keys and templates of the catalog together with further keys, by name.
+    /// Returns the catalog's keys, including name patterns such as `logging.NAME.types`, plus the
+    /// given keys, sorted by name.
     ///
-    /// @param others such as those that are set; they need not be known
+    /// @param others additional key names, typically those set on the server; the catalog need not
+    ///     know them
     public List<SettingKey> with(Collection<String> others) {
         var all = new TreeMap<>(keys);
         others.forEach(

@@ -41,8 +41,9 @@ final class SettingObstacles {
 
     private static Optional<Remark> of(ClusterImage image, SettingChange change) {
         var config = image.server().config();
-        // Checks for conflicts only where the value is known: the cached state holds the
-        // member-specific keys of the answering member alone.
+        // Detects a concurrent change of the key only if its current value is cached: that holds
+        // for cluster-wide keys, and for the member-specific keys of the member that the console is
+        // connected to.
         boolean known =
                 change.member().isEmpty()
                         || change.member().equals(image.server().environment().serverName());

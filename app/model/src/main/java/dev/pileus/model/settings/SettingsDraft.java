@@ -31,8 +31,9 @@ public record SettingsDraft(List<SettingChange> changes) {
         if (ServerKeys.same(key, stored, value)) {
             earlier.ifPresent(all::remove);
         } else if (earlier.isPresent()) {
-            // Bases the edit on the stored value if the user goes back to the original value of a
-            // key that has changed on the server meanwhile.
+            // If the key has changed on the server since the edit began and the user types its
+            // original value, records the server's current value as the old one; otherwise the edit
+            // would change nothing.
             var before =
                     ServerKeys.same(key, earlier.get().before(), value)
                             ? stored
@@ -48,16 +49,16 @@ public record SettingsDraft(List<SettingChange> changes) {
         return new SettingsDraft(changes.stream().filter(ended.negate()).toList());
     }
 
-    /// Returns the draft without those edits of a member whose values its configuration already
-    /// has.
+    /// Returns the draft without a member's edits that are already applied, meaning that `config`
+    /// holds their new values.
     ///
     /// @param member empty for the cluster-wide keys
     public SettingsDraft settled(String member, Map<String, String> config) {
         return without(change -> change.member().equals(member) && change.isMadeIn(config));
     }
 
-    /// Returns the draft with an edit based on the currently stored value, so that it overwrites
-    /// that value instead of conflicting with it.
+    /// Resolves a conflict in favour of the user's edit: returns the draft in which the edit
+    /// expects the server's current value as its old value, and so overwrites it.
     public SettingsDraft rebased(SettingChange edit, String stored) {
         return without(edit::equals).with(edit.member(), edit.key(), stored, edit.after());
     }

@@ -18,8 +18,8 @@ public final class MobilityTexts {
         return hindrance.map(MobilityTexts::of).orElse(Phrase.of("views.movable.yes"));
     }
 
-    /// Returns whether an instance can migrate as a text, which also covers an instance on an
-    /// unreachable member.
+    /// Returns the text that says whether an instance can be migrated or, if its member is
+    /// unreachable, whether it can be recovered on another member.
     public static Phrase of(ClusterImage image, Instance instance) {
         var member =
                 image.member(instance.location()).filter(one -> one.reachability().hasFailed());

@@ -334,7 +334,8 @@ public final class ClientSource implements ClusterSource {
 
         @Override
         public void resyncNeeded() {
-            // Does nothing: everything is read again after each connected() anyway.
+            // Ignores the notice that events were missed: the whole cluster state is read again
+            // after each reconnection anyway.
         }
 
         @Override

@@ -58,7 +58,8 @@ public record ClusterImage(
         pending = Set.copyOf(pending);
     }
 
-    /// Creates an image without pending parts.
+    /// Creates a cluster snapshot in which no collection, such as the instance list, still awaits
+    /// its first read.
     public ClusterImage(
             Instant takenAt,
             Link link,

@@ -31,8 +31,9 @@ final class DirectWatch {
         this.timeout = timeout;
     }
 
-    /// Asks the next members, and blocks until all have answered or timed out. Called by one thread
-    /// only.
+    /// Probes one rotating batch of members, and blocks until all have answered or timed out. Asks
+    /// which leader they know or, if the member list is outdated, whether they accept connections.
+    /// Called by one thread only.
     void ask() {
         var members = book.members();
         if (book.isOutdated(board.time().instant())) {

@@ -41,17 +41,17 @@ public final class FreshImage {
     }
 
     /// Reads the cluster's state, and blocks until everything is read or has failed. A failure is
-    /// not thrown: the result lists the part as unread, and has an interrupted link if that is the
-    /// member list.
+    /// not thrown: the result lists the failed collection as unread and, if that is the member
+    /// list, reports the connection as interrupted.
     ///
     /// @param parts what to read besides the server, the members and the pools; the others stay
-    ///   pending
+    ///     pending
     /// @param timeout for each request to one member
     public static ClusterImage read(
             ServerApi api, Set<Part> parts, Duration timeout, InstantSource time)
             throws InterruptedException {
-        // Disables failover after the member list: a listing that waits for a hung member would
-        // wait again at every other address.
+        // Uses failover only to read the member list. Later listings stay on one endpoint: one that
+        // waits for a hung member would wait again at every other address.
         return read(
                 new ClientSource(api),
                 () -> new ClientSource(api.only(api.firstEndpoint())),

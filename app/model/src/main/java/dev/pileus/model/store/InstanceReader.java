@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 final class InstanceReader {
     private static final int SINGLY = 8;
 
-    /// The time per instance between two full instance listings: 20,000 instances, some 70 MB, are
-    /// listed once a minute.
+    /// Multiplied by the number of instances, gives the minimum interval between two full instance
+    /// listings: 20,000 instances, some 70 MB, are listed once a minute.
     private static final Duration PER_INSTANCE = Duration.ofMillis(3);
 
     private final ClusterSource source;
@@ -37,7 +37,8 @@ final class InstanceReader {
         this.listAge = listAge;
     }
 
-    /// Returns the time from the last read until all instances are listed again without any event.
+    /// Returns the delay from the last read until the next periodic listing of all instances is
+    /// due.
     synchronized Duration untilNextList() {
         return Duration.between(lastRead, listed.plus(listInterval()));
     }

@@ -21,8 +21,8 @@ public final class InstanceStateWatch implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(3);
     private static final Duration GAP = Duration.ofMillis(400);
 
-    /// The time per watched instance between two reads of the same instance, which keeps repeated
-    /// reads at five a second in total.
+    /// Multiplied by the number of watched instances, gives the minimum interval between two reads
+    /// of one instance. This limits repeated reads to five a second in total.
     private static final Duration PER_INSTANCE = Duration.ofMillis(200);
 
     private static final int AT_ONCE = 4;
@@ -73,13 +73,14 @@ public final class InstanceStateWatch implements AutoCloseable {
         }
     }
 
-    /// Sets the instances that are read at every poll while they are watched, however many others
-    /// are watched.
+    /// Sets the instances that are exempt from the rate limit: while they are displayed, they are
+    /// read at every poll.
     public void favour(Set<InstanceKey> instances) {
         favoured = Set.copyOf(instances);
     }
 
-    /// Sets the listener that receives each reading, before the subscriber gets the states.
+    /// Sets the listener that receives the result of each single instance state request. It is
+    /// called before the map of all known states is published.
     public void onReading(Consumer<Reading> listener) {
         readingListener = listener;
     }

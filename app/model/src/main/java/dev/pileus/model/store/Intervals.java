@@ -25,8 +25,8 @@ public record Intervals(
         Duration loadTimeout,
         Duration finished,
         Duration headStart) {
-    /// Returns the default intervals, with which all parts are read from the start instead of the
-    /// members first.
+    /// Returns the default polling intervals. With these, instances and all other collections are
+    /// read from the start, without waiting for the members to be displayed.
     public static Intervals standard() {
         return new Intervals(
                 Duration.ofMillis(2500),

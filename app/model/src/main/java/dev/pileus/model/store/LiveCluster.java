@@ -86,8 +86,8 @@ public final class LiveCluster implements AutoCloseable {
         readers.askAll();
     }
 
-    /// Starts reading everything besides the members, which ends [Intervals#headStart]. Call it
-    /// once the members are displayed.
+    /// Starts reading the instances and all other collections, which are held back at first so that
+    /// the members appear sooner. Call it once the members are displayed.
     public void readRest() {
         readers.readRest();
     }
@@ -199,9 +199,9 @@ public final class LiveCluster implements AutoCloseable {
             return Stream.concat(now.stream(), before.stream());
         }
 
-        /// Returns the instances of a finished task. They are read again because the lifecycle
-        /// event of a start precedes the end of the operation, when the status may still be
-        /// transitional.
+        /// Returns the instances that a finished background operation has affected, so that they
+        /// are read again: the lifecycle event of a start arrives before the operation ends, when
+        /// the status may still be transitional.
         private static Stream<InstanceKey> byOperation(Event event, Operation operation) {
             if (!operation.isFinished() || !operation.operationClass().equals("task")) {
                 return Stream.empty();
@@ -226,7 +226,7 @@ public final class LiveCluster implements AutoCloseable {
         private volatile boolean live;
         private volatile Instant lastRead = Instant.EPOCH;
 
-        /// Creates a watch that publishes the connection state on the given board.
+        /// Creates a watch that writes the connection state into the cached cluster state.
         ///
         /// @param patience how long after the last successful read a failure is tolerated
         LinkWatch(ClusterSource source, Board board, Duration patience) {

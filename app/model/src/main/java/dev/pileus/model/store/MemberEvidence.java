@@ -56,9 +56,10 @@ final class MemberEvidence {
         }
     }
 
-    /// Records that the member has refused a forwarded request because it waits for an upgrade. It
-    /// runs and votes. A cluster that lists it as Online does not know of the wait and may choose
-    /// it as a target, so there the refusal counts as a failure.
+    /// Records that the member has refused a forwarded request because it waits for an upgrade.
+    /// That counts as an answer, since the member runs and votes. It counts as a failure if the
+    /// member is listed as Online: the cluster is then unaware of the wait, and may choose it as a
+    /// target.
     void refusedWhileWaiting(Instant at) {
         if (status == MemberStatus.ONLINE) {
             failed(at);
@@ -83,7 +84,8 @@ final class MemberEvidence {
         return failingSince != null;
     }
 
-    /// Returns the reachability while the member list is current.
+    /// Returns this member's reachability from its listed status and the console's probes. Use it
+    /// only if the member list was read recently.
     ///
     /// @param threshold the silence after which the cluster counts a member as offline
     Reachability current(Instant now, Duration threshold) {

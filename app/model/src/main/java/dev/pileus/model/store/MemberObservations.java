@@ -20,8 +20,8 @@ final class MemberObservations {
     private static final Duration HISTORY = Duration.ofHours(1);
     private static final Duration SAMPLING = Duration.ofSeconds(15);
 
-    /// The age at which a member list is outdated. Without a quorum, reading it hangs for much
-    /// longer before it fails.
+    /// The age at which the cached member list counts as outdated. An age limit is needed because,
+    /// without a quorum, the next read hangs for much longer before it fails.
     private static final Duration LIST_AGE = Duration.ofSeconds(12);
 
     private final Map<String, Page> pages = new HashMap<>();
@@ -79,7 +79,7 @@ final class MemberObservations {
                 });
     }
 
-    /// Clears the load of a member after a failed read that proves nothing about the member.
+    /// Clears a member's load after a failed read of it, without marking the member as unreachable.
     synchronized void unread(String name) {
         update(name, page -> page.load = null);
     }

@@ -28,9 +28,11 @@ public record Reachability(State state, Probe probe, Optional<Instant> since) {
     public enum Probe {
         /// The status Online or Offline, which the leader derives from heartbeats.
         HEARTBEAT,
-        /// A request that the cluster has forwarded to the member.
+        /// The reachability is known from the success or failure of a request that the cluster
+        /// forwarded to the member.
         REQUEST,
-        /// A connection from this computer to the member, used while the cluster cannot be read.
+        /// The reachability is known from an attempt to connect from this computer to the member's
+        /// port, which is made while the cluster cannot be read.
         DIRECT,
         NONE
     }

@@ -65,8 +65,8 @@ final class Readers implements AutoCloseable {
         var watch = new LoadWatch(source, board, members, intervals.loadTimeout(), loadNews::ask);
         load = new Repeater("load", intervals.load(), intervals.gap(), watch::ask);
         var asker = new DirectWatch(source, board, members, intervals.loadTimeout());
-        // Publishes the members after every round, since their reachability gets outdated even
-        // while every request hangs.
+        // Republishes the members after each round of direct probes. Reachability depends on the
+        // age of the last answer, so it must be recomputed even while all requests hang.
         direct =
                 new Repeater(
                         "direct",
@@ -185,7 +185,8 @@ final class Readers implements AutoCloseable {
     }
 
     private Consumer<ClusterImageDraft> readMembers() {
-        // the first member list needs no refresh: the first instance list is read with it
+        // A change in the member list triggers a reread of the instances, except at the first list:
+        // the initial read of the instances is scheduled anyway.
         var first = unread.contains(Part.MEMBERS);
         var turned = members.seen(source.members(), board.time().instant());
         if (turned && !first) {
@@ -218,9 +219,9 @@ final class Readers implements AutoCloseable {
         return draft -> draft.operations(operations.operations(board.time().instant()));
     }
 
-    /// Starts polling, with the member list first. The other parts of the cluster image follow when
-    /// the configured head start ends or, without one, after the first read of the members, but
-    /// within a second.
+    /// Starts polling the member list at once, and the other collections later. They wait for
+    /// [Intervals#headStart] if it is set; otherwise for the first member list, but at most a
+    /// second.
     void start() {
         var pause = Collections.max(List.of(LEAST_HEAD_START, intervals.headStart()));
         parts.forEach((part, reader) -> reader.start(part == Part.MEMBERS ? Duration.ZERO : pause));
@@ -243,8 +244,9 @@ final class Readers implements AutoCloseable {
         }
     }
 
-    /// Reads the parts again after the event stream has connected, since changes were missed. Skips
-    /// the members during their first read, because their next poll follows soon.
+    /// Rereads all collections (instances, pools and so on) and the members' load after the event
+    /// stream has connected, since changes were missed. Skips the member list during its first
+    /// read, because its next poll follows soon.
     void catchUp() {
         instances.nameAll();
         parts.forEach((part, reader) -> {

@@ -61,7 +61,8 @@ public final class Repeater implements AutoCloseable {
         }
     }
 
-    /// Requests a run, unless the first run has not begun yet.
+    /// Requests another run of the job. Does nothing before the first run has begun, so that the
+    /// start delay is kept.
     void askAgain() {
         if (begun) {
             ask();

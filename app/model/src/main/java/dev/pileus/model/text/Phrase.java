@@ -116,8 +116,8 @@ public sealed interface Phrase {
         }
     }
 
-    /// The reason for a failure, with the request that failed. Shown in parentheses after the
-    /// reason where it has no line of its own.
+    /// The reason for a failure together with the HTTP request that failed. As one text it reads
+    /// `reason (request)`; a view may instead show the request on a line of its own.
     ///
     /// @param request the method, URL and status
     record Failed(Phrase reason, String request) implements Phrase {

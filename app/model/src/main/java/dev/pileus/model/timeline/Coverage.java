@@ -18,8 +18,9 @@ record Coverage(List<Span> spans, boolean running) {
     /// @param difference the net change of the cluster across the preceding gap, if that is known
     record Span(Instant began, Instant ended, Optional<ChangeSummary> difference) {}
 
-    /// Builds the coverage from the stored spans. Each span ends no later than the recording period
-    /// in which it began, since the period's heartbeat tells how long the console ran.
+    /// Determines when the cluster map was recorded, from the intervals stored in the history file.
+    /// Cuts each interval at the last heartbeat of the recording session in which it began, since
+    /// the console stopped then.
     static Coverage of(List<StoredSpan> stored, List<RecordedPeriod> periods, Instant now) {
         var byStart = new TreeMap<Long, RecordedPeriod>();
         periods.forEach(period -> byStart.put(period.start().toEpochMilli(), period));

@@ -28,7 +28,8 @@ public record MapChange(
         BACK(Tone.ACCENT),
         /// The member has just failed a request, but does not count as offline.
         FAILING(Tone.CAUTION),
-        /// Any other change of a member's status.
+        /// A change of a member's status that is not an evacuation, a restore, or going offline or
+        /// back online; for example to Blocked.
         STATUS(Tone.CAUTION),
         LEADER(Tone.ACCENT),
         ROLES(Tone.ACCENT),

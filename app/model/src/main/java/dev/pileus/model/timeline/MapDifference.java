@@ -43,7 +43,8 @@ public record MapDifference(List<MapChange> changes) {
         return changes.isEmpty();
     }
 
-    /// Returns the counts by kind, which are small enough to store and to say in one line.
+    /// Returns the number of member and instance changes of each kind, for storage and one-line
+    /// display.
     public ChangeSummary summary() {
         return ChangeSummary.of(changes);
     }

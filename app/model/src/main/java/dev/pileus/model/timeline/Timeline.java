@@ -132,8 +132,8 @@ public final class Timeline {
     }
 
     private Coverage coverage(Instant now) throws HistoryFault {
-        // Reads the spans before the recording periods, so that every span finds its period even
-        // while a recorder writes.
+        // Queries the recorded map intervals first and the recording sessions second, so that each
+        // interval's session is in the result even if a recorder writes in between.
         var spans = read(TimelineTables::spans, List.<TimelineTables.StoredSpan>of());
         return Coverage.of(spans, store.periods(), now);
     }

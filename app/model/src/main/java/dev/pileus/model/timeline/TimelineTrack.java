@@ -28,8 +28,9 @@ public final class TimelineTrack implements HistoryTrack {
     /// the work to reconstruct a moment.
     private static final Backlog USUAL_LIMIT = new Backlog(2000, 200_000);
 
-    /// How many milliseconds a row may be dated later than the clock, to stay in order. A clock
-    /// that was set back further stops the recording until it has caught up.
+    /// How many milliseconds the timestamp of a new history entry may be ahead of the clock, so
+    /// that timestamps keep increasing. If the clock is set back further, recording stops until it
+    /// has caught up.
     static final long LEEWAY = 2000;
 
     private final Backlog limit;
@@ -57,8 +58,8 @@ public final class TimelineTrack implements HistoryTrack {
         var tables = new TimelineTables(database);
         last = null;
         head = tables.head().orElse(0L);
-        // Closes a span left open by the previous recording period; otherwise pruning could move
-        // its start into this period.
+        // Ends the recorded interval that the previous session left open. Otherwise deleting old
+        // history could move its start into this session, where it would count as recorded time.
         tables.endSpan(Math.max(head, at.toEpochMilli() - 1));
         if (canRecord(at, image)) {
             resume(tables, next(at), image);
