@@ -158,7 +158,8 @@ public abstract class WizardWorkflow<P> implements AutoCloseable {
         typed.forEach(input -> input.addListener(changed));
     }
 
-    /// Registers another value whose changes update the buttons, without clearing the error.
+    /// Registers a value that is not user input, such as the cluster state. A change of it updates
+    /// the wizard's buttons but, unlike an input, does not clear the displayed error message.
     protected final void observe(Observable cause) {
         causes.add(cause);
     }
@@ -319,8 +320,8 @@ public abstract class WizardWorkflow<P> implements AutoCloseable {
             }
         }
 
-        /// Returns whether this asks to confirm a destructive action rather than reporting a
-        /// failure.
+        /// Returns whether the wizard error asks the user to confirm a destructive action rather
+        /// than reporting a failure.
         public boolean isQuestion() {
             return remedy.filter(Remedy::loses).isPresent();
         }

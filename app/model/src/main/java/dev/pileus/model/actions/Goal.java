@@ -38,7 +38,9 @@ record Goal(InstanceKey key, String from, Set<String> to, boolean upBefore, Powe
         }
     }
 
-    /// Returns the goals of a plan, in the order in which the server handles the instances.
+    /// Returns the expected location and power state of each instance after an evacuation or
+    /// restore, in the order in which the server handles them. Omits instances that the plan
+    /// deletes.
     static List<Goal> of(Plan plan) {
         var member = plan.member();
         return switch (plan) {
@@ -103,7 +105,8 @@ record Goal(InstanceKey key, String from, Set<String> to, boolean upBefore, Powe
         return to.isEmpty() || to.contains(member);
     }
 
-    /// Returns whether the location or the power state may differ from that before the run.
+    /// Returns whether the evacuation or restore is expected to move this instance, or may change
+    /// its power state.
     boolean changesSomething() {
         return !isRightPlace(from) || power == Power.ANY || Power.of(upBefore) != power;
     }

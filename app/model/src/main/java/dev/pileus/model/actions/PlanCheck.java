@@ -61,8 +61,8 @@ final class PlanCheck {
                                 InstanceKey.of(one), Verdict.NOT_MOVED, one.location(), true));
     }
 
-    /// Treats an `Unseen` or `NotBegun` ending as `Done` if the member has the expected status and
-    /// no instance needs further action.
+    /// Counts an evacuation or restore as done even if its operation was not seen to start or end,
+    /// provided that the member has the expected status and no instance needs further action.
     private Ending seen(Ending ending, List<InstanceResult> results) {
         boolean unsure = ending instanceof Ending.Unseen || ending instanceof Ending.NotBegun;
         boolean allDone = memberIsAsWanted() && results.stream().noneMatch(InstanceResult::isOpen);

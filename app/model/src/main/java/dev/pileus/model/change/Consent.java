@@ -5,8 +5,8 @@ import dev.pileus.model.text.Remark;
 import java.util.List;
 import java.util.Optional;
 
-/// What the user has seen of a plan and agreed to. It does not cover a plan that has cautions or an
-/// acknowledgement beyond those recorded here.
+/// What the user has seen of a plan and agreed to. It does not cover a plan that has an
+/// acknowledgement, or a caution of other than neutral tone, beyond those recorded here.
 ///
 /// @param reviewed whether the user has seen a plan
 /// @param cautions the cautions that it showed

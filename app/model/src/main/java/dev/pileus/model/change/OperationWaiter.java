@@ -64,8 +64,8 @@ public final class OperationWaiter {
         try {
             operation.share().ifPresent(share);
         } catch (FailedException stopped) {
-            // Ignores the user's cancellation here: the caller must cancel the operation and wait
-            // for its end.
+            // Ignores the exception that the progress callback throws once the user has cancelled
+            // the plan: the server's operation must still be cancelled and awaited.
         }
     }
 

@@ -118,7 +118,8 @@ public final class PlanRunner {
 
         @Override
         public void tell(Phrase what, double share) {
-            // Ignores the overall progress: only the first failure is recorded.
+            // Discards progress reports: `runOrThrow` displays none, and needs only the first
+            // exception.
         }
 
         @Override

@@ -98,11 +98,12 @@ public interface PlannedChange {
         }
     }
 
-    /// How a change ended.
+    /// The result of running a planned change.
     ///
-    /// @param isDone false if a part is left, which can be retried
+    /// @param isDone false if the change was refused or not completed; what remains can be retried
     /// @param remarks at least one; the first summarizes the outcome
-    /// @param states the final states, by row key
+    /// @param states the final state, such as done or failed, of each row in the plan dialog's
+    ///     table, by row key
     record Outcome(
             boolean isDone,
             List<Remark> remarks,
@@ -159,8 +160,8 @@ public interface PlannedChange {
         /// The title of a follow-up that undoes the change.
         public static final Phrase UNDO = Phrase.of("plan.undo");
 
-        /// Creates a follow-up with a fixed change, which is not recomputed when the cluster
-        /// changes.
+        /// Creates an offer, such as Undo after a finished change, whose plan is fixed instead of
+        /// being recomputed from the latest cluster state.
         public FollowUp(Phrase title, PlannedChange change) {
             this(title, _ -> change);
         }

@@ -26,8 +26,8 @@ public interface StepPlan extends PlannedChange {
     /// subject of the failed step as `{0}`.
     String key();
 
-    /// Returns the format arguments of the plan's messages `title`, `subtitle`, `run`, `activity`
-    /// and `done`.
+    /// Returns the format arguments of the plan's messages, such as `title` and `done`. The message
+    /// `failed` does not use them.
     List<Object> arguments();
 
     List<Step> steps();
@@ -105,8 +105,8 @@ public interface StepPlan extends PlannedChange {
         /// Reports whether the user has cancelled the plan; bound while a task runs.
         ScopedValue<BooleanSupplier> STOPPED = ScopedValue.newInstance();
 
-        /// Receives descriptions of how a successful step's result differs from what was planned;
-        /// bound while a task runs.
+        /// The callback by which a running step reports that it succeeded with a different result
+        /// than planned. Available only while the step's task is running.
         ScopedValue<Consumer<Phrase>> DIFFERENCES = ScopedValue.newInstance();
 
         /// Sends the requests and blocks until they have completed.

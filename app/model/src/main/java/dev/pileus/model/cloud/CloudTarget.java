@@ -122,7 +122,8 @@ public abstract sealed class CloudTarget {
         }
 
         /// Saves the new cluster's connection under the name of its first member, with a number
-        /// appended if another connection has that name.
+        /// appended if another connection has that name. Reuses a saved connection that has the
+        /// same pinned certificate and the console's own identity.
         @Override
         Optional<String> save(ClusterFacts cluster) throws IOException {
             var pin = Optional.of(new Fingerprint(cluster.fingerprint()));
@@ -171,8 +172,9 @@ public abstract sealed class CloudTarget {
                             new ApiDaemon(connection.api()), connection.cephServices()));
         }
 
-        /// Returns no client, and throws for a read-only connection: its read-only flag would not
-        /// stop the changes to the new servers or to Ceph.
+        /// Returns empty, since an existing cluster needs no new client certificate. Throws if the
+        /// connection is read-only: the build also changes the new servers and Ceph directly, where
+        /// that flag is not enforced.
         @Override
         Optional<CloudBuild.Client> client() {
             if (connection.mark().readOnly()) {

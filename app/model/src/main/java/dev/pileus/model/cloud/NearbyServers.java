@@ -126,9 +126,9 @@ public final class NearbyServers {
         return remarks;
     }
 
-    /// Selects the servers for the cluster: starts with all that the user has not unticked, and
-    /// drops one at a time until all pass their checks or the next to drop is one that the user has
-    /// ticked.
+    /// Selects the servers for the cluster. Starts with all that the user has not unticked, and
+    /// drops one at a time until the rest pass their checks. Stops early rather than drop a server
+    /// that the user has ticked.
     private Set<String> chooseFrom(Survey all) {
         var connected = all.servers().stream().filter(this::isConnected).toList();
         var left =
@@ -146,9 +146,9 @@ public final class NearbyServers {
         return Set.copyOf(left);
     }
 
-    /// Returns the next server to drop from the selection, normally one that fails its checks. If
-    /// only one server passes and the others pass without it, returns that one: a server that
-    /// reaches no other makes all others appear unreachable.
+    /// Returns the next server to drop from the selection, normally one that fails its checks. But
+    /// an isolated server can pass while making all others fail as unreachable, so the only passing
+    /// server is returned if two or more others all pass without it.
     private Optional<SurveyedServer> worst(Survey among) {
         var ready = among.servers().stream().filter(SurveyedServer::isReady).toList();
         var failing = among.servers().stream().filter(one -> !one.isReady()).toList();
@@ -187,8 +187,8 @@ public final class NearbyServers {
                 .orElseGet(() -> ServerRow.of(candidate));
     }
 
-    /// Adds to an unselected server's checks the first error that it would cause on the selected
-    /// servers, if it has no error of its own.
+    /// Explains why a server that passes its own checks is not selected: adds to its checks the
+    /// first error that selecting it would cause on another server.
     private SurveyedServer withHarm(SurveyedServer server, Survey among) {
         if (!server.isReady() || ready().isEmpty()) {
             return server;

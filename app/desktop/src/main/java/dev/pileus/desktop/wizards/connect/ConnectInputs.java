@@ -32,7 +32,8 @@ final class ConnectInputs {
 
     /// How a pasted fingerprint compares with the presented one.
     enum Comparison {
-        /// Nothing was pasted: the user compares by eye.
+        /// No expected fingerprint was pasted: the user checks the server certificate's fingerprint
+        /// by eye.
         BY_EYE,
         SAME,
         DIFFERENT,

@@ -157,7 +157,8 @@ public final class Connections {
         return wizard.isRunning();
     }
 
-    /// Removes a notice as soon as a cluster is opened.
+    /// Removes the given window notice, such as one about a failed attempt to connect, as soon as a
+    /// cluster is opened.
     void untilOpened(WindowNotice notice) {
         var opening = shell.clusters().open().subscribe((_, _) -> shell.notices().remove(notice));
         lifetime.atEnd(opening::unsubscribe);
