@@ -15,9 +15,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 
-/// Measures the downtime of Debian that moves back and forth between two members' btrfs pools. Our
-/// engine is compared with both ways of Incus: stop, move and start, which its evacuation does by
-/// default, and `move --refresh`. Only one product runs at a time.
+/// Measures the downtime of a Debian container while it is moved back and forth between two
+/// members' btrfs pools. Compares the Pileus engine with both methods of Incus: stop, move and
+/// start, which its evacuation does by default, and `move --refresh`. Only one product runs at a
+/// time.
 record MoveDowntime(Results results, PrintWriter out) {
     private static final String POOL = "fast";
     private static final String GUEST = "debian";
@@ -26,8 +27,8 @@ record MoveDowntime(Results results, PrintWriter out) {
     /// The number of unmeasured warm-up moves: each of the two members is source and target once.
     private static final int WARM_UP_MOVES = 2;
 
-    /// How long the guest runs before a move. Our engine reads files again that were written in the
-    /// last two seconds, and right after a move that is all of them.
+    /// How long the container runs before each move. The Pileus engine rereads files that were
+    /// written in the last two seconds, and right after the previous move every file is that new.
     private static final Duration UPTIME = Duration.ofSeconds(3);
 
     private static final Duration POLL = Duration.ofMillis(2);

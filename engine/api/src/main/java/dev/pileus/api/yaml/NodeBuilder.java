@@ -128,8 +128,8 @@ final class NodeBuilder {
         return content;
     }
 
-    /// Returns the short name of a standard YAML tag, such as `str`. Rejects any other tag as text
-    /// that begins with `!` and needs quotes.
+    /// Returns the short name of a standard YAML tag, such as `str`. For any other tag, reports
+    /// that the value needs quotes, since it is probably plain text that begins with `!`.
     private static String tag(@Nullable String tag, Location location) {
         if (tag == null) {
             return "";

@@ -73,8 +73,8 @@ public final class YamlReader {
         } catch (MarkedYAMLException malformed) {
             throw blameOddSpace(explain(malformed, source), body);
         } catch (YAMLException | IllegalArgumentException malformed) {
-            // Reports a syntax error: for bad escapes in tags and out-of-range code points,
-            // SnakeYAML's scanner passes on the JDK's exception.
+            // Converts these exceptions to a syntax error too: for a bad escape in a tag or an
+            // out-of-range code point, SnakeYAML throws a plain JDK exception instead of its own.
             throw new YamlException(Fault.SYNTAX, source.getLine() + 1);
         }
     }

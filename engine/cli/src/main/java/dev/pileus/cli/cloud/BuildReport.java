@@ -14,7 +14,8 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
-/// Prints the plan for building a cluster, and runs it with a progress line for each step.
+/// Prints the plan for building a cluster or adding servers to one, and runs it with a progress
+/// line for each step.
 final class BuildReport {
     private final CloudPlan plan;
     private final Report report;

@@ -48,8 +48,9 @@ final class CloudInitCommand implements Runnable {
                 return;
             }
             var dialogue = console.dialogue();
-            // Stops or asks if the local daemon does not answer: this computer may be a member of
-            // the cluster to which the servers were meant to be added.
+            // If the local daemon does not answer, asks whether to build a new cluster without this
+            // computer; with a preseed, fails. This computer may be a member of the cluster to
+            // which the servers were meant to be added.
             if (socket.isPresent() && self.daemon().isEmpty()) {
                 report.notices(self.problems());
                 if (preseed.isPresent()
