@@ -107,8 +107,8 @@ public record InstanceMove(
                     || !new InstancePrediction(image).canBeRescued(instance)) {
                 return of(instance, target);
             }
-            // Starts only an instance that was running and has no local disks or devices; without
-            // those it would fail to start, or start without its data.
+            // Starts a rescued instance only if it was running and uses no disks or devices local
+            // to its old member. If it used any, it would fail to start, or start without its data.
             boolean ran =
                     instance.volatileKey(Instance.LAST_POWER).equals("RUNNING")
                             && !new InstancePrediction(image).hasLocalDevices(instance);
@@ -146,7 +146,8 @@ public record InstanceMove(
     public record Hindrance(String kind, String subject) {
         static final String EPHEMERAL = "ephemeral";
 
-        /// Returns whether the instance itself is the cause, so that no other target would help.
+        /// Returns whether the move is prevented by the instance itself (it is ephemeral) rather
+        /// than by a member, so that no other target would help.
         public boolean isOfInstance() {
             return kind.equals(EPHEMERAL);
         }
@@ -187,8 +188,9 @@ public record InstanceMove(
     /// member.
     public static List<MemberImage> candidates(
             ClusterImage image, List<InstanceKey> instances, StockCommands commands) {
-        // Tests each target with a sample: one instance from each of two source members, since at
-        // least one of the two differs from the target.
+        // Checks whether a member is a possible move target with a sample of the instances only.
+        // The sample takes one instance from each of two source members, so that at least one is
+        // not on the tested member already.
         var free = new HashMap<String, InstanceKey>();
         var hindered = new HashMap<String, InstanceKey>();
         for (var move : unscripted(image, instances, "", commands).moves()) {

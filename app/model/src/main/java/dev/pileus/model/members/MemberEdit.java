@@ -41,7 +41,8 @@ public record MemberEdit(
         obstacles = List.copyOf(obstacles);
     }
 
-    /// Plans changes, with their effect on the database of the cluster as it is now.
+    /// Plans edits of members' settings, and predicts from the current cluster state how changed
+    /// roles affect the cluster database.
     public static MemberEdit of(ClusterImage image, List<Change> changes, StockCommands commands) {
         return of(image, changes, commands, false);
     }

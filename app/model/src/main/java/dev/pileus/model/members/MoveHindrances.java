@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 final class MoveHindrances {
     private MoveHindrances() {}
 
-    /// Returns each hindrance of the instances, their sources and the targets once.
+    /// Returns the distinct reasons why the moves cannot run, whether they lie in an instance, a
+    /// source member or a target member.
     static List<Hindrance> of(ClusterImage image, List<Move> moves, List<String> targets) {
         var hindrances = new LinkedHashSet<Hindrance>();
         for (var move : moves) {

@@ -15,7 +15,8 @@ public final class ObservedStates {
 
     private final Map<Object, State> furthest = new LinkedHashMap<>();
 
-    /// Merges newly observed states, and returns the furthest state of every row so far.
+    /// Merges newly observed progress into that of the plan's table rows, and returns the most
+    /// advanced stage seen so far for each row.
     public Map<Object, State> advance(Map<Object, State> seen) {
         seen.forEach((row, state) -> furthest.merge(row, state, ObservedStates::later));
         return new LinkedHashMap<>(furthest);

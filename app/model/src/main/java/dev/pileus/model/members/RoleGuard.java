@@ -28,8 +28,8 @@ public final class RoleGuard {
         }
     }
 
-    /// Wraps a member's YAML document so that saving throws [PlanNeededException] if the roles or
-    /// the member's Ceph key would change.
+    /// Wraps a member's YAML document so that saving throws [PlanNeededException] if it would
+    /// change the roles, or the config key that links the member to its Ceph daemons.
     public static YamlDocument<MemberUpdate> around(
             String member, YamlDocument<MemberUpdate> document) {
         return new YamlDocument<>(
@@ -40,8 +40,8 @@ public final class RoleGuard {
                     var change = new MemberEdit.Change(member, present.value(), update);
                     boolean sameRoles =
                             Set.copyOf(present.value().roles()).equals(Set.copyOf(update.roles()));
-                    // Checks only if the ETag is current, since the server refuses a write with a
-                    // stale one.
+                    // Demands a plan for the role or Ceph change only if the ETag is current: with
+                    // a stale one, the server refuses the write anyway.
                     if (present.etag().equals(etag) && (!sameRoles || change.touchesCephMarker())) {
                         throw new PlanNeededException(change);
                     }

@@ -12,8 +12,9 @@ import java.util.stream.Collectors;
 /// The instances affected by an evacuation or restore, as observed so far. Comparing them with a
 /// later cluster state gives the progress, which servers do not report.
 sealed interface Baseline {
-    /// Returns this baseline plus the affected instances in a newer cluster state, since the
-    /// instance list may lag behind the start of the operation.
+    /// Returns a copy that also includes the instances that the evacuation or restore has to handle
+    /// according to a newer cluster state, since the instance list may lag behind the start of the
+    /// operation.
     Baseline seeing(ClusterImage now);
 
     Count compare(ClusterImage now);

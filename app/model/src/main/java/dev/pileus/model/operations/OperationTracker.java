@@ -45,8 +45,9 @@ final class OperationTracker {
                 OperationStage.of(operation));
     }
 
-    /// Starts tracking an operation. The baseline comes from the previous cluster state, because
-    /// the first state that shows the operation may show an instance as handled already.
+    /// Starts tracking an operation. For an evacuation or restore, takes the instances to be
+    /// handled from the previous cluster state, because the first state that shows the operation
+    /// may show some as handled already.
     private Track begin(Operation operation, ClusterImage image) {
         var work = OperationWork.of(operation);
         var earlier = before == null ? image : before;

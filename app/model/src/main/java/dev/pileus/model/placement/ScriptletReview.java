@@ -23,8 +23,8 @@ public final class ScriptletReview {
     private static final int MOST_EVACUATIONS = 12;
     private static final int FEWEST_EVACUATIONS = 2;
 
-    /// The limit on the number of simulated evacuations times the number of members, which
-    /// determines the cost of each.
+    /// The work budget for simulating evacuations. One simulation costs as much as the cluster has
+    /// members, so this value divided by the member count gives the number to simulate.
     private static final int MOST_WORK = 600;
 
     private static final int NAMED = 5;

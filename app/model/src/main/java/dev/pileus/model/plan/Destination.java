@@ -129,8 +129,9 @@ public sealed interface Destination {
             }
         }
 
-        /// The member's status is Evacuating or Restoring, but the operation has ended with its
-        /// daemon. Servers accept only the opposite request then.
+        /// The member's status is Evacuating or Restoring, but that operation was lost when the
+        /// member's daemon stopped. Servers then accept only a restore after the interrupted
+        /// evacuation, and only an evacuation after the interrupted restore.
         record Interrupted(String member, MemberStatus status) implements Obstacle {}
 
         /// The last member of a cluster cannot be removed.

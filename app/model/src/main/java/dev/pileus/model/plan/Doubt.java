@@ -77,7 +77,7 @@ public sealed interface Doubt {
     }
 
     /// Returns why the member list cannot be trusted, which makes the quorum unknown: it is
-    /// outdated, or the leader is missing or disputed.
+    /// outdated, or the leader is missing, disputed or records no heartbeats.
     static List<Doubt> aboutMemberList(ClusterImage image) {
         if (!(image.link() instanceof Link.Connected)
                 || !image.isCurrent(Part.MEMBERS)

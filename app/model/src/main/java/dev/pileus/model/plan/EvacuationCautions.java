@@ -99,8 +99,9 @@ final class EvacuationCautions {
         }
     }
 
-    /// Adds a caution for each reason why the placement scriptlet's targets are uncertain. An
-    /// instance with a known list of possible targets gets none, as without a scriptlet.
+    /// Adds a caution for each reason why the placement scriptlet's targets are uncertain. Skips
+    /// instances whose possible targets are all known, since plans without a scriptlet do not warn
+    /// of those either.
     private void scriptletDoubts() {
         for (var why : Uncertainty.values()) {
             var unsure =

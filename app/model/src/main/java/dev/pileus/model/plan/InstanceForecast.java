@@ -60,7 +60,8 @@ public record InstanceForecast(
         return judged(scriptlet.map(verdict -> verdict.doubted(doubt)));
     }
 
-    /// Returns this forecast for an instance that a scriptlet may move anywhere, or not at all.
+    /// Returns a copy with an unpredictable destination, because the placement scriptlet may move
+    /// the instance anywhere, or not at all.
     InstanceForecast unpredictable() {
         return new InstanceForecast(
                 project,

@@ -110,7 +110,7 @@ public record LeftoverInstances(
             return instance.volatileKey(Instance.EVACUATE_ORIGIN);
         }
 
-        /// Returns whether the instance has an origin and is located on another member.
+        /// Returns whether an instance was evacuated from a member and is not back on that member.
         static boolean isAway(Instance instance) {
             return !of(instance).isEmpty() && !of(instance).equals(instance.location());
         }

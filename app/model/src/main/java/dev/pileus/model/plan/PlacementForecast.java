@@ -32,9 +32,10 @@ final class PlacementForecast {
     /// The largest number of candidates for which the sort that Incus uses is stable.
     static final int STABLE_SORT = 12;
 
-    /// The maximum number of recent arrivals that are counted twice. Servers keep counting a create
-    /// operation for five seconds after its end (seen on 6.0.4), and a migration is a create
-    /// operation on its target. No more than this many small instances arrive in that time.
+    /// The maximum number of just migrated instances that the server may count twice in the
+    /// members' loads: once as an instance, and once as the create operation that a migration is on
+    /// its target. Servers keep counting that operation for five seconds after its end (seen on
+    /// 6.0.4), and no more than this many small instances arrive in that time.
     private static final int LINGERING = 5;
 
     private final List<MemberImage> others;
@@ -50,8 +51,9 @@ final class PlacementForecast {
     /// The target members of the instances placed so far, newest first.
     private final Deque<String> arrivals = new ArrayDeque<>();
 
-    /// For each instance count, the members that were tied when that count was first the lowest.
-    /// Any of them may receive the instances placed at that count.
+    /// Maps an instance count to the members that were tied for least loaded with that count, as
+    /// first seen in the simulation. The server may break the tie in any order, so each of them may
+    /// receive any instance placed at that count.
     private final Map<Integer, List<String>> rivals = new HashMap<>();
 
     PlacementForecast(ClusterImage image, String source, ServerRules rules) {
@@ -171,8 +173,9 @@ final class PlacementForecast {
         return destination;
     }
 
-    /// Finds the least loaded member for each possible number of recent migrations that the server
-    /// still counts twice. The target is certain only if all results agree.
+    /// Predicts the target allowing for migration speed: the server counts a just migrated instance
+    /// twice on its new member, until its create operation expires. Tries each possible number of
+    /// such instances; the target is certain only if all give the same least loaded member.
     private Destination byPace(List<String> fitting) {
         var possible =
                 possibleDoubleCounts(arrivals.size())
@@ -205,8 +208,9 @@ final class PlacementForecast {
         return uncertain(fitting, equals, load(equals.getFirst()));
     }
 
-    /// Returns the possible numbers of recent arrivals that are still counted twice. The likeliest,
-    /// one, comes first: only the last migration has just ended when the next target is chosen.
+    /// Returns how many just migrated instances the server may count twice in the members' loads,
+    /// once as an instance and once as a recent create operation. The likeliest number, one, comes
+    /// first: only the last migration has just ended when the next target is chosen.
     static IntStream possibleDoubleCounts(int arrivals) {
         int most = Math.min(arrivals, LINGERING);
         int likeliest = Math.min(most, 1);
@@ -215,8 +219,9 @@ final class PlacementForecast {
                 IntStream.rangeClosed(0, most).filter(pace -> pace != likeliest));
     }
 
-    /// Returns the members with the fewest instances, in the server's order, counting the given
-    /// number of recent arrivals twice.
+    /// Returns the members with the fewest instances, in the server's order. Counts the `lingering`
+    /// most recently migrated instances twice, as the server does while it still counts their
+    /// create operations.
     private List<String> lightest(List<String> fitting, int lingering) {
         var newest = arrivals.stream().limit(lingering).toList();
         ToIntFunction<String> weight = name -> load(name) + Collections.frequency(newest, name);

@@ -14,7 +14,8 @@ final class ProjectOrders {
 
     private ProjectOrders() {}
 
-    /// Returns at least one order; in the first, the other projects are sorted by name.
+    /// Returns the instances in each order in which the server may process them; at least one. The
+    /// first order has the `default` project first, then the other projects by name.
     static List<List<Instance>> of(List<Instance> instances) {
         var projects =
                 instances.stream()

@@ -25,7 +25,8 @@ public record SafeToReboot(Answer answer, List<Ground> grounds, QuorumForecast q
         /// finished.
         WAIT,
         NO,
-        /// Whether a reboot is safe cannot be determined; a [Ground.Uncertain] says why.
+        /// Whether a reboot is safe cannot be determined; a [Ground.Uncertain] says why, if the
+        /// reason is known.
         UNKNOWN
     }
 

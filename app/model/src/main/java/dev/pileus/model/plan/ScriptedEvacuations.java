@@ -22,8 +22,9 @@ import java.util.stream.Collectors;
 final class ScriptedEvacuations {
     private static final int MOST = 16;
 
-    /// The member count above which changed resource reports invalidate a cached forecast only
-    /// after `REPORT_AGE`, since some member's report changes all the time.
+    /// The member count above which a cached forecast is reused for up to `REPORT_AGE` even if the
+    /// members' resource reports have changed. In so large a cluster, some report changes all the
+    /// time.
     private static final int LARGE = 50;
 
     private static final Duration REPORT_AGE = Duration.ofSeconds(10);

@@ -40,8 +40,8 @@ final class ScriptedPlacement {
     /// The sequences of moves that the evacuation may have made so far, the likeliest first.
     private List<PredictedMoves> courses = List.of(PredictedMoves.NONE);
 
-    /// Whether the tracked sequences of moves cover every way in which the evacuation may have gone
-    /// so far.
+    /// Whether the simulation has considered every member that the previously evacuated instances
+    /// may have moved to. If not, predictions for later instances may be uncertain.
     private boolean complete = true;
 
     /// Whether the target of an earlier instance of the evacuation could not be predicted at all.
@@ -73,10 +73,11 @@ final class ScriptedPlacement {
             return Collections.disjoint(basis, Set.of(Basis.MEMBERS, Basis.INSTANCES));
         }
 
-        /// Runs the scriptlet in the less likely cluster states: other earlier moves,
-        /// double-counted moves and tie orders. With an unstable candidate order the result is
-        /// uncertain anyway, so the states are then varied only if the scriptlet reads pending
-        /// instance counts or earlier moves are uncertain.
+        /// Runs the scriptlet again in the less likely states that the server may see: earlier
+        /// instances on other targets, just migrated instances still counted twice, and tied
+        /// candidates in another order. If the server's candidate order is unstable, any dependence
+        /// on it is uncertain anyway; the first two are then varied only if the scriptlet reads
+        /// pending instance counts or earlier targets are uncertain.
         void tryOthers() {
             if (hasLooseTies() && basis.contains(Basis.CHANGING_FIGURES)) {
                 return;
@@ -256,8 +257,9 @@ final class ScriptedPlacement {
         return attempts;
     }
 
-    /// Returns the possible numbers of recent moves that the server still counts twice in the
-    /// members' instance counts, the likeliest first.
+    /// Returns how many just migrated instances the server may count twice in the members' instance
+    /// counts, once as an instance and once as a recent create operation; the likeliest number
+    /// first.
     private List<Integer> possibleDoubleCounts(PredictedMoves course) {
         return rules.placesScriptedInTurn()
                 ? List.of(0)

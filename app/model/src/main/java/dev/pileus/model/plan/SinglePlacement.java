@@ -35,8 +35,9 @@ public final class SinglePlacement {
                         : Optional.empty();
     }
 
-    /// Predicts the member of a new instance. A copy is not predictable under a scriptlet, since
-    /// servers fill its request in different ways.
+    /// Predicts the member of a new instance. Under a placement scriptlet, the target of a copy is
+    /// not predictable, since servers differ in the data that they pass to the scriptlet for a
+    /// copy.
     ///
     /// @param target a member, `@GROUP`, or empty
     /// @param architecture that of the image; empty if unknown

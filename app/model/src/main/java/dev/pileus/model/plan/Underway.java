@@ -9,7 +9,7 @@ import dev.pileus.model.store.UnreadPart.Part;
 import java.util.List;
 
 /// Detects evacuations and restores in progress. Checks the operations too, because older servers
-/// report the member as Evacuated throughout (contract 23, client 6).
+/// report the member as Evacuated throughout.
 final class Underway {
     private static final String EVACUATING = "Evacuating cluster member";
     private static final String RESTORING = "Restoring cluster member";
@@ -29,9 +29,10 @@ final class Underway {
                 .toList();
     }
 
-    /// Returns whether a member has a running operation with this description. Its status alone
-    /// counts only while operations may be missing, since the status stays in the database if the
-    /// daemon dies midway.
+    /// Returns whether a member has a running operation with this description. If the console's
+    /// operation list may be incomplete, the member's status (Evacuating or Restoring) also
+    /// suffices. Otherwise the status is ignored, since it stays in the database if the daemon dies
+    /// midway.
     private static boolean is(
             ClusterImage image, MemberImage member, MemberStatus status, String description) {
         boolean seesAll =

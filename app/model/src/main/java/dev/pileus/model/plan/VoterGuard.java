@@ -38,8 +38,8 @@ record VoterGuard(ClusterImage image, String member) {
         return online - 1 >= neededAfterwards || replaceable;
     }
 
-    /// Returns the member that would be promoted instead: a stand-by before a spare, then the same
-    /// failure domain before another.
+    /// Returns the member that would be promoted to replace the leaving voter. Prefers a stand-by
+    /// to a spare, and then a member in the leaving voter's failure domain.
     Optional<MemberImage> successor() {
         var domain = image.member(member).map(one -> one.member().failureDomain()).orElse("");
         return successors().stream()

@@ -12,9 +12,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 
-/// Remembers which plan files were run on this computer, by the window or a command. A plan has a
-/// folder in `applied-plans` from before its first request; creating that is atomic between
-/// processes.
+/// Remembers which plan files were run on this computer, by the window or a command. Before a plan
+/// sends its first request, a folder is created for it in `applied-plans`; that creation is atomic
+/// between processes.
 public final class AppliedPlans {
     private static final int VERSION = 1;
     private static final String RESULT = "result.json";

@@ -105,8 +105,8 @@ final class Consequences {
                 .collect(Collectors.joining(" · "));
     }
 
-    /// Removes the scriptlet's probable target from a compared text, since it changes with load and
-    /// free memory.
+    /// Removes the placement scriptlet's probable target member from a plan row before the saved
+    /// and the recomputed plan are compared, since it changes with load and free memory.
     private static String withoutGuess(String place) {
         return place.startsWith(PROBABLY + "[") ? PROBABLY : place;
     }

@@ -128,7 +128,8 @@ public final class PlanApplication {
         try {
             applied.end(file, outcome.isDone());
         } catch (IOException unwritable) {
-            // Only logs the failure: the record of the start already marks the plan as run.
+            // Only logs that the run's result could not be saved: the record written at its start
+            // already marks the plan file as run.
             LOG.warn("The end of the plan {} was not recorded", file.title(), unwritable);
         }
         return outcome;

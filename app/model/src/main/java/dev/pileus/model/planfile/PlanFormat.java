@@ -57,9 +57,9 @@ public final class PlanFormat {
         }
     }
 
-    /// Returns the content of the file.
+    /// Serialises a plan to the YAML text of a plan file, with its checksum.
     ///
-    /// @throws PlanFileException if it would be too large to read
+    /// @throws PlanFileException if the text exceeds the size limit for loading a plan file
     public static String text(PlanFile plan) throws PlanFileException {
         var document = new LinkedHashMap<String, Object>();
         document.put(VERSION_KEY, VERSION);

@@ -30,7 +30,8 @@ public record PlanInputs(
         ClusterConnection connection, String remote, ConnectionBook book, Connector connector) {
     private static final Logger LOG = LoggerFactory.getLogger(PlanInputs.class);
 
-    /// Returns the context of a request; blocks.
+    /// Returns the data that planning a change request needs besides the cluster state, such as the
+    /// custom volumes or Ceph's check of a member's removal; blocks.
     ///
     /// @throws ClientException if the volumes that the request changes cannot be read
     public PlanningContext contextFor(ChangeRequest request, ClusterImage image) {

@@ -45,8 +45,9 @@ public final class AnsweringMembers {
                         .toList());
     }
 
-    /// Combines the probe results, omitting members whose silence may be the proxy's fault. If the
-    /// proxy has reached another member, it works, and the silence counts as the member's.
+    /// Combines the members' probe results. A probe that got no answer through the proxy is
+    /// inconclusive, so its member is omitted. It counts as a silent member only if the proxy has
+    /// reached another member, and is therefore known to work.
     static Probes summarize(List<Map.Entry<String, PortProbe>> results) {
         boolean proxyWorks =
                 results.stream()

@@ -82,7 +82,8 @@ public record DatabaseRepair(
         return cautions;
     }
 
-    /// Returns the instruction from the product's manual for the other surviving database members.
+    /// Returns the product's advice on what to do with the other surviving database members when
+    /// one member is recovered from a lost quorum, such as stopping their daemons first.
     static Phrase otherSurvivors(AdminCommands commands) {
         return Phrase.of(
                 switch (commands.product()) {

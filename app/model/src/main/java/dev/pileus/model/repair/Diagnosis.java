@@ -241,8 +241,9 @@ public record Diagnosis(ClusterImage image, Probes probes, List<Inspection> insp
         return Set.copyOf(probes.certificates().values()).size() > 1;
     }
 
-    /// Returns the assignment of database roles in which a majority of the voters answers, if any;
-    /// else the inspected member's Raft configuration.
+    /// Chooses between the database roles that the cluster last reported and those in the inspected
+    /// member's Raft configuration. Returns the first in which a majority of the voters answers;
+    /// else the Raft configuration, if one was read.
     private List<DatabaseMember> configuration() {
         return configurations().stream()
                 .filter(nodes -> AnsweringMembers.quorum(nodes, probes.certificates()).holds())

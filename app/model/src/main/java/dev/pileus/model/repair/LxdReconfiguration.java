@@ -12,11 +12,13 @@ import java.util.stream.Collectors;
 
 /// Changes the addresses of stopped LXD members.
 ///
-/// From 5.21.3 and 6.2 on, an edit writes a recovery archive, which the other members load when
-/// they start. A member that has edited must not find an archive, or it refuses to start. Older
-/// versions write no archive, and need the edit on every member.
+/// From 5.21.3 and 6.2 on, `lxd cluster edit` runs on one member and writes a recovery archive,
+/// which is copied to the other members; they load it when they start. The editing member refuses
+/// to start if the archive stays in its database directory. Older versions write no archive, and
+/// need the edit on every member.
 ///
-/// Each member that is done keeps the archive beside its backup. A new attempt skips those members.
+/// Each member that is done keeps a copy of the archive beside its backup, where LXD ignores it. A
+/// new attempt skips those members.
 ///
 /// @param list the member list with the new addresses
 /// @param copy the file name of the database backup
@@ -30,8 +32,9 @@ record LxdReconfiguration(
     /// other lines.
     private static final String DATA = "archive:";
 
-    /// Returns the command that prints [#PATCH] if a cluster edit that this repair did not make is
-    /// pending. LXD then refuses both an edit and a recovery archive.
+    /// Returns the command that detects a pending `lxd cluster edit` that this repair did not make:
+    /// it prints the path of the edit's `patch.global.sql` if so. LXD then refuses both another
+    /// edit and a recovery archive.
     static String pendingEdit(AdminCommands commands, String copy) {
         return "if [ ! -e %s ] && [ -e %s ]; then echo %s; fi"
                 .formatted(commands.file(copy), commands.file(PATCH), PATCH);
@@ -99,7 +102,9 @@ record LxdReconfiguration(
                 .collect(Collectors.joining("\n", "", "\n"));
     }
 
-    /// Returns the command that verifies the archive on its standard input, and puts it in place.
+    /// Returns the command that reads LXD's recovery archive in Base64 from standard input,
+    /// verifies it, and installs it in the member's `database` directory, from which LXD loads it
+    /// at its next start.
     private String upload() {
         return """
         [ -e %1$s ] || ( umask 077
