@@ -36,6 +36,20 @@ final class CopiesRepository {
                 .list(CopiesRepository::copy);
     }
 
+    /// Returns whether an instance is located on a member or has a copy there. This is one select,
+    /// because a member without a replica reads each select at another moment, and the commit of a
+    /// migration turns a copy into the location.
+    static boolean hasFilesOn(Reader reader, long instance, long member) {
+        return !reader.select(
+                        """
+                        SELECT 1 FROM instances WHERE id = ?1 AND node_id = ?2
+                        UNION SELECT 1 FROM instances_copies WHERE instance_id = ?1 AND node_id = ?2\
+                        """,
+                        instance,
+                        member)
+                .isEmpty();
+    }
+
     private static InstanceCopy copy(Row row) {
         return new InstanceCopy(
                 row.number("instance_id"),

@@ -23,8 +23,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -82,13 +80,21 @@ public final class StaleCopies {
     }
 
     /// Deletes temporary volumes that belong to no instance or copy on this member.
-    private void deleteOrphans() {
+    private void deleteOrphans() throws InterruptedException {
         var temporary = volumes.inventory(database.read(this::localPools)).temporary();
-        if (temporary.isEmpty()) {
-            return;
+        for (var owned : temporary.entrySet()) {
+            // Decides under the instance's lock, which a migration needs to write the volume.
+            work.unlessBusy(
+                    owned.getKey(),
+                    held -> {
+                        if (!database.readLatest(
+                                reader ->
+                                        CopiesRepository.hasFilesOn(
+                                                reader, held.row(), here.id()))) {
+                            owned.getValue().forEach(PoolVolume::delete);
+                        }
+                    });
         }
-        temporary.keySet().removeAll(database.readLatest(this::wanted));
-        temporary.values().stream().flatMap(List::stream).forEach(PoolVolume::delete);
     }
 
     /// Returns this member's storage pools except the shared ones, whose temporary volumes may
@@ -98,13 +104,6 @@ public final class StaleCopies {
         return Instances.pools(reader, here.id()).stream()
                 .filter(pool -> !shared.contains(pool))
                 .toList();
-    }
-
-    private Set<Long> wanted(Reader reader) {
-        return Stream.concat(
-                        Instances.on(reader, here.id()).stream().map(StoredInstance::id),
-                        CopiesRepository.on(reader, here.id()).stream().map(InstanceCopy::instance))
-                .collect(Collectors.toSet());
     }
 
     /// Registers an outgoing migration as in progress, so that the periodic cleanup does not mark
