@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 
 /// Selects the snapshots that a `copy --refresh` copies and deletes, and runs the [VolumeRefresh].
 /// Instances and custom volumes differ only in their [RefreshTarget]. Thread-safe.
@@ -104,11 +105,18 @@ public final class RefreshProcedure<S> {
 
         @Override
         public void deleteSurplus() {
-            selection.surplus().forEach(target::deleteSnapshot);
+            deleteSurplus(name -> !names.contains(name));
+        }
+
+        private void deleteSurplus(Predicate<String> named) {
+            selection.surplus().stream()
+                    .filter(one -> named.test(target.identity(one).name()))
+                    .forEach(target::deleteSnapshot);
         }
 
         @Override
         public void record(String name, Taking take) throws InterruptedException {
+            deleteSurplus(name::equals);
             target.addSnapshot(selection.missing().get(names.indexOf(name)), take);
         }
     }

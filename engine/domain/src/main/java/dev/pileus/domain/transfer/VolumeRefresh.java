@@ -28,11 +28,12 @@ public final class VolumeRefresh {
         /// if not.
         void confirm();
 
-        /// Deletes the snapshots that the source lacks.
+        /// Deletes the snapshots that the source lacks. Called last, so that a failed refresh keeps
+        /// them.
         void deleteSurplus();
 
         /// Stores the database row of a new snapshot and calls `take` to create its files, in
-        /// either order.
+        /// either order. First deletes another snapshot that has this name.
         void record(String snapshot, Taking take) throws InterruptedException;
     }
 
@@ -76,13 +77,13 @@ public final class VolumeRefresh {
             }
             steps.confirm();
             (snapshots.isEmpty() ? clone : incoming).moveTo(restored);
-            steps.deleteSurplus();
             if (!snapshots.isEmpty()) {
                 replay(clone, volume, snapshots, steps);
                 // Renames the staged files before deleting them, or recovery could restore a
                 // half-deleted copy.
                 restored.moveTo(incoming);
             }
+            steps.deleteSurplus();
         } finally {
             clone.delete();
             incoming.delete();

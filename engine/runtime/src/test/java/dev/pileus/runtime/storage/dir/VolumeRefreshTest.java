@@ -73,10 +73,10 @@ class VolumeRefreshTest {
     }
 
     @Test
-    void hasTheNewFilesIfASnapshotCannotBeStored() {
+    void hasTheNewFilesAndItsOldSnapshotsIfASnapshotCannotBeStored() {
         assertThatThrownBy(() -> refresh("record two")).hasMessageContaining("record two");
 
-        assertTarget("new", "one");
+        assertTarget("new", "surplus", "one");
     }
 
     private void assertTarget(String text, String... snapshots) {
