@@ -5,7 +5,6 @@ import dev.pileus.api.VolumeSnapshot;
 import dev.pileus.database.Database;
 import dev.pileus.domain.KeyedLocks;
 import dev.pileus.domain.storage.PoolVolume;
-import dev.pileus.domain.storage.VolumeName.Purpose;
 import dev.pileus.domain.volumes.CustomVolumes;
 import dev.pileus.domain.volumes.StoredVolume;
 import dev.pileus.domain.volumes.StoredVolume.StoredVolumeSnapshot;
@@ -27,10 +26,8 @@ public record VolumeAccess(
     }
 
     /// Returns the files of a volume whose lock is held, after finishing an interrupted restore.
-    public PoolVolume files(StoredVolume volume) throws InterruptedException {
-        var files = volumes.of(volume);
-        files.replaceWith(files.temporary(Purpose.RESTORED, volume.id()));
-        return files;
+    public PoolVolume files(StoredVolume volume) {
+        return volumes.whole(volume);
     }
 
     /// Returns the complete snapshots of a volume.

@@ -72,7 +72,7 @@ public final class CustomVolumeRefresh {
                 row -> {
                     var volume = resident(row);
                     return new FoundVolume(
-                            places.of(volume),
+                            places.whole(volume),
                             whole(volume).stream()
                                     .collect(
                                             Collectors.toMap(

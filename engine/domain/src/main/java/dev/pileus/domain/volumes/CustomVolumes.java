@@ -1,5 +1,6 @@
 package dev.pileus.domain.volumes;
 
+import dev.pileus.api.ApiException;
 import dev.pileus.domain.options.Sizes;
 import dev.pileus.domain.storage.Inventory;
 import dev.pileus.domain.storage.LocalPools;
@@ -31,9 +32,22 @@ public final class CustomVolumes {
 
     /// Returns the volume that holds a custom volume's files.
     ///
-    /// @throws dev.pileus.api.ApiException if the pool is not on this member
+    /// @throws ApiException if the pool is not on this member
     public PoolVolume of(StoredVolume volume) {
         return pools.volume(volume.pool(), VolumeName.custom(volume.project(), volume.name()));
+    }
+
+    /// Returns the volume that holds a custom volume's files, after completing an interrupted
+    /// restore or refresh. The caller holds the custom volume's lock.
+    public PoolVolume whole(StoredVolume volume) {
+        var files = of(volume);
+        try {
+            files.replaceWith(restored(volume));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ApiException(500, "The restore was interrupted");
+        }
+        return files;
     }
 
     /// Returns the temporary volume for a copy of another volume or of a snapshot, which later

@@ -64,18 +64,17 @@ public final class VolumeCustody {
 
     /// Mounts a custom volume of any pool for an instance whose lock the caller holds.
     ///
-    /// @throws ApiException 409 if an instance on another member uses it, and only one member can
+    /// @throws ApiException 409 if an instance on another member uses it and only one member can,
+    ///   or if another member has yet to finish restoring it
     public Path mount(PoolVolume files) {
         if (!files.has(PoolFeature.SHARED)) {
+            // Takes the lock only for a restore, since an export may hold it for hours.
+            owner(database.read(Volumes::all), files)
+                    .filter(volume -> places.restored(volume).exists())
+                    .ifPresent(volume -> alone(volume.id(), this::finishRestore));
             return files.mount();
         }
-        var volume =
-                database.readLatest(Volumes::all).stream()
-                        .filter(one ->
-                                one.pool().equals(files.pool())
-                                        && one.handle().equals(files.name().name()))
-                        .findFirst()
-                        .orElseThrow(Volumes::unknown);
+        var volume = owner(database.readLatest(Volumes::all), files).orElseThrow(Volumes::unknown);
         var exclusive = !files.has(PoolFeature.MULTI_MOUNT);
         if (exclusive && volume.member() != here.id() && !takeIfDown(volume)) {
             peers.ask(holder(volume), new HandOver(volume.id(), here.id()));
@@ -90,9 +89,31 @@ public final class VolumeCustody {
                         StaleMount.demandNone(reader, here.id(), VolumeName.Kind.CUSTOM, now.id());
                         return now;
                     });
+                    finishRestore(now);
                     files.mount();
                 });
         return files.path();
+    }
+
+    private Optional<StoredVolume> owner(List<StoredVolume> volumes, PoolVolume files) {
+        return volumes.stream()
+                .filter(one -> one.isOn(here.id()))
+                .filter(one ->
+                        one.pool().equals(files.pool()) && one.handle().equals(files.name().name()))
+                .findFirst();
+    }
+
+    /// Completes an interrupted restore before a volume is used. Otherwise the recovery would later
+    /// replace what the instance has written.
+    private void finishRestore(StoredVolume volume) {
+        if (volume.member() == here.id()) {
+            var _ = places.whole(volume);
+        } else if (places.restored(volume).exists()) {
+            throw new ApiException(
+                    409,
+                    "Member \"%s\" has yet to finish restoring storage volume \"%s\""
+                            .formatted(holder(volume).name(), volume.name()));
+        }
     }
 
     /// Returns the volume after making sure that its holder can work on it: on a shared pool, this

@@ -139,7 +139,7 @@ public final class VolumeRelocation {
     private void moveFiles(Held held, StoredVolume volume, StoredVolume reserved)
             throws InterruptedException {
         var moved = volume.at(reserved.pool(), reserved.project(), reserved.name());
-        var from = places.of(volume);
+        var from = places.whole(volume);
         var to = places.of(moved);
         // Gives the volume its temporary name first, so that no instance can write data that the
         // copy would miss.

@@ -41,19 +41,27 @@ public final class VolumeSender {
     /// @param snapshot may be [VolumeDriver#CURRENT]
     record Source(PoolVolume volume, String snapshot) {}
 
-    /// Returns the current names of a volume or snapshot, which may have been renamed.
+    /// Returns the current names of a volume or snapshot, which may have been renamed. The caller
+    /// holds the volume's lock.
     ///
     /// @return empty if the snapshot no longer exists
     /// @throws ApiException 404 if the volume no longer exists
     Optional<Source> find(Read wanted) {
+        var volume = resident(wanted);
+        return wanted.snapshot() == Read.NONE
+                ? Optional.of(new Source(places.whole(volume), VolumeDriver.CURRENT))
+                : snapshot(volume, wanted);
+    }
+
+    private StoredVolume resident(Read wanted) {
         var volume = database.readLatest(reader -> VolumesService.latest(reader, wanted.volume()));
         if (!volume.whole() || !volume.isOn(here.id())) {
             throw Volumes.unknown();
         }
-        Volumes.heldBy(here.id(), volume);
-        if (wanted.snapshot() == Read.NONE) {
-            return Optional.of(new Source(places.of(volume), VolumeDriver.CURRENT));
-        }
+        return Volumes.heldBy(here.id(), volume);
+    }
+
+    private Optional<Source> snapshot(StoredVolume volume, Read wanted) {
         return volume.snapshots().stream()
                 .filter(snapshot -> snapshot.id() == wanted.snapshot() && snapshot.whole())
                 .findFirst()
@@ -70,7 +78,10 @@ public final class VolumeSender {
                 Read.class,
                 (wanted, stream) -> {
                     // Fails with 404 for a missing volume or snapshot before the response begins.
-                    known(wanted);
+                    var volume = resident(wanted);
+                    if (wanted.snapshot() != Read.NONE && snapshot(volume, wanted).isEmpty()) {
+                        throw VolumeSnapshotsService.unknown();
+                    }
                     return output -> send(wanted, output);
                 });
     }

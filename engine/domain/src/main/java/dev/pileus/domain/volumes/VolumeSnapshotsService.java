@@ -164,7 +164,7 @@ public final class VolumeSnapshotsService {
     private void make(StoredVolume volume, StoredVolumeSnapshot snapshot)
             throws InterruptedException {
         try {
-            places.of(volume).snapshot(snapshot.name());
+            places.whole(volume).snapshot(snapshot.name());
             database.change(reader ->
                     VolumesRepository.whole(
                             present(VolumesService.again(reader, volume), snapshot.name())
