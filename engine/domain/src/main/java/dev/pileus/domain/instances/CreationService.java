@@ -57,7 +57,15 @@ public final class CreationService {
             InstantSource time) {
         this.database = database;
         this.reservation =
-                new InstanceReservation(database, here, placement, drafts, images, checks, time);
+                new InstanceReservation(
+                        database,
+                        here,
+                        placement,
+                        drafts,
+                        images,
+                        checks,
+                        contents.volumes(),
+                        time);
         this.here = here;
         this.placement = placement;
         this.drafts = drafts;

@@ -103,6 +103,7 @@ public final class InstanceRelocation {
         if (source.equals(target)) {
             database.change(change);
         } else {
+            InstanceVolumes.demandNoOrphan(target);
             if (!pool(from).equals(pool(to))) {
                 var snapshots =
                         database.read(reader -> SnapshotsRepository.all(reader, from)).stream()

@@ -19,6 +19,7 @@ import dev.pileus.domain.placement.PlacementService;
 import dev.pileus.domain.projects.ProjectRoom;
 import dev.pileus.domain.projects.Projects;
 import dev.pileus.domain.projects.StoredProject;
+import dev.pileus.domain.storage.SharedPools;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,7 @@ final class InstanceReservation {
     private final InstanceDraftFactory drafts;
     private final ImageSource images;
     private final DeviceChecks checks;
+    private final InstanceVolumes volumes;
     private final InstantSource time;
 
     InstanceReservation(
@@ -43,6 +45,7 @@ final class InstanceReservation {
             InstanceDraftFactory drafts,
             ImageSource images,
             DeviceChecks checks,
+            InstanceVolumes volumes,
             InstantSource time) {
         this.database = database;
         this.here = here;
@@ -50,6 +53,7 @@ final class InstanceReservation {
         this.drafts = drafts;
         this.images = images;
         this.checks = checks;
+        this.volumes = volumes;
         this.time = time;
     }
 
@@ -154,7 +158,12 @@ final class InstanceReservation {
                     demandVolumes(home, without);
                     BridgedNics.checkNew(
                             reader, project, home.id(), expansion, draft.copied().isPresent());
-                    demandPool(reader, InstanceVolumes.rootPool(expansion.devices()), home);
+                    var pool = InstanceVolumes.rootPool(expansion.devices());
+                    demandPool(reader, pool, home);
+                    if (SharedPools.isShared(reader, pool)) {
+                        InstanceVolumes.demandNoOrphan(
+                                volumes.of(pool, StoredInstance.handle(project, draft.name())));
+                    }
                     // a copy is built on its source's member, which has the files
                     var maker =
                             draft.copied()

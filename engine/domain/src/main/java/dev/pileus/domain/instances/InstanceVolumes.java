@@ -6,6 +6,7 @@ import dev.pileus.api.Project;
 import dev.pileus.domain.options.Sizes;
 import dev.pileus.domain.storage.Inventory;
 import dev.pileus.domain.storage.LocalPools;
+import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.PoolVolume;
 import dev.pileus.domain.storage.VolumeCopier;
 import dev.pileus.domain.storage.VolumeName;
@@ -60,6 +61,19 @@ public final class InstanceVolumes {
     /// Mounts an instance's volume unless it is mounted. The caller holds the instance's lock.
     public InstanceVolume mount(StoredInstance instance) {
         return new InstanceVolume(whole(instance).mount());
+    }
+
+    /// Refuses a volume name for an instance if a shared pool already has that volume. It may be
+    /// the disk of an instance whose member was removed by force, and would be overwritten.
+    ///
+    /// @throws ApiException 409
+    static void demandNoOrphan(PoolVolume volume) {
+        if (volume.has(PoolFeature.SHARED) && volume.exists()) {
+            throw new ApiException(
+                    409,
+                    "Storage pool \"%s\" already holds a disk \"%s\" that belongs to no instance of this cluster: choose another name, or remove that disk from the storage"
+                            .formatted(volume.pool(), volume.name().name()));
+        }
     }
 
     /// Returns the directory that is an instance's `/` while its volume is mounted.

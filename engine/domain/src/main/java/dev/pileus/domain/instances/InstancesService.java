@@ -220,6 +220,11 @@ public final class InstancesService {
         }
         var volume = volumes.of(instance);
         var handle = StoredInstance.handle(instance.project(), name);
+        database.readLatest(reader -> {
+            demandFree(reader, instance.project(), name);
+            return name;
+        });
+        InstanceVolumes.demandNoOrphan(volume.sibling(handle));
         moves.move(
                 held,
                 volume,

@@ -268,6 +268,11 @@ public final class SharedPoolMember {
         return server.change(find(name), action, true);
     }
 
+    /// Renames an instance, and returns the error.
+    public String rename(String name, String newName) {
+        return end(server.instances.renaming(find(name), newName));
+    }
+
     /// Starts an instance as a member would whose replica is outdated.
     public void start(StoredInstance outdated) throws InterruptedException {
         server.work.alone(outdated.id(), held -> server.runner.start(held, outdated));

@@ -13,6 +13,8 @@ import dev.pileus.domain.storage.PoolVolume;
 import dev.pileus.domain.storage.StaleMount;
 import dev.pileus.domain.storage.VolumeName;
 import dev.pileus.domain.storage.VolumeSettings;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,6 +23,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SharedPoolsTest {
     private static final VolumeName DATA = VolumeName.custom("default", "data");
@@ -76,6 +80,53 @@ class SharedPoolsTest {
     void refusesRootDisksOnAFileSystemPool() {
         assertThatThrownBy(() -> m1.create("c1", "fs"))
                 .hasMessageContaining("holds only custom volumes");
+    }
+
+    @Test
+    void noInstanceOverwritesTheDiskOfOneThatTheClusterHasForgotten() {
+        m3.create("c1", "rbd");
+        m1.create("c2", "rbd");
+        cluster.run("DELETE FROM instances WHERE name = 'c1'");
+
+        assertThatThrownBy(() -> m1.create("c1", "rbd"))
+                .hasMessageContaining("belongs to no instance");
+        assertThat(m1.rename("c2", "c1")).contains("belongs to no instance");
+
+        assertThat(m1.pools.volume("rbd", VolumeName.container("c1")).exists()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"local", "rbd", "fs"})
+    void finishesAnInterruptedRestoreBeforeAnInstanceWrites(String pool) throws Exception {
+        var files = interruptRestore(m1.createVolume(pool, "data"));
+
+        m1.launch("c1", "local", pool + "/data");
+        assertThat(files.path().resolve("f")).hasContent("restored");
+        Files.writeString(files.path().resolve("f"), "newer");
+        m1.volumeRecovery.run();
+
+        assertThat(files.path().resolve("f")).hasContent("newer");
+    }
+
+    @Test
+    void mountsNoFileSystemVolumeThatAnotherMemberIsRestoring() throws Exception {
+        interruptRestore(m1.createVolume("fs", "data"));
+        m2.create("c1", "local", "fs/data");
+
+        assertThat(m2.change("c1", "start")).contains("\"m1\" has yet to finish restoring");
+
+        m1.volumeRecovery.run();
+        assertThat(m2.change("c1", "start")).isEmpty();
+    }
+
+    /// Leaves the staged files of a restore on m1, as a daemon exit does, and returns the volume.
+    private PoolVolume interruptRestore(StoredVolume volume) throws IOException {
+        var files = m1.pools.volume(volume.pool(), DATA);
+        var staged = files.temporary(VolumeName.Purpose.RESTORED, volume.id());
+        staged.create(VolumeSettings.DEFAULT);
+        Files.writeString(staged.mount().resolve("f"), "restored");
+        staged.unmount();
+        return files;
     }
 
     @Test
