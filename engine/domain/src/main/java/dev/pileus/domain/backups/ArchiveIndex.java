@@ -23,9 +23,12 @@ import java.util.stream.Stream;
 /// @param snapshots their names, oldest first
 /// @param config describes the instance or volume, and its snapshots
 record ArchiveIndex(String name, String pool, List<String> snapshots, YamlNode config) {
-    /// Reads the index, and checks that the archive holds the files that it lists.
+    /// Reads an archive's `index.yaml`, and checks that the archive holds the directories that it
+    /// lists.
     ///
-    /// @throws ApiException 400 if the archive is not a plain and complete one of that kind
+    /// @param kind whether the archive must hold an instance or a custom volume
+    /// @throws ApiException 400 if the archive holds something else, is incomplete, or has an
+    ///     unsupported format, such as an optimized backup
     static ArchiveIndex of(ArchiveContents contents, ArchiveKind kind) {
         var index = contents.index();
         demandKind(index.get("type").text(), kind);

@@ -10,9 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// The custom volume in an archive, as this server is to create it.
+/// The custom volume in a backup archive, as this server is to create it.
 ///
-/// @param directories those to extract: the snapshots', then its own
+/// @param directories the archive directories to extract: one for each snapshot, then the one with
+///     the volume's current files
 record ArchivedVolume(
         NewVolume volume, List<VolumeSnapshot> snapshots, List<ArchivedFiles> directories) {
     private static final String DISK_IDS = "volatile.idmap.last";

@@ -70,7 +70,8 @@ public interface Archives {
     ///
     /// @param index the content of [ArchiveKind#INDEX]
     /// @param instanceConfig the content of [ArchiveKind#INSTANCE_CONFIG]
-    /// @param directories those of [ArchiveKind] that hold files, such as `backup/snapshots/snap0`
+    /// @param directories the archive's instance, volume and snapshot directories that hold files,
+    ///     such as `backup/snapshots/snap0`
     record ArchiveContents(
             YamlNode index, Optional<YamlNode> instanceConfig, Set<String> directories) {
         public ArchiveContents {

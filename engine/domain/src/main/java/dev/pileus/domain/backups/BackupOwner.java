@@ -42,7 +42,8 @@ public record BackupOwner(ArchiveKind kind, long id, String project, String url)
                 : BackgroundTask.of(work.ofVolume, body).in(project).about("storage_volumes", url);
     }
 
-    /// The operations on backups.
+    /// The background operations that create, rename or delete a backup, each with its description
+    /// for an instance and for a custom volume.
     enum Work {
         CREATE("Backing up instance", "Creating custom volume backup"),
         RENAME("Renaming instance backup", "Renaming custom volume backup"),

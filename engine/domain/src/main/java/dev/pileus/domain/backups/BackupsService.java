@@ -107,8 +107,8 @@ public final class BackupsService {
                             .about("backups", Urls.of("backups", name))
                             .canBeCancelled());
         } catch (RuntimeException e) {
-            // Stops tracking the file, so that the next clean-up removes the unfinished backup's
-            // row.
+            // Unmarks the backup's archive as being written, since the operation did not start. The
+            // next clean-up then removes the unfinished backup's row.
             writing.remove(file);
             throw e;
         }

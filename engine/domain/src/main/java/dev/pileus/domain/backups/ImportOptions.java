@@ -81,8 +81,8 @@ public record ImportOptions(
         return own.withConfig(Options.present(keys)).withDevices(all);
     }
 
-    /// Applies to a snapshot those overrides that make it fit this server: the removal of keys, and
-    /// changes to the devices that it has.
+    /// Applies the import overrides to an archived snapshot, but only those that remove a config
+    /// key or change a device that the snapshot has. These adapt it to this server.
     InstanceUpdate applyToSnapshot(InstanceUpdate own) {
         var keys = new TreeMap<>(own.config());
         keys.keySet().removeIf(key -> "".equals(config.get(key)));

@@ -86,8 +86,11 @@ public final class CertificatesService {
         return add(request, CertificateParser.read(request.certificate()), reader -> Batch.empty());
     }
 
-    /// Adds a certificate to the trust store in one transaction with the batch from `price`, which
-    /// consumes the token, if there is one.
+    /// Adds a certificate to the trust store, and consumes the token that authorized it, if any, in
+    /// the same transaction.
+    ///
+    /// @param price returns the SQL statements that consume the token; an empty batch without a
+    ///     token
     String add(
             CertificateRequest request, X509Certificate material, Function<Reader, Batch> price) {
         var entry =

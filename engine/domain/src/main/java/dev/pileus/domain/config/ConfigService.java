@@ -188,8 +188,9 @@ public final class ConfigService {
             listener.moveTo(address);
         }
         try {
-            // Checks the precondition again only for the cluster-wide write, since no other member
-            // writes this member's local table.
+            // Checks the caller's precondition, such as an ETag, again inside the cluster-wide
+            // write. The write to this member's local table needs no second check, since no other
+            // member writes it.
             write(
                     cluster,
                     Scope.CLUSTER,

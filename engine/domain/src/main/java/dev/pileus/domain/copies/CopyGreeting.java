@@ -21,8 +21,8 @@ final class CopyGreeting {
     static final int VERSION = 1;
 
     /// The start of the greeting: protobuf field 3 with eight bytes, the last of which is the
-    /// protocol version. The first of them begins no valid tag, so the field cannot be parsed as a
-    /// nested message.
+    /// protocol version. The first is no valid protobuf tag, so that Incus and LXD fail to parse
+    /// the greeting as a `MigrationHeader`.
     private static final byte[] MARK = {0x1a, 8, 0x07, 'p', 'i', 'l', 'e', 'u', 's'};
 
     /// The protobuf bytes that report a failure in Incus' `MigrationControl`: field 1, `success`,

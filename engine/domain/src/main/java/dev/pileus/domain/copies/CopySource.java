@@ -85,6 +85,8 @@ public final class CopySource {
     /// Starts an operation that sends a custom volume, or one of its snapshots, to another server.
     ///
     /// @param project the request's project, which may share the volumes of another
+    /// @param snapshot the snapshot to send instead of the volume, or [VolumeDriver#CURRENT]
+    /// @throws ApiException 404 if the snapshot is missing
     public Operation sendVolume(
             String project, StoredVolume volume, String snapshot, SendRequest wanted) {
         if (!snapshot.isEmpty()) {

@@ -42,7 +42,8 @@ public interface DefinitionKind {
     /// Returns the requested keys plus the defaults that the server chooses, such as addresses.
     Map<String, String> complete(Reader reader, NewDefinition wanted);
 
-    /// Returns the keys to store for an update, with the values that the server chooses.
+    /// Returns the config to store for an update of a pool or network, completed with the values
+    /// that the server chooses, such as the subnet for `ipv4.address=auto`.
     default Map<String, String> completeChange(
             Reader reader, Map<String, String> present, Map<String, String> wanted) {
         return wanted;
@@ -79,8 +80,8 @@ public interface DefinitionKind {
             return scope.project().isEmpty() ? "TRUE" : "project_id = ?";
         }
 
-        /// Returns the SQL arguments in order: those before the scope's condition, the project id
-        /// if there is one, and those after it.
+        /// Returns the arguments of an SQL statement that contains [#condition]: `before`, then the
+        /// project id if the scope is a project, then `after`.
         static @Nullable Object[] arguments(
                 List<? extends @Nullable Object> before, Scope scope, Object... after) {
             var all = new ArrayList<@Nullable Object>(before);

@@ -12,10 +12,12 @@ import dev.pileus.domain.members.Member;
 import dev.pileus.domain.members.MembersReader;
 import java.util.List;
 
-/// Runs the second phase of creating a storage pool or network, on all members. It is
-/// [DefinitionStage#ERRORED] until every member has succeeded, so its state is accurate if a member
-/// crashes half-way. Members that succeeded keep it, and the phase can be repeated. Without a first
-/// phase it stays pending instead, and is deleted on failure.
+/// Runs the second phase of creating a storage pool or network: the creation on every member's
+/// host. The pool or network is [DefinitionStage#ERRORED] until all members have succeeded, so that
+/// its state is accurate after a crash. A failure undoes nothing, and the phase can be repeated.
+///
+/// A single server may skip the first phase (`--target`). The pool or network then stays pending
+/// during the creation, and its record is deleted on failure.
 final class TwoPhaseCreation {
     private final Database database;
     private final DefinitionKind kind;

@@ -95,7 +95,8 @@ final class EvacuationPlanner {
         MIGRATE("migrate"),
         /// Behaves as [#MIGRATE], since running containers cannot be migrated.
         LIVE_MIGRATE("live-migrate"),
-        /// Behaves as [#MIGRATE], which always copies a running container before it stops it.
+        /// The evacuation mode `refresh-migrate`. It is handled like `migrate`, which always copies
+        /// a running container before stopping it.
         REFRESH_MIGRATE("refresh-migrate"),
         STOP("stop"),
         /// Behaves as [#STOP], since the runtime state of containers cannot be saved.

@@ -67,8 +67,9 @@ record HealingPlanner(Database database, PlacementService placement) {
         return together.isEmpty() ? eligible : together;
     }
 
-    /// Returns the members that host or are taking over another running instance with which the
-    /// given instance shares a volume that only one member can mount.
+    /// Returns the preferred targets for an instance whose custom volumes only one member can mount
+    /// at a time: the member that holds each volume, and those that are taking over its other
+    /// running users.
     private static Set<Long> companions(Reader reader, StoredInstance instance) {
         var members = new HashSet<Long>();
         for (var volume : Volumes.sharedOf(reader, instance)) {

@@ -58,8 +58,8 @@ public final class MemberHealing {
         this.events = events;
     }
 
-    /// Returns whether an offline member has not been healed, or has an instance that waits for a
-    /// member that could take it now.
+    /// Returns whether an offline member needs healing: it is not evacuated yet, or one of its
+    /// instances still awaits a takeover and has an eligible target.
     boolean isDue(Member member) {
         if (member.phase() != MemberPhase.EVACUATED) {
             return member.phase() != MemberPhase.PENDING;

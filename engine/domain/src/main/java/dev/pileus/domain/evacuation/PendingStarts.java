@@ -103,8 +103,8 @@ final class PendingStarts {
             peers.ask(member, new InstanceStart(instance.id()));
             return true;
         } catch (ApiException e) {
-            // Logs at debug level only, since the start is retried every few seconds while that
-            // member is down.
+            // Logs the failed remote start at debug level only, since it is retried every few
+            // seconds while the instance's member is down.
             LOG.debug("Has {} started later: {}", instance.url(), e.text());
             return false;
         }

@@ -48,11 +48,11 @@ public final class Restoration {
         this.events = events;
     }
 
-    /// Restores this evacuated member: starts its stopped instances, migrates the evacuated ones
-    /// back, and marks it as available.
+    /// Restores this evacuated member: starts its instances that should be running, migrates the
+    /// evacuated ones back, and marks it as available.
     ///
     /// @param skip whether to change only the member's state, without starting or migrating
-    ///   instances
+    ///     instances
     void run(boolean skip, Progress progress) throws InterruptedException {
         maintenance.beginRestore(here.name(), !displaced().isEmpty());
         var report = new EvacuationReport(progress);

@@ -62,8 +62,9 @@ public final class StaleMountCleanup {
         this.peers = peers;
     }
 
-    /// Cancels unattended takeovers, releases this member's stale mounts, and restarts the
-    /// instances killed for that. Called at startup before any instance starts, and periodically.
+    /// Cancels the takeovers of this member's instances that no online member is working on. Then
+    /// unmounts the fenced volumes, killing the containers that use them, and restarts those that
+    /// are still on this member. Called at startup before any instance starts, and periodically.
     public void run() throws InterruptedException {
         running.lockInterruptibly();
         try {

@@ -60,8 +60,8 @@ record Takeover(
         return find(reader, instance).filter(this::equals).isPresent();
     }
 
-    /// Returns the batch that stores this row. It fails unless the instance is on the source, or if
-    /// another takeover from there is being carried out.
+    /// Returns the batch that stores this takeover. The batch fails if the instance has left the
+    /// offline member, or if an earlier takeover of it is already fencing that member.
     Batch insert() {
         return Batch.builder()
                 .run(

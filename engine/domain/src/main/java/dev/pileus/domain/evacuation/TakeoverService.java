@@ -76,7 +76,8 @@ public final class TakeoverService {
         }
     }
 
-    /// Registers the handler of other members' requests.
+    /// Registers the handler of [Proceed] messages, with which another member asks this one to
+    /// carry out its takeover of an instance.
     public void answer(MessageHandlers handlers) {
         handlers.on(
                 Proceed.class,
