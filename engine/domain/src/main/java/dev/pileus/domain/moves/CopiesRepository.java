@@ -60,7 +60,8 @@ final class CopiesRepository {
                 row.flag("arriving"));
     }
 
-    /// Inserts a copy, replacing any earlier one of that instance on that member.
+    /// Records that a member holds or is receiving a copy of an instance's files, replacing any
+    /// earlier row for that instance and member.
     static Batch insert(InstanceCopy copy) {
         return Batch.builder()
                 .run(

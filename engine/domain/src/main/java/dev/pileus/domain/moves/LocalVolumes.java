@@ -10,7 +10,8 @@ import dev.pileus.domain.volumes.Volumes;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Checks custom volumes, which do not migrate with an instance.
+/// Checks before a migration that the target member has the instance's custom volumes, which do not
+/// migrate with it.
 final class LocalVolumes {
     private LocalVolumes() {}
 

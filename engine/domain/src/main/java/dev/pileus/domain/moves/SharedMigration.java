@@ -43,8 +43,8 @@ public final class SharedMigration {
     }
 
     /// Migrates a stopped instance by unmounting its shared volume and changing its location in the
-    /// database, with the outcomes of [InstanceMigration#carry]. The caller holds the instance's
-    /// lock.
+    /// database. After an exception it is still on this member, unless the database became
+    /// unreachable, which leaves the outcome unknown. The caller holds the instance's lock.
     void carry(
             StoredInstance instance, Member target, MemberPhase phase, Map<String, String> keys) {
         if (!database.readLatest(reader -> StaleMount.on(reader, target.id())).isEmpty()) {
@@ -63,8 +63,8 @@ public final class SharedMigration {
                             .add(CopiesRepository.insert(trace(instance)))
                             .build());
         } catch (DatabaseException e) {
-            // Fails only if the instance is not located on the target: the write may have been
-            // applied despite the error.
+            // Rethrows the database error only if the instance is not located on the target: the
+            // change of location may have been committed despite the error.
             if (database.readLatest(reader -> Instances.find(reader, instance.id()))
                     .filter(now -> now.member() == target.id())
                     .isEmpty()) {
@@ -75,9 +75,9 @@ public final class SharedMigration {
         events.publish(migrated(instance, target.name()));
     }
 
-    /// Returns a stale-copy record, without files, for the source member. Its cleanup deletes the
-    /// instance's logs there, and it lets [RunningMove#recover] find a moved instance that was not
-    /// started on its target.
+    /// Returns an `instances_copies` row that marks the instance as having left the source member,
+    /// although no files were copied. The row makes [StaleCopies] delete the instance's logs there,
+    /// and lets [RunningMove#recover] find an instance that was not started on its target.
     private static InstanceCopy trace(StoredInstance instance) {
         return new InstanceCopy(
                 instance.id(),

@@ -116,7 +116,8 @@ public final class StaleCopies {
         underWay.remove(copy.attempt());
     }
 
-    /// Marks a copy on another member as stale and requests its deletion there.
+    /// Marks the instance files that a failed migration sent to its target member as stale, and
+    /// asks that member to delete them.
     void giveUp(InstanceCopy copy) {
         markStale(copy);
         database.read(MembersReader::all).stream()
@@ -210,11 +211,13 @@ public final class StaleCopies {
     }
 
     private enum State {
-        /// The copy is still arriving or has no row, so nothing is deleted.
+        /// The migrated instance files are still being received, or have no row in
+        /// `instances_copies`, so nothing is deleted.
         WANTED,
         /// The instance has migrated back to this member.
         LIVES_HERE,
-        /// Another instance on this member has the same handle.
+        /// Another instance on this member has the migrated instance's handle, the name under which
+        /// its files are stored.
         NAME_TAKEN,
         NOBODYS
     }

@@ -46,8 +46,8 @@ final class NetworkChanges {
         }
         var config = edited(network, part.map(network::config).orElse(network.config()), edit);
         NetworkKeys.check(setup.driver(network.type()), new LocalNetwork(network.name(), config));
-        // Checks the forwards against the current subnet where the new value is `auto`, which keeps
-        // that subnet.
+        // Checks the forwards against the current subnet if `ipv4.address` or `ipv6.address` is
+        // changed to `auto`, which keeps that subnet.
         config.replaceAll((key, value) ->
                 value.equals(BridgeAddresses.AUTO)
                         ? network.config().getOrDefault(key, value)

@@ -20,8 +20,8 @@ import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 
-/// Supplies the network-specific behavior for the two-phase creation in `DefinitionsService`:
-/// validation, the choice of subnets, and the calls to the network driver.
+/// Supplies the network-specific behavior with which `DefinitionsService` creates, changes and
+/// deletes networks: validation, the choice of subnets, and the calls to the network driver.
 final class NetworkKind implements DefinitionKind {
     static final String ENTITY = "network";
     static final String BRIDGE = "bridge";

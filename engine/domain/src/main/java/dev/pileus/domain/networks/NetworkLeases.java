@@ -42,14 +42,16 @@ public final class NetworkLeases {
         releaseUnused(driver, network);
     }
 
-    /// Releases the DHCP leases and host names of instance NICs that no longer exist. Keeps those
-    /// of other clients, which may reach a bridge through its external interfaces.
+    /// Releases the DHCP leases and host names of instance NICs that were removed or have left this
+    /// host. Keeps those of other clients, which may reach a bridge through its external
+    /// interfaces.
     private synchronized void releaseUnused(NetworkDriver driver, String network) {
         var servesAll = networks.setup().sharesHost();
         var gone = new HashSet<>(driver.plugged(network));
         if (servesAll) {
-            // Also checks all leases with a generated MAC address: the other members on this host
-            // do not register their NICs with this member's bridge.
+            // Treats every DHCP lease with a generated MAC address as a candidate for release: this
+            // member's bridge also serves the NICs of the other members on this host, which are not
+            // registered with its driver.
             driver.leases(network).stream()
                     .map(NetworkDriver.Lease::hardwareAddress)
                     .filter(address -> address.startsWith(NicAddresses.GENERATED_PREFIX))
@@ -63,8 +65,8 @@ public final class NetworkLeases {
         }
     }
 
-    /// Returns whether an instance has been deleted or has left this member since the previous
-    /// call; true on the first call.
+    /// Returns whether an instance has been deleted or has left this member's host since the
+    /// previous call; true on the first call.
     synchronized boolean hasInstanceLeft() {
         var before = instances;
         var now = nics.instanceIds(networks.setup().sharesHost());

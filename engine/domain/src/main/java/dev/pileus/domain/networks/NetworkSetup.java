@@ -91,8 +91,9 @@ final class NetworkSetup {
                 driver.tearDown(network.name());
                 throw e;
             }
-            // Creates the network but leaves it down: keys that are not implemented are accepted,
-            // and the start of an instance reports them.
+            // Creates the network although the driver refused to bring it up with 400, as it does
+            // for a key that is accepted but not implemented. Starting an instance on the network
+            // reports that error.
             LOG.warn("The network stays down: {}", e.text());
         }
     }

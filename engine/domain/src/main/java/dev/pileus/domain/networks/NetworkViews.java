@@ -56,8 +56,8 @@ final class NetworkViews {
     }
 
     /// Returns a managed network as configured on one member, without `used_by`, which is expensive
-    /// to compute. Its status is Created only while the cluster-wide status is too, which ends when
-    /// its deletion begins.
+    /// to compute. Reports the member's status if the cluster-wide status is Created, and otherwise
+    /// the cluster-wide one, so a network that is being deleted does not count as created.
     static Network brief(Scope scope, Definition network, DefinitionPart part) {
         return new Network(
                 network.config(part),

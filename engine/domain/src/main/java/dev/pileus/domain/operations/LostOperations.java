@@ -22,7 +22,8 @@ import java.util.function.Predicate;
 /// or restarted. That member never reports the end, so clients waiting for the event would hang.
 /// Thread-safe.
 public final class LostOperations implements AutoCloseable {
-    /// The maximum number of operation IDs kept in each set.
+    /// The maximum number of IDs remembered of finished operations, and separately of this member's
+    /// own operations.
     private static final int REMEMBERED = 10_000;
 
     private final Database database;
